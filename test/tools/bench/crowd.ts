@@ -6,6 +6,8 @@
  *
  * - `crowd` measures this build and the release in turn, each for `--rounds` periods that together last
  *   `--seconds`. Then it measures a bare Node.js server that gives the same answers.
+ * - `crowd-peak` finds each build's highest rate with p95 under a second and no failed voter, on new daemons in each
+ *   round. It begins at `--rate`, goes up or down in ever smaller steps, and measures each rate for `--seconds`.
  * - `crowd-trickle` measures a few voters a second and then lone voters, on new daemons in each round.
  * - `crowd-overload` offers `--rate`, and then three times as much.
  */
@@ -16,12 +18,16 @@ import { alternate, createComparer } from './builds.ts'
 import { recordResponses } from './crowd/bare.ts'
 import { type CostedCrowd, costedCrowd, onNewDaemons, reportFailed, type Servers } from './crowd/served.ts'
 import { residentMemory } from './daemons.ts'
-import { type BenchOptions, type BenchReporter, median } from './report.ts'
+import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 
 /** Seconds at the whole rate before the measurement, until blocks have their size. */
 const LEAD_S = 3
 /** Voters who come one after the other to an idle network, out of step with its heartbeat. */
 const LONE = { rate: 0.6, seconds: 15, warmUp: 5 } as const
+/** The factors by which `crowd-peak` changes the rate. They reach from 0.53 to 1.87 times the first rate. */
+const PEAK_STEPS = [1.4, 1.18, 1.09, 1.04] as const
+const PEAK_P95_MS = 1000
+const PEAK_WARM_UP_S = 25
 
 type Due = Pick<BenchOptions, 'rate' | 'seconds'>
 
@@ -57,6 +63,46 @@ export async function run(report: BenchReporter, { rate, seconds, rounds }: Benc
     note: 'the highest peak of a daemon',
   })
   reportFailed(report, 'crowd', crowds.own)
+}
+
+/** Prints `crowd-peak.*`. */
+export async function runPeak(report: BenchReporter, { rate, seconds, rounds }: BenchOptions): Promise<void> {
+  const warmUp = { rate: Math.ceil(0.7 * rate), seconds: PEAK_WARM_UP_S, warmUp: 0 }
+  const highestRate = Math.ceil(PEAK_STEPS.reduce((product, step) => product * step, rate))
+  const ballots =
+    ballotsNeeded(warmUp) +
+    (PEAK_STEPS.length + 1) * ballotsNeeded({ rate: highestRate, seconds, warmUp: LEAD_S })
+  const peaks = await alternate(rounds, (build) =>
+    onNewDaemons(ballots, { build }, async (servers) => {
+      await costedCrowd(servers, voteByPage, warmUp)
+      return findPeak(servers, { rate, seconds })
+    }),
+  )
+
+  const compare = createComparer(report, 'crowd-peak', peaks)
+  compare.figure(
+    'rate',
+    'a second',
+    (peak) => peak?.rate ?? 0,
+    `from ${rate}; at most ${highestRate} were tried`,
+  )
+  compare.figure('p95', 'ms', (peak) => peak?.fromDue.p95 ?? null)
+  compare.figure('cpu', 'ms', (peak) => peak?.serversMs ?? null, 'for a voter, all four daemons')
+}
+
+/** Returns the fastest crowd that was served in time, if there was one. */
+async function findPeak(servers: Servers, { rate, seconds }: Due): Promise<(CostedCrowd & Due) | undefined> {
+  let peak: (CostedCrowd & Due) | undefined
+  for (const step of [...PEAK_STEPS, 1]) {
+    const crowd = await costedCrowd(servers, voteByPage, { rate, seconds, warmUp: LEAD_S })
+    const p95 = crowd.fromDue.p95 ?? Number.POSITIVE_INFINITY
+    progress(`p95 ${Math.round(p95)} ms; ${crowd.serversMs.toFixed(2)} ms of processor time for a voter`)
+
+    const isServed = p95 < PEAK_P95_MS && crowd.receipts === crowd.voters
+    if (isServed) peak = { ...crowd, rate }
+    rate = Math.floor(isServed ? rate * step : rate / step)
+  }
+  return peak
 }
 
 /** Prints `crowd-trickle.*`. */

@@ -33,6 +33,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 150, seconds: 30, rounds: 3 },
     load: () => import('./crowd.ts'),
   },
+  'crowd-peak': {
+    what: 'the highest rate of these voters with p95 under a second, beside the release',
+    options: { rate: 1000, seconds: 8, rounds: 3 },
+    load: async () => ({ run: (await import('./crowd.ts')).runPeak }),
+  },
   'crowd-trickle': {
     what: 'the cost of a few voters a second, and the wait of a lone one, beside the release',
     options: { rate: 5, seconds: 20, rounds: 3 },

@@ -20,20 +20,21 @@ const FULL_STOP = 0x2e
 
 /** Returns the form for a request. The same request always gives the same bytes. */
 export function encodeForm(request: Uint8Array): Uint8Array {
-  const length = request.reduce((sum, byte) => sum + (byte === HYPHEN ? 2 : 1), 0)
+  let length = request.length
+  for (let at = request.indexOf(HYPHEN); at >= 0; at = request.indexOf(HYPHEN, at + 1)) length++
   // The name makes the form's length odd, so that a node that knows no forms cannot read it as a list of ids.
   const name = length % 2 === 0 ? 'qq' : 'q'
   const head = `--psephos\r\nContent-Disposition: form-data; name="q"; filename="${name}"\r\n\r\n`
   const tail = '\r\n--psephos--\r\n'
 
   const form = new Uint8Array(head.length + length + tail.length)
-  form.set(new TextEncoder().encode(head))
-  let offset = head.length
-  for (const byte of request) {
-    form[offset++] = byte
-    if (byte === HYPHEN) form[offset++] = FULL_STOP
+  const encoder = new TextEncoder()
+  let offset = encoder.encodeInto(head, form).written
+  for (let at = 0; at < request.length; at++) {
+    form[offset++] = request[at]!
+    if (request[at] === HYPHEN) form[offset++] = FULL_STOP
   }
-  form.set(new TextEncoder().encode(tail), offset)
+  encoder.encodeInto(tail, form.subarray(offset))
   return form
 }
 

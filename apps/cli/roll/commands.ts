@@ -257,7 +257,7 @@ function defineCarry(roll: Command): void {
     .requiredOption('--old-register <file>', "your register of the original, or of its exchange's tickets")
     .option(
       '--other-registers <file...>',
-      'the registers of further exchanges, unless their folders are beside these',
+      'further entries of voters, or the registers of further exchanges unless their folders are beside these',
     )
     .option('--paper-list <file>', PAPER_LIST)
     .option('--voters <file>', 'your list of voters')

@@ -4,8 +4,15 @@ import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Plan } from '../../../apps/office/library/api.ts'
+import { enrolmentLine } from '../../../apps/office/register/codes/enrolments-file.ts'
 import { isoTime, toHex, unwrap } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import {
+  createBallot,
+  createCredential,
+  createEnrolment,
+  credentialSecret,
+  publicCredential,
+} from '../../../core/election/index.ts'
 import { groupOf } from '../../../core/election/internal.ts'
 import {
   checkTransaction,
@@ -15,7 +22,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { type PapersScene, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
 import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
-import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
@@ -36,6 +43,7 @@ import {
   seededRandom,
 } from '../../support/ledger/ledger-builders.ts'
 import { ELECTION as COPY, openTickets, TWO_OF_THREE } from '../../support/ledger/ticket-builders.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
 
 const PEOPLE = ['Ada', 'Ben', 'Cy', 'Di', 'Eve', 'Fay', 'Gus', 'Hal']
 const ORIGINAL = '22222222222222'
@@ -288,26 +296,160 @@ describe('a paper voter of an election with an exchange', () => {
     ))
 })
 
+/** Both registrars strike a voter off, with the register in a folder. */
+async function strikeIn(scene: SparesScene, id: string, folder: string, name: string): Promise<void> {
+  const files = [
+    await scene.save('paper.csv', `${name}\n`),
+    '--register',
+    scene.path(`${folder}/register.csv`),
+  ]
+  for (const registrar of REGISTRARS)
+    succeeded(await scene.as(registrar, 'roll', 'strike', id, ...files, '--yes'))
+}
+
+/** Ada votes on paper, and the election is corrected. Returns the copy, which has its key. */
+async function correctLetters(scene: SparesScene): Promise<string> {
+  const { path, chain } = scene
+  await scene.publish('registrar 1')
+  await scene.save('register.csv', readFileSync(path('codes/register.csv')))
+  succeeded(await scene.cosign(path('codes/roll.json')))
+  scene.open()
+  await strikeIn(scene, scene.uuid, 'codes', 'Ada')
+  const copy = await scene.correct({ opensAt: isoTime(Date.now() + 250_000) })
+  extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+  return copy
+}
+
+/** Both registrars make a copy's roll from a list, and say that the paper ballots count. Returns the registers. */
+async function signLetters(
+  scene: SparesScene,
+  copy: string,
+  from: string,
+  to: string,
+  list: string,
+): Promise<readonly string[]> {
+  const { as, path } = scene
+  const voters = ['--voters', await scene.save(`${to}.csv`, list)]
+  succeeded(await as('', 'credentials', 'copy', path(from), '--election', copy, ...voters, '--out', path(to)))
+  const files = ['--register', path(`${to}/register.csv`), '--old-register', path(`${from}/register.csv`)]
+  const signing = [copy, path(`${to}/roll.json`), ...voters, ...files, '--earlier-paper', 'count']
+  succeeded(await as('registrar 1', 'roll', 'publish', ...signing))
+  succeeded(await as('registrar 2', 'roll', 'sign', ...signing))
+  return files
+}
+
+/** Returns the codes of the problems of a copy's release. Before, one voter votes, and the copy closes. */
+async function findReleaseProblems(
+  scene: SparesScene,
+  copy: string,
+  folder: string,
+): Promise<readonly string[]> {
+  const { chain, path } = scene
+  extend(chain, [], recordOf(chain, copy).draft.opensAt)
+  const secret = credentialSecret(copy, codesIn(path(`${folder}/credentials.csv`))[0]!)
+  extend(chain, [cast(unwrap(createBallot(beleniosOf(chain, copy), secret, [[1, 0]], seededRandom(copy))))])
+  closeElection(chain, copy)
+  let codes: readonly string[] = []
+  await withFrontEnds(scene, async ({ registrar }) => {
+    codes = (await registrar.planRelease(copy)).problems.map(({ code }) => code)
+  })
+  return codes
+}
+
 describe('a paper voter of an election with letters', () => {
+  const WITHOUT_ADA = LIST.replace('Ada,11,1\n', '')
+  const UNCHECKED = ['strikes-unfinished', 'copy-unchecked']
+
+  it('stops the release if the copy has forgotten her, and she gets a spare code', () =>
+    withSpares(
+      async (scene) => {
+        const { as, chain } = scene
+        const copy = await correctLetters(scene)
+        const files = await signLetters(scene, copy, 'codes', 'copy', WITHOUT_ADA)
+        const adding = [
+          'change',
+          'add',
+          copy,
+          'Ada',
+          '--number',
+          '11',
+          ...files.slice(0, 2),
+          '--reason',
+          'Forgotten',
+        ]
+        for (const name of REGISTRARS) succeeded(await as(name, ...adding, '--yes'))
+        assert.deepEqual(await findReleaseProblems(scene, copy, 'copy'), UNCHECKED)
+        for (const name of REGISTRARS) succeeded(await as(name, 'roll', 'carry', copy, ...files, '--yes'))
+        assert.equal(recordOf(chain, copy).paper?.struck, 1)
+      },
+      {},
+      { protocolVersion: 6 },
+    ))
+
+  it('stops the release if the copy has forgotten her, and the next copy has her again', () =>
+    withSpares(async (scene) => {
+      const { chain } = scene
+      const first = await correctLetters(scene)
+      await signLetters(scene, first, 'codes', 'first', WITHOUT_ADA)
+      const copy = await scene.correct({ opensAt: isoTime(Date.now() + 260_000) }, first)
+      extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+      await signLetters(scene, copy, 'first', 'copy', LIST)
+      assert.deepEqual(await findReleaseProblems(scene, copy, 'copy'), UNCHECKED)
+    }))
+
+  it("is struck off if the copy's register has a file for each voter", () =>
+    withSpares(
+      async (scene) => {
+        const { as, path, chain } = scene
+        const copy = await correctLetters(scene)
+        const voters = ['Ben', 'Ada', 'Cy', 'Dora', 'Fay']
+        const entries = voters.map((name) => path(`${name}.csv`))
+        for (const [i, name] of voters.entries()) {
+          const random = seededRandom(name)
+          writeFileSync(
+            entries[i]!,
+            enrolmentLine(createEnrolment(copy, name, createCredential(random), random)),
+          )
+        }
+        const list = ['--voters', path('list.csv')]
+        succeeded(
+          await runCommand([
+            'credentials',
+            'collect',
+            ...entries,
+            ...list,
+            '--election',
+            copy,
+            '--out',
+            path('copy'),
+          ]),
+        )
+        const old = ['--old-register', path('codes/register.csv')]
+        const signing = [
+          copy,
+          path('copy/roll.json'),
+          ...list,
+          ...old,
+          '--register',
+          ...entries,
+          '--earlier-paper',
+          'count',
+        ]
+        succeeded(await as('registrar 1', 'roll', 'publish', ...signing))
+        succeeded(await as('registrar 2', 'roll', 'sign', ...signing))
+        assert.equal(undecidedStrikes(recordOf(chain, copy)), 1)
+
+        const files = ['--register', entries[0]!, ...old, '--other-registers', ...entries.slice(1)]
+        succeeded(await as('registrar 1', 'roll', 'carry', copy, ...files, '--yes'))
+        assert.equal(recordOf(chain, copy).paper?.struck, 1)
+      },
+      { spares: 0 },
+    ))
+
   it("counts once if programs sign the copy's roll", () =>
     withSpares(async (scene) => {
-      const { as, path, chain, uuid } = scene
-      const strikeIn = async (id: string, folder: string, name: string): Promise<void> => {
-        const files = [
-          await scene.save('paper.csv', `${name}\n`),
-          '--register',
-          path(`${folder}/register.csv`),
-        ]
-        for (const registrar of REGISTRARS)
-          succeeded(await as(registrar, 'roll', 'strike', id, ...files, '--yes'))
-      }
-      await scene.publish('registrar 1')
-      await scene.save('register.csv', readFileSync(path('codes/register.csv')))
-      succeeded(await scene.cosign(path('codes/roll.json')))
-      scene.open()
-      await strikeIn(uuid, 'codes', 'Ada')
-      const copy = await scene.correct({ opensAt: isoTime(Date.now() + 250_000) })
-      extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+      const { path, chain } = scene
+      const copy = await correctLetters(scene)
       assert.equal(provisionsOf(recordOf(chain, copy)).release, true)
 
       const voters = LIST.trim()
@@ -340,7 +482,7 @@ describe('a paper voter of an election with letters', () => {
         'registrar 1',
       )
 
-      await strikeIn(copy, 'copy', 'Ben')
+      await strikeIn(scene, copy, 'copy', 'Ben')
       extend(chain, [], recordOf(chain, copy).draft.opensAt)
       const [ada = '', , cy = ''] = codesIn(path('copy/credentials.csv'))
       for (const code of [ada, cy]) {

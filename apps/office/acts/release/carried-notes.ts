@@ -11,6 +11,7 @@ import {
   currentCredential,
   type ElectionRecord,
   firstCredential,
+  hasEndedWithoutResult,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { changeFile } from '../../base/files/change-file.ts'
@@ -18,6 +19,7 @@ import { loadLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { hasAdditions } from '../../register/codes/changes/added.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import { fetchRollExchanges } from '../strike/strike-keys.ts'
@@ -74,6 +76,11 @@ export async function noteCarried(
   if (earlier === 'void') return saveNote(session, 'carried', [uuid])
   const keys = earlier.voters.map(({ credential }) => toHex(credential))
   await saveNote(session, 'carried', [uuid, ...keys, ...Array<string>(earlier.settled).fill('-'), COUNTS])
+}
+
+/** Whether a voter whom a copy's roll lacks can have got a code since: a spare, or one for the next copy. */
+export function mayHaveRejoined(copy: ElectionRecord): boolean {
+  return hasAdditions(copy) || hasEndedWithoutResult(copy)
 }
 
 /** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */

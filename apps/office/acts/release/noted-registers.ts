@@ -14,7 +14,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
 import { checkRegisters } from '../strike/registers.ts'
-import { COUNTS, checkCarried, fetchUncarried, loadNote } from './carried-notes.ts'
+import { COUNTS, checkCarried, fetchUncarried, loadNote, mayHaveRejoined } from './carried-notes.ts'
 import type { Registers } from './release.ts'
 
 /** Returns the registers that are noted beside the key. `files` replace the noted paths, and must fit. */
@@ -32,7 +32,7 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
         if (keys.length === 0) return 'void'
         const voters = collect(keys, fromHex).map((credential) => ({ credential }))
         return {
-          found: without(keys, [COUNTS]).length,
+          found: (mayHaveRejoined(copy) ? voters : without(keys, [COUNTS])).length,
           uncarried: await fetchUncarried(client, copy, voters),
         }
       }),

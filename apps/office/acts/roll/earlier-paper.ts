@@ -110,7 +110,7 @@ export async function planSettledRolls(
       'give-both-registers',
     )
 
-  const otherRegisters = [...(input.otherRegisters ?? []), ...more]
+  const otherRegisters = [...more, ...(input.otherRegisters ?? [])]
   const carried = await fetchAllCarried(client, copy, {
     ...input,
     register,

@@ -26,7 +26,7 @@ import { type RegisterEntry, readRegisterFile } from '../../register/codes/regis
 import type { RegisteredPaper } from '../../register/rolls/series/people.ts'
 import { firstKey, struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
-import { noteCarried } from '../release/carried-notes.ts'
+import { mayHaveRejoined, noteCarried } from '../release/carried-notes.ts'
 import { checkOwnRegisters } from '../release/noted-registers.ts'
 import { electionName } from '../requests/requests.ts'
 import type { Act } from '../view.ts'
@@ -191,7 +191,7 @@ export async function fetchCarriedStrikes(
     kind === 'credentials' && present.kind === kind && (await readRegisterFile('', files.oldRegister)).hasSeal
   const strangers = present.people.filter((person) => !former.find(person))
   // A stranger can be an absent voter with another name.
-  const areAbsent = Boolean(found) || strangers.length === 0
+  const areAbsent = showsAllVoters(present, found ? [] : strangers)
   return {
     original: record,
     voters,
@@ -201,6 +201,11 @@ export async function fetchCarriedStrikes(
     nameless: kind === 'tickets' && !found ? await countStruckCodes(client, uuid, struck.credentials) : 0,
     registers: [...former.registers, ...present.registers],
   }
+}
+
+/** Whether a person whom a copy's registers lack has no code for it, or for a later copy. */
+function showsAllVoters({ isWhole, record }: StrikeKeys, strangers: readonly ListedPerson[]): boolean {
+  return isWhole && strangers.length === 0 && !mayHaveRejoined(record)
 }
 
 /** Counts the struck-off credentials that registrars have named. The others came out of opened tickets. */

@@ -8,7 +8,7 @@ import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { flatMapAsync, indexBy, toHex, unique } from '../../../../core/base/index.ts'
 import { type ElectionRecord, hasResult } from '../../../../core/ledger/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import type { ListedPerson } from '../../importing/voters/directory.ts'
+import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchExchanges, recordsRead } from '../../network/queries/records.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
 import { tracerOf } from '../../register/codes/compare.ts'
@@ -24,6 +24,8 @@ export interface StrikeKeys extends Pick<VoterRegister, 'people' | 'find' | 'cur
   readonly kind: keyof StruckKeys
   /** The people, by their first keys in hexadecimal. */
   readonly owners: ReadonlyMap<string, ListedPerson>
+  /** Whether the files have a line for each key of the roll. */
+  readonly isWhole: boolean
   /** The files that were read, each with its election or exchange. */
   readonly registers: readonly RegisteredPaper[]
 }
@@ -56,11 +58,7 @@ export async function loadStrikeKeys(
 ): Promise<StrikeKeys> {
   const { uuid } = record.draft
   const exchanges = await fetchRollExchanges(client, record, rollSize)
-  if (exchanges.length === 0) {
-    const { people, find, currentCode, elections } = await loadVoterRegister(singleRegister(record, path))
-    const registers = [{ read: await client.election(uuid), register: path }]
-    return { record, kind: 'credentials', people, find, currentCode, owners: elections[0]!.owners, registers }
-  }
+  if (exchanges.length === 0) return loadCredentials(client, record, unique([path, ...others]), rollSize)
 
   const beside = await flatMapAsync(recordsRead(await fetchExchanges(client, uuid)), ({ draft }) =>
     findExisting(join(dirname(dirname(resolve(path))), draft.uuid), TICKET_REGISTERS),
@@ -95,5 +93,44 @@ export async function loadStrikeKeys(
   const find = tracerOf(people)
   const owners = indexBy(people, (person) => toHex(person.credentialOf()))
   const currentCode: StrikeKeys['currentCode'] = (person) => find(person)?.credentialOf()
-  return { record, kind: 'tickets', people, find, currentCode, owners, registers }
+  return { record, kind: 'tickets', people, find, currentCode, owners, isWhole: true, registers }
+}
+
+/** Reads the first file, and further ones until the roll is full. Voters who make their own credentials have one each. */
+async function loadCredentials(
+  client: Client,
+  record: ElectionRecord,
+  files: readonly string[],
+  rollSize: number = record.roll?.voters ?? 0,
+): Promise<StrikeKeys> {
+  const { uuid } = record.draft
+  const parts: VoterRegister[] = []
+  let lines = 0
+  for (const file of files) {
+    const part = await loadVoterRegister(singleRegister(record, file))
+    const [first] = part.people
+    if (
+      parts.length > 0 &&
+      record.roll &&
+      !(first && (await client.voter(uuid, first.credentialOf())).isOnRoll)
+    )
+      continue
+    parts.push(part)
+    lines += part.people.length - part.added.length + part.spares.length
+    if (lines >= rollSize) break
+  }
+
+  const read = await client.election(uuid)
+  const people = parts.flatMap((part) => part.people)
+  const partOf = new Map(parts.flatMap((part) => part.people.map((person) => [personKey(person), part])))
+  return {
+    record,
+    kind: 'credentials',
+    people,
+    find: parts.length > 1 ? tracerOf(people) : parts[0]!.find,
+    currentCode: (person) => partOf.get(personKey(person))?.currentCode(person),
+    owners: new Map(parts.flatMap(({ elections }) => [...elections[0]!.owners])),
+    isWhole: lines >= rollSize,
+    registers: parts.map(({ registers }) => ({ read, register: registers.all })),
+  }
 }

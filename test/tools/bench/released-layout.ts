@@ -71,7 +71,7 @@ async function convertGuards(home: string): Promise<void> {
   const { journal, lastSigned } = dataPaths(home)
   const [wal, signed] = [await readWal(journal), await readLastSigned(lastSigned)]
   const load = (name: string) => import(join(RELEASED_DIRECTORY, 'storage', name))
-  if (wal) await (await load('wal.ts')).saveWal(journal, wal.height, wal.records)
+  if (wal?.ok) await (await load('wal.ts')).saveWal(journal, wal.height, wal.records)
   if (signed) await (await load('last-signed.ts')).saveLastSigned(lastSigned, signed.recorded)
 }
 

@@ -2,6 +2,7 @@
  * Decides which validators are absent, so that no round waits for their proposals [R24] [R25]. A skipped round is
  * an early timeout, and so a wrong answer costs time but never safety.
  */
+import { PATIENCE_FACTOR, PATIENCE_TIMEOUT_SHARE } from './limits.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import type { State } from './state.ts'
 import type { Timing } from './types.ts'
@@ -33,11 +34,23 @@ export function findAbsentValidators(
 }
 
 /**
+ * [R25] Returns how long a connected proposer may leave a question unanswered. `slowestMs` is the longest time that
+ * a recent round or one of its answers has taken.
+ */
+export function computePatienceMs(slowestMs: number, { roundTimeoutMs }: Timing): number {
+  return Math.max(PATIENCE_TIMEOUT_SHARE * roundTimeoutMs, PATIENCE_FACTOR * slowestMs)
+}
+
+/** Whether our round is supported and has no proposal yet. That also holds before the height begins. */
+export function awaitsProposal(state: State): boolean {
+  return state.isSupported && votesOf(state, state.round).proposal === undefined
+}
+
+/**
  * Whether our round times out at once, because it only waits for an absent proposer. Rounds from n on are never
  * skipped, so validators that disagree about absence still meet in one of them.
  */
 export function shouldSkipRound(state: State, absent: readonly number[]): boolean {
-  const { height, round, n, isBegun, isSupported } = state
-  const isWaiting = isBegun && isSupported && votesOf(state, round).proposal === undefined
-  return isWaiting && round < n && absent.includes(proposerOf(height, round, n))
+  const { height, round, n, isBegun } = state
+  return isBegun && awaitsProposal(state) && round < n && absent.includes(proposerOf(height, round, n))
 }

@@ -4,6 +4,8 @@
  * README.md.
  */
 export {
+  awaitsProposal,
+  computePatienceMs,
   findAbsentValidators,
   type SignOfLife,
   shouldSkipRound,

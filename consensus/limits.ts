@@ -39,3 +39,8 @@ export const MAX_BLOCKS_REMEMBERED: number = 64
 
 /** Maximum timeout. JavaScript timers accept only whole milliseconds up to 2^31 - 1. */
 export const MAX_TIMEOUT_MS: number = 2 ** 31 - 1
+
+/** Minimum patience with a proposer that does not answer [R25], as a share of the round timeout: 0.75 s by default. */
+export const PATIENCE_TIMEOUT_SHARE = 0.25
+/** The patience is at least this many times the slowest recent round or answer [R25]. */
+export const PATIENCE_FACTOR = 3

@@ -29,6 +29,19 @@ export const LAST_BALLOTS_LEAD_MS = 100
 export const CLOCK_LOOK_MS = 500
 /** How often a validator checks whether the proposer for which it waits has become absent [R24] [R25]. */
 export const ABSENCE_LOOK_MS = 100
+/** Minimum time between a late proposer's answer and the next question [R25]. */
+export const MIN_QUESTION_GAP_MS = 200
+/**
+ * How long a newly connected validator may be slow because it has just started [R25]. Its answers are timed from then
+ * on, and its silence is judged after as long again.
+ */
+export const NEW_LINK_MS = 10_000
+/** How long a slow answer makes a validator more patient with that proposer [R25]. */
+export const SLOW_ANSWER_MEMORY_MS = 600_000
+/** Maximum number of recent rounds whose durations are remembered [R25]. */
+export const MAX_TIMED_ROUNDS = 32
+/** Maximum number of waiting ballots, beyond twice the largest recent block, that cannot stall a proposer [R25]. */
+export const MAX_SURPLUS_BALLOTS = 256
 /** How long a validator's last signatures may wait in queues, or take a detour, after it has crashed [R25]. */
 export const LAST_SIGNATURE_LAG_MS = 500
 /**

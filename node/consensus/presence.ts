@@ -6,19 +6,29 @@
  * A crash shows sooner in the validator's connections [R25]. From when this node would have proposed until the block is
  * final, it looks at them again and again (`reachability.ts`).
  */
-import { findAbsentValidators, type SignOfLife } from '../../consensus/index.ts'
+import {
+  awaitsProposal,
+  findAbsentValidators,
+  proposerOf,
+  type SignOfLife,
+  type State,
+} from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
-import type { CommonDependencies } from '../chain/chain.ts'
+import { listActiveElections, statusOf } from '../../core/ledger/index.ts'
+import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
 import { peerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
+import type { Mempool } from '../mempool/mempool.ts'
 import type { Timer } from '../system/time/clock.ts'
+import { electionsDueAt } from './block-pacing.ts'
 import { EXCUSED_SILENCE_MS } from './idle/limits.ts'
 import type { RestScheduler } from './idle/rest-scheduler.ts'
-import type { LatestVotes } from './latest-votes.ts'
-import { ABSENCE_LOOK_MS } from './limits.ts'
+import type { LastHeard, LatestVotes } from './latest-votes.ts'
+import { ABSENCE_LOOK_MS, MAX_CLOCK_LEAD_MS, MAX_SURPLUS_BALLOTS, MAX_TIMED_ROUNDS } from './limits.ts'
 import { type Contact, Reachability } from './reachability.ts'
 
 export interface PresenceDependencies extends CommonDependencies {
+  readonly mempool: Pick<Mempool, 'size' | 'waitingBallotCount' | 'verifyingCount'>
   readonly votes: Pick<LatestVotes, 'lastHeardByValidator'>
   readonly rest: Pick<RestScheduler, 'lastPulseOf' | 'restedMsSince'>
 }
@@ -26,6 +36,7 @@ export interface PresenceDependencies extends CommonDependencies {
 interface Signs extends SignOfLife, Contact {
   /** The highest height at which the validator has voted or sent a pulse. */
   readonly height: number
+  readonly vote?: LastHeard | undefined
 }
 
 export class Presence {
@@ -35,6 +46,8 @@ export class Presence {
   /** When the last two blocks became final, on the monotonic clock. */
   #committedAt: readonly [earlier: number, last: number]
   readonly #reachability: Reachability
+  /** The last heights that ended in round 0: the time from their beginning here, and their number of transactions. */
+  #rounds: readonly { readonly ms: number; readonly transactions: number }[] = []
   #onOverdue = async (): Promise<void> => {}
   #timer: Timer | undefined
   #isStopped = false
@@ -47,12 +60,17 @@ export class Presence {
     this.#reachability = new Reachability({ ...dependencies, listContacts: () => this.#listSigns() })
   }
 
-  afterCommit(): void {
+  /** `begunAt` is when the block's height began on this node. */
+  afterCommit({ round, block }: CommittedBlock, begunAt: number | undefined): void {
     const now = this.#dependencies.clock.monotonic()
     this.#committedAt = [this.#committedAt[1], now]
     this.#timer?.cancel()
     this.#timer = undefined
     if (this.#findOwnIndex() !== undefined) this.#reachability.refreshLinks()
+
+    if (round > 0 || begunAt === undefined) return
+    const timed = { ms: now - begunAt, transactions: block.transactions.length }
+    this.#rounds = [...this.#rounds, timed].slice(-MAX_TIMED_ROUNDS)
   }
 
   /** Sets the listener that is called again and again while a block is overdue, each time after its last call has ended. */
@@ -66,10 +84,23 @@ export class Presence {
     if (isNext && this.#timer === undefined && this.#findOwnIndex() !== undefined) this.#scheduleLook()
   }
 
-  /** [R25] Asks the other validators about those that we have lost. Returns whether more are absent now. */
-  inquire(): Promise<boolean> {
+  /** [R25] Looks for validators that are cut off. Returns whether more are absent now. */
+  inquire(state: State): Promise<boolean> {
+    const { height, round, n, timing } = state
+    const [signs, proposer] = [this.#listSigns(), proposerOf(height, round, n)]
+    // A proposer prepares its own block at once. Its line may then be busy with the transactions that we lack.
+    const vote = signs[proposer]?.vote
+    const hasProposed = vote?.height === height && vote.round === round && vote.kind !== 'roundChange'
+    const isWaiting = height > this.#dependencies.chain.height() && awaitsProposal(state) && !hasProposed
+    if (isWaiting) this.#reachability.countSilence(this.#findSlowestRoundMs(), timing)
+
     const excused = [this.#findOwnIndex(), ...this.findAbsent()]
-    return this.#reachability.inquire(this.#listSigns().filter((_, index) => !excused.includes(index)))
+    const verdict = this.#reachability.inquire(signs.filter((_, index) => !excused.includes(index)))
+    if (isWaiting)
+      this.#reachability
+        .probe([...signs.slice(proposer), ...signs.slice(0, proposer)])
+        .catch(this.#dependencies.onFailure)
+    return verdict
   }
 
   stop(): void {
@@ -108,6 +139,25 @@ export class Presence {
     this.#timer = timer
   }
 
+  /**
+   * Returns the longest recent round, or infinity if it says nothing about the next. After a rest, memory may be paged
+   * out. Other work than the usual ballots can keep a proposer's main thread busy.
+   */
+  #findSlowestRoundMs(): number {
+    const { clock, chain, mempool } = this.#dependencies
+    if (this.#rounds.length === 0 || clock.monotonic() - this.#committedAt[0] > EXCUSED_SILENCE_MS)
+      return Infinity
+
+    const usualBallots = 2 * Math.max(...this.#rounds.map(({ transactions }) => transactions))
+    const isCrowd = mempool.size + mempool.verifyingCount > usualBallots + MAX_SURPLUS_BALLOTS
+    if (isCrowd || mempool.size > mempool.waitingBallotCount) return Infinity
+
+    const state = chain.state()
+    const isCounting = listActiveElections(state).some(({ record }) => statusOf(record) === 'decrypting')
+    if (isCounting || electionsDueAt(state) <= clock.now() + MAX_CLOCK_LEAD_MS) return Infinity
+    return Math.max(...this.#rounds.map(({ ms }) => ms))
+  }
+
   #findOwnIndex(): number | undefined {
     return this.#validatorSets.ownSeatAt(this.#dependencies.chain.height() + 1)?.index
   }
@@ -134,6 +184,7 @@ export class Presence {
       const signedAt = Math.max(this.#startedAt, vote?.at ?? 0, pulse?.at ?? 0)
       return {
         peer,
+        vote,
         signedAt,
         silentMs: clock.monotonic() - signedAt,
         isCutOff: this.#reachability.isCutOff({ peer, signedAt }),

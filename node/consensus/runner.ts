@@ -93,7 +93,7 @@ export class ConsensusRunner {
   afterCommit(committed: CommittedBlock): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
     this.pacer.afterCommit(committed, run?.begunAt)
-    this.#dependencies.presence.afterCommit()
+    this.#dependencies.presence.afterCommit(committed, run?.begunAt)
     if (run?.hasSigned !== true) this.#dependencies.rest.sendSignOfLife()
     void this.#enqueue(() => this.#enterNextHeight())
   }
@@ -113,8 +113,8 @@ export class ConsensusRunner {
 
   /** Skips an absent proposer. The question to the witnesses [R25] holds up no input. */
   #lookForAbsence(): void {
-    if (!this.#isAllowed) return
-    this.#dependencies.presence.inquire().then(
+    if (this.#run === undefined || !this.#isAllowed) return
+    this.#dependencies.presence.inquire(this.#run.state).then(
       (isCutOff) => (isCutOff ? this.#enqueue(async () => this.#skipAbsentProposer()) : undefined),
       (error: unknown) => this.halt(error),
     )

@@ -1,10 +1,11 @@
 /** [R25] The first seconds after a crash, and the running proposers that must not be taken for crashed. */
 import { strict as assert } from 'node:assert'
+import { aDraft, aPreparation, aRoll } from '../../support/ledger/ledger-builders.ts'
 import { type Circumstances, UnevenNetwork } from '../../support/node/uneven-network.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 
 const GAP_MS = 100
-/** Just under a round's timeout. */
+/** Longer than any patience with a fast proposer, and shorter than a round's timeout. */
 const STALL_MS = 2500
 
 /** A round trip of about 150 ms, in which some messages are much later. */
@@ -22,7 +23,7 @@ describe('[R25] a network in which a validator', () => {
   })
 
   async function open(circumstances: Partial<Circumstances> = {}): Promise<void> {
-    network = new UnevenNetwork({ n: 4, voters: 50, ...circumstances })
+    network = new UnevenNetwork({ n: 4, voters: 100, ...circumstances })
     await network.open()
     await castAndSettle(4)
     network.resetFigures()
@@ -43,7 +44,8 @@ describe('[R25] a network in which a validator', () => {
       ['kill', 4, [2], 0, 500],
       ['kill', 4, [2], 3, 500],
       ['kill', 7, [3, 4], 1, 500],
-      ['freeze', 4, [2], 0, 4100],
+      ['freeze', 4, [2], 0, 1200],
+      ['freeze', 7, [3, 4], 3, 1300],
     ] as const)
       it(`waits under ${limitMs} ms after a ${how} of ${failed.length} of ${n}, ${blocks} blocks before the turn`, async () => {
         await open({ n })
@@ -96,6 +98,13 @@ describe('[R25] a network in which a validator', () => {
       })
     }
 
+    async function stallNextProposer(): Promise<void> {
+      const { nodes } = network
+      const height = nodes.height(0)
+      network.pause((height + 1) % nodes.genesis.validators.length, STALL_MS)
+      await nodes.runUntil(() => nodes.height(0) > height, 10_000, 'the next block')
+    }
+
     losesNoRound('at a round trip of 150 ms with jitter', async () => {
       await open({ travelMs: jitter() })
       await castAndSettle(30, 200)
@@ -104,6 +113,7 @@ describe('[R25] a network in which a validator', () => {
     for (const [circumstance, circumstances, cut, faulty] of [
       ['its links to two others close', {}, [0, 1], []],
       ['its last link is to a validator of release 0.10', { older: [3] }, [0, 1], []],
+      ['it answers', {}, [], []],
       ['it is behind a sentry', { hidden: [2] }, [], []],
       ['a link closes, and a faulty validator closes another and lies', {}, [0, 3], [3]],
       ['it keeps one link of six, and two validators lie', { n: 7 }, [0, 1, 3, 5, 6], [5, 6]],
@@ -145,11 +155,67 @@ describe('[R25] a network in which a validator', () => {
         isStarving = false
       })
 
-    losesNoRound('if it stands still for almost a timeout', async () => {
+    losesNoRound('if it has answered slowly before', async () => {
       await open()
+      for (const pauseMs of [800, 1500]) {
+        await network.castUntilTurn(2)
+        network.pause(2, pauseMs)
+        await castAndSettle(40, 200)
+      }
+    })
+
+    losesNoRound('while a sudden crowd of ballots keeps it busy', async () => {
+      await open({ voters: 320 })
       await network.castUntilTurn(2)
       network.pause(2, STALL_MS)
-      await castAndSettle(30)
+      await castAndSettle(280, 0)
+    })
+
+    losesNoRound('while a transaction other than a ballot keeps it busy', async () => {
+      await open()
+      const { nodes } = network
+      const opensAt = nodes.clock.now() + 60_000
+      const draft = aDraft({
+        uuid: 'BBBBBBBBBBBBBB',
+        mandatoryTrustees: [],
+        trustees: nodes.genesis.trustees.slice(0, 1),
+        trusteeThreshold: 1,
+        opensAt,
+        closesAt: opensAt + 60_000,
+      })
+      await network.castUntilTurn(2)
+      network.pause(2, STALL_MS)
+      assert.equal(await nodes.submit(0, aPreparation(nodes.networkId, draft, aRoll(1)).draft), 'accepted')
+      await castAndSettle(1)
+    })
+
+    losesNoRound('while a closing keeps it busy', async () => {
+      await open({ openMs: 5000 })
+      const { nodes, uuid } = network
+      await nodes.run(nodes.record(0, uuid)!.draft.closesAt - 50 - nodes.clock.now())
+      await stallNextProposer()
+    })
+
+    losesNoRound('while a count keeps it busy', async () => {
+      await open({ n: 7, trustees: 2, openMs: 5000 })
+      const { nodes, uuid } = network
+      // Without its second trustee, the count never ends.
+      network.kill(1)
+      await nodes.runUntil(() => nodes.record(0, uuid)?.phase === 'decrypting', 10_000, 'the count')
+      await nodes.run(3000)
+      await nodes.runUntil(() => (nodes.height(0) + 1) % 7 === 3, 10_000, 'the turn')
+      await nodes.run(50)
+      await stallNextProposer()
+    })
+
+    losesNoRound('while it wakes up from a rest', async () => {
+      await open({ openMs: 30 * 86_400_000 })
+      const { nodes } = network
+      await nodes.runUntil(() => nodes.running.get(0)!.node.isResting(), 3_600_000, 'a rest')
+      await nodes.run(60_000)
+      const proposer = (nodes.height(0) + 1) % 4
+      network.pause(proposer === 0 ? 1 : proposer, STALL_MS)
+      await castAndSettle(10)
     })
   })
 })

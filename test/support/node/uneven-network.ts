@@ -6,6 +6,7 @@ import { proposerOf } from '../../../consensus/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { NetworkError, type Transport } from '../../../network/index.ts'
 import { validatorsForGossip } from '../../../node/chain/validators/validator-peers.ts'
+import { NEW_LINK_MS } from '../../../node/consensus/limits.ts'
 import { type Clock, SILENT, sleep } from '../../../node/index.ts'
 import {
   aDisk,
@@ -24,10 +25,13 @@ export interface Circumstances {
   readonly voters: number
   /** How long a message takes in one direction. Default: 5 ms. */
   readonly travelMs?: () => number
+  /** How many validators are trustees. Default: 1. */
+  readonly trustees?: number
   /** Validators that neither send nor answer the request `lost`, like those of release 0.10. */
   readonly older?: readonly number[]
   /** Validators that are connected only to a sentry of their own. */
   readonly hidden?: readonly number[]
+  readonly openMs?: number
 }
 
 export class UnevenNetwork {
@@ -58,7 +62,7 @@ export class UnevenNetwork {
 
   /** Starts all nodes, and opens an election. */
   async open(): Promise<void> {
-    const { n, voters, hidden = [] } = this.#circumstances
+    const { n, voters, trustees = 1, hidden = [], openMs = 3_600_000 } = this.#circumstances
     const { nodes } = this
     for (const index of hidden) {
       const sentry = n + index
@@ -68,7 +72,8 @@ export class UnevenNetwork {
     }
     for (const index of this.#listValidators()) await nodes.start(index, this.#portsOf(index))
     await nodes.runUntil(() => minHeight(nodes) > 0, 20_000, 'the first block')
-    this.uuid = (await anOpenElection(nodes, voters, 1, 3_600_000)).uuid
+    await nodes.run(2 * NEW_LINK_MS)
+    this.uuid = (await anOpenElection(nodes, voters, trustees, openMs)).uuid
 
     nodes.running.get(0)!.node.chain.onCommit(({ height, round, block }) => {
       this.proposers.add(proposerOf(height, round, n))

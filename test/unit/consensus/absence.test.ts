@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { findAbsentValidators } from '../../../consensus/index.ts'
+import { computePatienceMs, findAbsentValidators } from '../../../consensus/index.ts'
 
 const TIMING = { roundTimeoutMs: 3000, roundTimeoutStepMs: 1000, roundTimeoutCapMs: 30_000 }
 const HERE = { silentMs: 0, hasLeft: false, isCutOff: false }
@@ -28,5 +28,10 @@ describe('[R25] a validator', () => {
   it('is absent once it is cut off, unless the others are no quorum', () => {
     assert.deepEqual(findAbsentValidators([HERE, HERE, LOST, HERE], 0, TIMING), [2])
     assert.deepEqual(findAbsentValidators([HERE, LEFT, LOST, HERE], 0, TIMING), [])
+  })
+
+  it('may take 0.75 s to answer, or three times as long as the slowest round', () => {
+    const patience = [0, 250, 400].map((slowestMs) => computePatienceMs(slowestMs, TIMING))
+    assert.deepEqual(patience, [750, 750, 1200])
   })
 })

@@ -201,7 +201,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     // No other bug shows that this checker works. With some seeds, `validity` sees the block first.
     convictedBy: ['agreement'],
     profile: 'equivocator',
-    seeds: { from: 2, count: 30 },
+    seeds: { from: 4, count: 30 },
   },
   {
     name: 'second-proposal-counts',

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import * as fc from 'fast-check'
-import { concatAll, toHex } from '../../../core/base/index.ts'
+import { concatAll, equalBytes, toHex } from '../../../core/base/index.ts'
 import {
   buildVoterIndexes,
   NO_VOTERS,
@@ -66,13 +66,13 @@ describe('a list that is changed at many places at once', () => {
 
         for (const [list, plain] of versions.toReversed()) {
           const root = LIST.hashTreeRoot([...plain])
-          assert.deepEqual(concatAll([...iterateValues(list)]), concatAll(plain))
+          assert.ok(equalBytes(concatAll([...iterateValues(list)]), concatAll(plain)))
           assert.equal(toHex(computeMerkleListRoot(list)), toHex(root))
           for (let index = plain.length - 1; index >= 0; index -= 333)
             assert.ok(isProvedInList(root, DEPTH, index, plain[index]!, buildListBranch(list, index)))
         }
       }),
-      { numRuns: 100 },
+      { numRuns: 100, endOnFailure: true },
     )
   })
 })

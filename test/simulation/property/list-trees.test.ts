@@ -41,9 +41,9 @@ const EDIT = fc.record({
 })
 
 describe('a list that is changed at many places at once', () => {
-  it('has the values, root and proofs of a plain one, and so has every older or competing version', () => {
+  it('has the values, root and proofs of a plain one, and so has every older or competing version', async () => {
     const lengths = fc.oneof(fc.nat(9), fc.nat(2 ** DEPTH))
-    fc.assert(
+    await fc.assert(
       fc.property(lengths, fc.array(EDIT, { maxLength: 10, size: 'max' }), (length, edits) => {
         const versions: [ListTree, readonly Uint8Array[]][] = [
           [createZeroMerkleList(DEPTH, length), new Array(length).fill(VALUES[0])],

@@ -137,6 +137,8 @@ class DatabaseChainStore implements ChainStore {
   #verifiedTo: number
   #digest: bigint
   #candidate: Candidate | undefined
+  /** Bytes of lost candidates minus those of appended blocks, since opening. */
+  #wastedBytes = 0
   #isAppending = false
   #failure: { readonly error: unknown } | undefined
 
@@ -188,6 +190,7 @@ class DatabaseChainStore implements ChainStore {
     )
 
     const unwritten = this.#settleCandidate(heights, batch)
+    for (const { block } of heights) this.#wastedBytes -= block.length
 
     this.#isAppending = true
     try {
@@ -211,6 +214,7 @@ class DatabaseChainStore implements ChainStore {
 
     const isFinal = equalBytes(candidate.block, next.block)
     Segments.settleCandidate(next.height, candidate.location, isFinal ? next.certificate : undefined, batch)
+    if (!isFinal) this.#wastedBytes += candidate.block.length
     return isFinal ? later : heights
   }
 
@@ -218,6 +222,8 @@ class DatabaseChainStore implements ChainStore {
     assert(!this.#isAppending, 'a candidate is saved between two heights')
     const { candidateBytes } = this.#database.sizes ?? STORE_SIZES
     if (block.length < candidateBytes || this.#candidate !== undefined) return false
+    // A faulty proposer must not fill the disk with candidates that lose.
+    if (this.#wastedBytes > 0) return false
 
     const batch = new HistoryBatch()
     const write = () => this.#segments.appendCandidate(this.#height + 1, compressBlock(block), batch)

@@ -154,7 +154,8 @@ export interface ChainStore {
   append(...heights: readonly FinalisedHeight[]): Promise<void>
   /**
    * Stores a proposed block durably as the next height's *candidate*, which `append` does not write again. Returns
-   * false if the block is too small, or the height has a candidate. Calls must not overlap with `append`.
+   * false if the block is too small, the height has a candidate, or lost ones outweigh the blocks since opening.
+   * Calls must not overlap with `append`.
    */
   saveCandidate(block: Uint8Array): Promise<boolean>
   /** Returns the next height's candidate; undefined if it has none, or that is damaged. */

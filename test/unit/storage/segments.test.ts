@@ -163,6 +163,16 @@ describe('the segments of a chain', () => {
     await assertHas(after, [first, second])
   })
 
+  it('take no candidate while lost ones outweigh the appended blocks', async () => {
+    const store = await openChainStore(aChainDatabase(), NETWORK)
+    const saved: boolean[] = []
+    for (const height of [1, 2, 3]) {
+      saved.push(await store.saveCandidate(aHeight(height, 4, 'loser').block))
+      await store.append(aHeight(height, 2))
+    }
+    assert.deepEqual(saved, [true, false, true])
+  })
+
   it('are appended to and read at the same time', async () => {
     const store = await growTo(await openChainStore(aChainDatabase(), NETWORK), 3)
     const { block, certificate, transactionIds } = aHeight(3)

@@ -80,12 +80,12 @@ class Clerk {
 }
 
 describe('the form of a ballot', () => {
-  it('keeps each typed value in any order of work, and names each number that does not fit', () => {
+  it('keeps each typed value in any order of work, and names each number that does not fit', async () => {
     const texts = fc.constantFrom('1', '2', '4', '5', '6', '12', '0', '-1', '2.5', '1e1', '1.000', 'five', '')
     const steps = fc.tuple(fc.constantFrom('type', 'type', 'type', 'add', 'remove', 'down'), fc.nat(), texts)
     const templates = fc.constantFrom(...TEMPLATES.filter((name) => name !== 'parties'))
 
-    fc.assert(
+    await fc.assert(
       fc.property(templates, fc.array(steps, { minLength: 4, maxLength: 12 }), (template, work) => {
         const clerk = new Clerk(template)
         for (const [verb, at, text] of work) {

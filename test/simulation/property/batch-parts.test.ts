@@ -13,9 +13,9 @@ const BATCHES = fc.array(fc.record({ bytes: BYTES, accelerator: BYTES }), { minL
 const CHANGES = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(40), fc.nat(255))), { maxLength: 2 })
 
 describe('the fast writer of batches', () => {
-  it('writes the same bytes as the library, also without accelerators or transactions', () => {
+  it('writes the same bytes as the library, also without accelerators or transactions', async () => {
     const offered = fc.record({ bytes: BYTES, accelerator: BYTES }, { requiredKeys: ['bytes'] })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(offered, { maxLength: 4 }), (batch) => {
         assert.deepEqual(joinTransactionsIntoBatch(batch), BATCH.encode(batch))
       }),

@@ -13,8 +13,8 @@ const CODES = fc.tuple(base58(5), base58(6), base58(5), base58(6)).map((groups) 
 const SEARCHES = fc.constantFrom('', '?lang=ar')
 
 describe('a link to the pages', () => {
-  it("names its election and its code on the voters' page, whatever the id", () => {
-    fc.assert(
+  it("names its election and its code on the voters' page, whatever the id", async () => {
+    await fc.assert(
       fc.property(IDS, fc.option(CODES, { nil: undefined }), SEARCHES, (id, code, search) => {
         const link = { page: 'vote', id, code } as const
         const written = writeLink(link, SITE, search)
@@ -30,10 +30,10 @@ describe('a link to the pages', () => {
     )
   })
 
-  it("names its election and its screen on the observers' page", () => {
+  it("names its election and its screen on the observers' page", async () => {
     const ids = fc.option(fc.oneof(IDS, fc.constant('keepers')), { nil: undefined })
     const places = fc.constantFrom(undefined, 'details', 'hall', '60')
-    fc.assert(
+    await fc.assert(
       fc.property(ids, places, SEARCHES, (id, place, search) => {
         const link = { page: 'results', id, place } as const
         const { pathname, hash } = new URL(writeLink(link, SITE, search))
@@ -53,8 +53,8 @@ describe('a link to the pages', () => {
     for (const text of ['', '#']) assert.equal(readLink('vote', text).unclear, undefined)
   })
 
-  it('never gives a voting code or a log-in as the id, which the page would send', () => {
-    fc.assert(
+  it('never gives a voting code or a log-in as the id, which the page would send', async () => {
+    await fc.assert(
       fc.property(CODES, (code) => {
         const plain = code.replaceAll('-', '')
         for (const text of [

@@ -47,7 +47,7 @@ describe('a limit proof', () => {
   const honest = vote([1, 0, 1, 0, 1])
   const proof = prove(honest)
 
-  it('exists exactly for the marks that the rule allows, and always has the same length', () => {
+  it('exists exactly for the marks that the rule allows, and always has the same length', async () => {
     const range = fc
       .tuple(fc.integer({ min: 1, max: 9 }), fc.nat(3))
       .map(([min, more]) => ({ min, max: min + more }))
@@ -80,7 +80,7 @@ describe('a limit proof', () => {
         (forge) => !stage.holds(opened, forge(stage.election, stage.limits, opened, random)),
       )
     })
-    fc.assert(property, { numRuns: 60 })
+    await fc.assert(property, { numRuns: 60 })
   })
 
   it('never holds for a range that no choice reaches', () => {

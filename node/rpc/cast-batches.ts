@@ -30,8 +30,10 @@ export function createCastBatcher({
   const releaseBatch = (): void => {
     timer?.cancel()
     releaseAt = Number.POSITIVE_INFINITY
+    // A full batch leaves early, so gossip can go on collecting. Larger messages cost less, and date a ballot less exactly.
+    const isEarly = held.length >= MAX_HELD_CASTS
     const submissions = held.splice(0).map((release) => release())
-    void Promise.allSettled(submissions).then(() => ownTransactions.gossipPendingBatch())
+    if (!isEarly) void Promise.allSettled(submissions).then(() => ownTransactions.gossipPendingBatch())
   }
 
   // A release only moves forward, so that no ballot waits for two batches.

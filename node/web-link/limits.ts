@@ -16,7 +16,7 @@ export const MAX_CHALLENGE_CONNECTIONS = 1024
 export const READING_MS = 300_000
 /** Maximum bytes of requests that the node has not answered yet. */
 export const MAX_HELD_BYTES: number = 64 * MIB
-/** How long voters' queries are gathered before they cross to the node, if they keep coming. */
+/** How long voters' queries are gathered before they cross to the node, if they keep coming. A ballot counts as cast only after that. */
 export const GATHER_MS = 20
 /** Maximum length of a text in a log line or a report. */
 export const MAX_TEXT_LENGTH = 1000

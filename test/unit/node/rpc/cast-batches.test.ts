@@ -34,11 +34,13 @@ describe('a batch of casts', () => {
     assert.deepEqual(scene.gossiped, [2])
   })
 
-  it('leaves at once when it is full', async () => {
+  it('leaves at once when it is full, and leaves its gossip to the usual pause', async () => {
     const scene = await aScene()
     for (let casts = 0; casts <= MAX_HELD_CASTS; casts++) scene.cast()
     await scene.on.clock.advance(1)
     assert.equal(scene.released, MAX_HELD_CASTS)
+    await scene.on.clock.advance(MAX_HELD_CASTS)
+    assert.deepEqual(scene.gossiped, [])
   })
 
   it('leaves at once if a block leaves no time to wait', async () => {

@@ -135,7 +135,8 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   },
   'one-down-longest': {
     what: 'the longest wait from the moment of a kill, a freeze and a kill of neighbours, beside the release',
-    options: { rate: 20, seconds: 1, rounds: 3 },
+    // Silence is judged only 20 s after a validator has connected.
+    options: { rate: 20, seconds: 12, rounds: 3 },
     load: async () => ({ run: (await import('./one-down.ts')).runLongest }),
   },
   'failed-rounds': {

@@ -27,6 +27,7 @@ export {
   requireDatabaseUnlocked,
   requireWellFormedLevelTables,
 } from './level-database.ts'
+export { previewChainDatabase } from './level-preview.ts'
 export { openScrubbedLevelDatabase, type ScrubListener } from './level-scrub.ts'
 export {
   MAX_BATCH_OPERATIONS,
@@ -37,7 +38,7 @@ export {
 } from './limits.ts'
 export { createMemoryFiles } from './memory-files.ts'
 export type { MigrationProgress } from './migrations.ts'
-export { SEGMENT_NAME, withSegmentFiles } from './segment-files.ts'
+export { withSegmentFiles } from './segment-files.ts'
 export { type DataKind, estimateDiskSizeByKind, measureRecords } from './sizes.ts'
 export type {
   BatchOperation,

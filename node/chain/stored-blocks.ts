@@ -54,6 +54,8 @@ export class StoredBlocks {
   readonly #damaged = new Set<number>()
   readonly #stopping = new AbortController()
   #changed = new AbortController()
+  /** A run of damaged blocks is logged only when it is found, and when its lowest is mended. */
+  #lastMended: number | undefined
 
   constructor(dependencies: StoredBlocksDependencies) {
     const { chain } = dependencies
@@ -169,9 +171,11 @@ export class StoredBlocks {
 
     if (height === chain.height())
       chain.setCertifiedHeader({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
-    logger.warn('a damaged block was fetched again: check the disk', { height })
     this.#damaged.delete(height)
+    this.#lastMended = height
     await catchDamagedBlock(this.loadBlock(height - 1))
+    if (!this.#damaged.has(height - 1))
+      logger.warn('a damaged block was fetched again: check the disk', { height })
     this.#notifyDamageChange()
   }
 
@@ -209,10 +213,13 @@ export class StoredBlocks {
       this.#damaged.delete(lowest)
     }
 
-    this.#dependencies.logger.error('a block is damaged on disk: the node asks its peers for it', {
-      height,
-      reason,
-    })
+    const extendsRun =
+      height + 1 === this.#lastMended || this.#damaged.has(height - 1) || this.#damaged.has(height + 1)
+    if (!extendsRun)
+      this.#dependencies.logger.error('a block is damaged on disk: the node asks its peers for it', {
+        height,
+        reason,
+      })
     this.#damaged.add(height)
     this.#notifyDamageChange()
   }

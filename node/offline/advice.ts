@@ -386,7 +386,8 @@ function describeRepairStep(step: RepairStep, { members }: HomeState): string {
     case 'mend-database':
       return (
         'recover the database with LevelDB and check its chain; if the chain is not complete and another ' +
-        'node has it, set the database aside, and the node fetches the chain again'
+        'node has it, set the database aside, and the node fetches the chain again (if only blocks ' +
+        'are damaged and a peer has them, start the node instead: it fetches just those)'
       )
   }
 }

@@ -6,18 +6,15 @@
  * outdated by the time the backup is restored, and an outdated guard is worse than none (T31).
  * `../safety/signing-recovery.ts` protects a restored validator instead.
  *
- * A check converts the database of an older release. So it gets a second copy, and the backup keeps the first, which
- * that release can still restore.
- *
  * A home whose node was never started has no database. A backup is still useful, because the home's keys
  * exist nowhere else. A home that has lost its chain gets no backup, which would pass for a good one.
  */
 
-import { rename, rm } from 'node:fs/promises'
+import { rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { equalBytes, hasErrorCode, isoTime, shell } from '../../core/base/index.ts'
 import { genesisAt } from '../../core/ledger/index.ts'
-import { copyLevelDatabase, SEGMENT_NAME, systemFiles } from '../../storage/index.ts'
+import { copyLevelDatabase, systemFiles } from '../../storage/index.ts'
 import { removeRecursively } from '../../storage/writes.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
@@ -153,7 +150,6 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
         if (await pathExists(join(home.directory, path))) throw error
       })
     await copyChainDatabase(draft, options)
-    const restoreUnconverted = await keepUnconverted(draft)
 
     const { digestOffset, good } = (await loadHomeNote(home.directory, 'backup')) ?? {}
     const older = await tryLoadBackupManifest(good?.place)
@@ -170,7 +166,6 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
       original: home.directory,
     })
     await checked.chain.close()
-    await restoreUnconverted()
 
     const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = listBackupDamage(checked)
@@ -250,26 +245,6 @@ async function copyChainDatabase(draft: string, options: BackupOptions): Promise
     const what = isHeadless ? `${join(paths.database, 'CURRENT')} is missing` : findDamageMessage(error)
     throw what === undefined ? error : createDamagedCopyError(what, options)
   })
-}
-
-/** Copies a database that has no segments, and so may be of an older release. The result puts that copy back. */
-async function keepUnconverted(draft: string): Promise<() => Promise<void>> {
-  const { database } = dataPaths(draft)
-  const names = await listFolder(database)
-  if (names.length === 0 || names.some((name) => SEGMENT_NAME.test(name))) return async () => {}
-
-  const kept = `${database}.kept`
-  await rename(database, kept)
-  await copyLevelDatabase({
-    from: kept,
-    staging: `${database}.staging`,
-    to: database,
-    onSize: (bytes) => requireDiskSpace(draft, bytes),
-  })
-  return async () => {
-    await removeRecursively(database)
-    await rename(kept, database)
-  }
 }
 
 const STAGING = 'backup-'

@@ -10,6 +10,7 @@ import {
   MAX_WAL_BYTES,
   MAX_WAL_RECORD_BYTES,
   openChainDatabase,
+  previewChainDatabase,
   readLastSigned,
   readWal,
   requireWellFormedLevelTables,
@@ -81,7 +82,8 @@ export const NO_DATABASE: CheckedDatabase = { height: 0, faults: [], count: 0, c
 
 /**
  * Checks a database. One that cannot be opened counts as damaged. With `since`, the check skips a verified
- * history and tables that are unchanged, and decodes no record that the start cache has.
+ * history and tables that are unchanged, and decodes no record that the start cache has. An older release's
+ * database is converted only in a copy, unless `mayConvert` is set.
  */
 export async function checkDatabase(
   path: string,
@@ -92,6 +94,7 @@ export async function checkDatabase(
     readonly cache?: readonly StartCacheItem[]
     readonly soundTables?: ReadonlySet<string>
   },
+  mayConvert = false,
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
   if (await hasNoFiles(path)) return NO_DATABASE
@@ -102,7 +105,7 @@ export async function checkDatabase(
   const close = async (): Promise<void> => database?.close()
   try {
     const { hasWrongChecksum } = await requireWellFormedLevelTables(path, since?.soundTables)
-    const opened = await openChainDatabase(path)
+    const opened = await (mayConvert ? openChainDatabase : previewChainDatabase)(path)
     database = opened
 
     const store = await openMigratedStore(opened, trust.networkId, onHeight)

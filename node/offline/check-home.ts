@@ -28,6 +28,8 @@ export interface HomeCheckOptions extends FileCheckOptions {
   readonly onHeight?: OnHeight | undefined
   /** Only for backups: see `checkDatabase`. */
   readonly since?: Parameters<typeof checkDatabase>[3]
+  /** Whether an older release's database is converted in place, which needs no room for a copy. */
+  readonly mayConvert?: boolean
 }
 
 /** The validators, as far as the home's own files know them. */
@@ -57,7 +59,7 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
   const { trust } = files
   const paths = dataPaths(directory)
   const chain = trust
-    ? await checkDatabase(paths.database, trust, options.onHeight, options.since)
+    ? await checkDatabase(paths.database, trust, options.onHeight, options.since, options.mayConvert)
     : NO_DATABASE
 
   try {

@@ -17,6 +17,7 @@ import {
   estimateDiskSizeByKind,
   measureRecords,
   openChainDatabase,
+  previewChainDatabase,
   requireWellFormedLevelTables,
 } from '../../storage/index.ts'
 import { type OnMigration, openMigratedStore } from '../chain/migration.ts'
@@ -42,7 +43,7 @@ const DAY_MS = 86_400_000
 const GROWTH_DAYS = 30
 
 export function loadDatabaseStats(home: PublicHome, onMigration?: OnMigration): Promise<DatabaseFigures> {
-  return withHomeDatabase(home, async (database) => {
+  return withHomeDatabase(home, previewChainDatabase, async (database) => {
     const store = await openMigratedStore(database, home.networkId, onMigration)
     const state = await loadLiveState(home.genesis, home.networkId, (range) => store.stateEntries(range))
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
@@ -72,7 +73,7 @@ export async function compactDatabase(
   onMigration?: OnMigration,
 ): Promise<{ readonly before: number; readonly after: number }> {
   const before = await measureDatabase(home)
-  await withHomeDatabase(home, async (database) => {
+  await withHomeDatabase(home, openChainDatabase, async (database) => {
     await openMigratedStore(database, home.networkId, onMigration)
     await database.compact()
   })
@@ -81,6 +82,7 @@ export async function compactDatabase(
 
 async function withHomeDatabase<T>(
   home: PublicHome,
+  open: typeof openChainDatabase,
   use: (database: ChainDatabase & DatabaseMaintenance) => Promise<T>,
 ): Promise<T> {
   const path = dataPaths(home.directory).database
@@ -88,7 +90,7 @@ async function withHomeDatabase<T>(
     if (!(await pathExists(path)))
       throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
     await requireWellFormedLevelTables(path)
-    const database = await openChainDatabase(path)
+    const database = await open(path)
     return await use(database).finally(database.close)
   } catch (error) {
     throw toAdvisedError(error, home.directory)

@@ -6,8 +6,9 @@ import { mkdtempDisposable } from 'node:fs/promises'
 import { join } from 'node:path'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import { type ChainStore, openChainDatabase } from '../../storage/index.ts'
 import { verifyCertifiedBlock } from '../chain/block-import.ts'
+import { openMigratedStore } from '../chain/migration.ts'
 import { dataPaths } from '../home/home.ts'
 import { rethrowAsNodeError } from '../system/process/lifetime.ts'
 import { findDamageMessage, type OnHeight } from './check-chain.ts'
@@ -35,11 +36,14 @@ export async function restoreBlocksFromBackup({
   agrees,
 }: Options): Promise<readonly number[]> {
   const manifest = await loadBackupManifest(backup)
-  const { chain } = await checkHome(home, { onHeight }).catch(rethrowAsNodeError)
+  const {
+    chain,
+    files: { trust },
+  } = await checkHome(home, { onHeight }).catch(rethrowAsNodeError)
 
   await using cleanup = new AsyncDisposableStack()
   cleanup.defer(chain.close)
-  if (chain.store === undefined || chain.count === 0) return []
+  if (trust === undefined || chain.store === undefined || chain.count === 0) return []
 
   const draft = cleanup.use(await mkdtempDisposable(join(dataPaths(home).data, 'unpacked-')))
   const { chain: saved } = await copyAndVerifyBackup(manifest, draft.path, { backup, onHeight })
@@ -47,8 +51,12 @@ export async function restoreBlocksFromBackup({
   const heights = await findRestorableHeights(chain.store, saved)
   if (heights.length === 0 || !(await agrees(heights))) return []
 
-  for (const height of heights)
-    await chain.store.replaceBlock(height, await loadBackupBlock(saved.store, height))
+  // The checked store may be a copy.
+  await chain.close()
+  const database = await openChainDatabase(dataPaths(home).database).catch(rethrowAsNodeError)
+  cleanup.defer(database.close)
+  const store = await openMigratedStore(database, trust.networkId, onHeight).catch(rethrowAsNodeError)
+  for (const height of heights) await store.replaceBlock(height, await loadBackupBlock(saved.store, height))
   return heights
 }
 

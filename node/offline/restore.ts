@@ -126,7 +126,7 @@ export async function copyAndVerifyBackup(
     throw createRestoreError(`${join(backup, first)} ${what}`, isChainDatabasePath(first))
   }
 
-  const checked = await checkHome(draft, { onHeight })
+  const checked = await checkHome(draft, { onHeight, mayConvert: true })
   const [damage, ...more] = listBackupDamage(checked)
   const what = damage?.replaceAll(draft, backup) ?? findBackupMismatch(manifest, checked)
   if (what === undefined) return checked

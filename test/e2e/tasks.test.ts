@@ -28,7 +28,7 @@ describe('a task of the operator', () => {
         if (prometheus === undefined) return
         await until(expected, async () => (await firingTasks(prometheus)).join() === expected || undefined)
       }
-      const printed = /^To do now:\n {2}A backup found damage .*\n(?:.*\n)? {4}psephos repair --home\s/m
+      const printed = /^To do now:\n {2}A backup found damage .*\n(?:.*\n){0,3} {4}psephos repair --home\s/m
       try {
         await untilFiring('PsephosTask backup')
         await saveHomeNote(home, 'backup', DAMAGE)

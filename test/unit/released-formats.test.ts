@@ -45,14 +45,18 @@ describe('what the released version wrote', () => {
     return JSON.parse(stdout) as T
   }
 
-  it('is a home whose backup stays in the old layout, and restores', async () => {
+  it('is a home that stays in the old layout while it is only read, as does its backup', async () => {
     const { height } = await run<{ height: number }>('backup --home ./town/node-1 --out ./nightly')
     assert.deepEqual(readdirSync(path('nightly', 'data')), ['chain'])
     await run('restore ./nightly --home ./moved')
     assert.equal((await run<{ height: number }>('db check --home ./moved')).height, height)
 
-    const database = await openChainDatabase(dataPaths(path('nightly')).database)
-    assert.equal(await loadSchemaVersion(database).finally(database.close), 6)
+    for (const command of ['db check', 'db stat', 'repair']) await run(`${command} --home ./town/node-1`)
+    for (const home of [path('nightly'), path('town', 'node-1')]) {
+      const database = await openChainDatabase(dataPaths(home).database)
+      assert.equal(await loadSchemaVersion(database).finally(database.close), 6)
+      assert.ok(!readdirSync(dataPaths(home).data).some((name) => name.includes('preview')))
+    }
   })
 
   it('is a home whose database, journal, last-signed record and keys hold what they held, its election open', async () => {

@@ -68,7 +68,7 @@ export function createHeightReporter(context: CommandContext): OnHeight {
     progress(() =>
       step === undefined
         ? `checked ${done} of ${total} blocks`
-        : `converting the database for this release: ${step}, ${Math.floor((100 * done) / total)}%`,
+        : `reading the database of an older release: ${step}, ${Math.floor((100 * done) / total)}%`,
     )
 }
 

@@ -15,7 +15,7 @@ import {
 } from '../../../node/keys/index.ts'
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { systemClock, toAdvisedError } from '../../../node/system/index.ts'
-import { type ChainDatabase, openChainDatabase } from '../../../storage/index.ts'
+import { type ChainDatabase, previewChainDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/base/index.ts'
 import {
   type BackupTarget,
@@ -123,7 +123,7 @@ export async function runForget(options: ForgetOptions, context: CommandContext)
 async function previewForgetting(options: ForgetOptions, context: CommandContext): Promise<void> {
   const home = await loadHomeWithKeys(options.home, passphraseOf(options, context))
   const path = dataPaths(home.directory).database
-  const database = (await pathExists(path)) ? await openChainDatabase(path).catch(unlessInUse) : undefined
+  const database = (await pathExists(path)) ? await previewChainDatabase(path).catch(unlessInUse) : undefined
   const plan = await fetchPlan(home, database, options, context).finally(() => database?.close())
   context.say(...planLines(plan), '', 'This was a preview.', ...latestLines(plan, options))
   context.end(planJson(plan))

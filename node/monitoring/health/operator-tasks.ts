@@ -219,7 +219,8 @@ function listDamageTasks({ home, now, atHome }: Facts): Tasks {
 
   if (failed?.isDamage)
     return askForRepair(
-      `A backup found damage ${durationText(now - failed.at)} ago: ${endWithFullStop(failed.reason)}`,
+      `A backup found damage ${durationText(now - failed.at)} ago: ${endWithFullStop(failed.reason)} ` +
+        'If the node has fetched the damaged blocks since, a new backup ends this task. Otherwise repair it.',
     )
 
   if (damage?.uuid === undefined) return []

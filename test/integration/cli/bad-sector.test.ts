@@ -74,10 +74,10 @@ async function mendCopy(
     })
     const mendedHeights = () =>
       log.lines.filter((line) => line.includes('fetched again')).map((line) => JSON.parse(line).height)
-    await until(
-      'the blocks are mended',
-      async () => lost.every((height) => mendedHeights().includes(height)) || undefined,
-    ).finally(node.stop)
+    await until('the blocks are mended', async () => mendedHeights().includes(lost[0]) || undefined).finally(
+      node.stop,
+    )
+    assert.equal(log.lines.filter((line) => line.includes('is damaged on disk')).length, 1)
   } finally {
     await peer.stop()
   }

@@ -224,7 +224,7 @@ describe("the operator's tasks", () => {
       [/restored.*\. Do not allow it if a count of this election may have begun/, waiting('restored')],
       [/will wait for your permission, because the live copy lacked blocks/, EARLY],
       [/because few voters have voted\.$/, waiting('few-voters')],
-      [/it broke\. Stop the node first\.$/, failed(true)],
+      [/it broke\. If .* a new backup ends this task\. .* Stop the node first\.$/, failed(true)],
       [/If this lasts, look again:$/, situation('restored', 1)],
       [/first: kill 7$/, { home: { ...failed(true).home, stop: 'kill 7' } }],
       [/Start the copy\. .* may have begun/, waiting('no-copy')],

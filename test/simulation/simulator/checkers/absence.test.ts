@@ -99,7 +99,13 @@ describe('the checker of turns', () => {
 
   it('convicts a wait for a proposer that just died only if the others knew its peer', () => {
     const killed: Happening = { type: 'killed', atMs: 5100, seat: seatOf(PROPOSER) }
-    const run = [...START_OF_RUN, ...commits(FIRST, 5000), killed, ...commits(SECOND, 6000, OTHERS), ...roundChange(7800)]
+    const run = [
+      ...START_OF_RUN,
+      ...commits(FIRST, 5000),
+      killed,
+      ...commits(SECOND, 6000, OTHERS),
+      ...roundChange(7800),
+    ]
     assert.deepEqual(judge('turns', run, SOUND), [])
     assert.match(judge('turns', run, { ...SOUND, hasKnownPeers: true }).join(), /all wait 1800 ms/)
   })

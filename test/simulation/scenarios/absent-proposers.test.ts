@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { proposerOf } from '../../../consensus/index.ts'
 import { isBeforeClosing } from '../../../core/ledger/index.ts'
 import { SILENT, sleep } from '../../../node/index.ts'
+import { STORE_SIZES } from '../../../storage/limits.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
@@ -43,7 +44,12 @@ describe('a network in which validators fail', () => {
     const { database, lastSigned } = network.disks[index]!
     const wait = async (): Promise<void> => (diskMs() > 0 ? sleep(clock, diskMs()) : undefined)
     return {
-      database: { ...database, write: (batch) => wait().then(() => database.write(batch)) },
+      // With the tests' small sizes, each block would be a candidate, and wait for one more write.
+      database: {
+        ...database,
+        sizes: STORE_SIZES,
+        write: (batch) => wait().then(() => database.write(batch)),
+      },
       lastSigned: {
         sign: (...args) => wait().then(() => lastSigned.sign(...args)),
         lastSlot: () => lastSigned.lastSlot(),

@@ -238,7 +238,8 @@ describe('spare codes at the desk', () => {
           path('copy'),
         ),
       )
-      succeeded(await scene.as('registrar 2', 'roll', 'publish', copy, path('copy/roll.json')))
+      const signing = [copy, path('copy/roll.json'), '--earlier-paper', 'void']
+      succeeded(await scene.as('registrar 2', 'roll', 'publish', ...signing))
       browser = await scene.restart()
       await compare(copy, 'copy')
       assert.equal(scene.record().course?.successor, copy)

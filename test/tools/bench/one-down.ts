@@ -121,7 +121,8 @@ export async function runLongest(
   { rate, seconds, rounds }: BenchOptions,
 ): Promise<void> {
   for (const name of ['killed', 'frozen', 'two-of-seven']) {
-    const results = await alternate(rounds, (build) => measure(CASES[name]!, rate, seconds, build))
+    const chosen = { ...CASES[name]!, isMeasuredAtOnce: true }
+    const results = await alternate(rounds, (build) => measure(chosen, rate, seconds, build))
     createComparer(report, `one-down.${name}`, results).figure(
       'longest',
       'ms',

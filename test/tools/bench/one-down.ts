@@ -122,7 +122,9 @@ export async function runLongest(
 ): Promise<void> {
   for (const name of ['killed', 'frozen', 'two-of-seven']) {
     const chosen = { ...CASES[name]!, isMeasuredAtOnce: true }
-    const results = await alternate(rounds, (build) => measure(chosen, rate, seconds, build))
+    // A closed connection is noticed at once, also if it is new.
+    const length = name === 'frozen' ? seconds : Math.ceil(seconds / 3)
+    const results = await alternate(rounds, (build) => measure(chosen, rate, length, build))
     createComparer(report, `one-down.${name}`, results).figure(
       'longest',
       'ms',

@@ -32,7 +32,7 @@ describe('the threads that verify ballots', () => {
       calls.flatMap((all) =>
         all === 'busy' ? [] : all.map((one) => `${one.verdict.ok} ${one.accelerator}`),
       ),
-      ['true right', 'true wrong', 'true none', 'true none', 'true right'],
+      ['true right', 'true wrong', 'true wrong', 'true right', 'true right'],
     )
   })
 

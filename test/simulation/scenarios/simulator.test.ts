@@ -55,7 +55,7 @@ describe('the simulator', () => {
   })
 
   it('violates nothing where validators join, leave and rotate keys', async () => {
-    const seeds = byDepth({ from: 15, count: 1 }, { from: 1, count: 4 })
+    const seeds = byDepth({ from: 3, count: 2 }, { from: 1, count: 4 })
     const { changes } = await passes(seeds, '--profile', 'membership')
     assert.ok(changes.inForce >= 3 && changes.decided > changes.inForce, JSON.stringify(changes))
   })

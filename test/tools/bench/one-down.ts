@@ -121,7 +121,7 @@ export async function runLongest(
   { rate, seconds, rounds }: BenchOptions,
 ): Promise<void> {
   for (const name of ['killed', 'frozen', 'two-of-seven']) {
-    const chosen = { ...CASES[name]!, isMeasuredAtOnce: true }
+    const chosen: Case = { ...CASES[name]!, isMeasuredAtOnce: true }
     // A closed connection is noticed at once, also if it is new.
     const length = name === 'frozen' ? seconds : Math.ceil(seconds / 3)
     const results = await alternate(rounds, (build) => measure(chosen, rate, length, build))

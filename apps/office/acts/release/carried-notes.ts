@@ -78,7 +78,7 @@ export async function noteCarried(
   await saveNote(session, 'carried', [uuid, ...keys, ...Array<string>(earlier.settled).fill('-'), COUNTS])
 }
 
-/** Whether a voter whom a copy's roll lacks can have got a code since: a spare, or one for the next copy. */
+/** Whether a voter who is missing from a copy's roll may now have a spare, or a code for the next copy. */
 export function mayHaveRejoined(copy: ElectionRecord): boolean {
   return hasAdditions(copy) || hasEndedWithoutResult(copy)
 }

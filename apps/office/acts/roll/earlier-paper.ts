@@ -48,7 +48,7 @@ export interface SettledRollInput extends RollInput, Pick<CarryFiles, 'paperList
 }
 
 export interface SettledRollPlan extends RollPlan {
-  /** Undefined if nobody can have voted on paper before a correction. */
+  /** Undefined if no paper ballot can be older than a correction. */
   readonly earlier: (CarriedStrikes & { readonly register: string }) | 'void' | undefined
 }
 

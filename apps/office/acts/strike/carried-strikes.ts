@@ -203,7 +203,7 @@ export async function fetchCarriedStrikes(
   }
 }
 
-/** Whether a person whom a copy's registers lack has no code for it, or for a later copy. */
+/** Whether a copy's registers list every person with a code for it, or for a later copy. */
 function showsAllVoters({ isWhole, record }: StrikeKeys, strangers: readonly ListedPerson[]): boolean {
   return isWhole && strangers.length === 0 && !mayHaveRejoined(record)
 }

@@ -106,6 +106,8 @@ export const MAX_VALIDATOR_KEYS = 256
  * again.
  */
 export const MAX_LIGHT_BLOCKS = 64
+/** Maximum bytes of the name of a piece of a state. It holds a few numbers and a key. */
+export const MAX_PIECE_NAME_BYTES = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------------
 /**

@@ -9,6 +9,7 @@ import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
 import * as queries from './messages/queries.ts'
+import { SNAPSHOT_REQUEST } from './messages/snapshot.ts'
 import { IDS, OUTCOMES } from './messages/transactions.ts'
 import { CAST_REQUEST, CHANGES, VOTER_REQUEST, WATCH_REQUEST } from './messages/voting.ts'
 import type { Protocol } from './types.ts'
@@ -89,6 +90,12 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     blocks.CERTIFIED_BLOCK.maxBytes,
     limits.MAX_BLOCKS_PER_REQUEST,
   ),
+  'keep-state': createAtomicResponseLimits(blocks.LIGHT_REQUEST.maxBytes, queries.HEIGHTS.maxBytes),
+  // The largest piece is an election's record. The lists of an ended election are first loaded from disk.
+  snapshot: createAtomicResponseLimits(SNAPSHOT_REQUEST.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+    ...FEW_STREAMS,
+    idleMs: 30_000,
+  }),
   transactions: createListResponseLimits(
     IDS.maxBytes,
     limits.MAX_TRANSACTION_BYTES,

@@ -16,6 +16,8 @@ export type Protocol =
   | 'around'
   | 'prepared'
   | 'blocks'
+  | 'keep-state'
+  | 'snapshot'
   | 'transactions'
   | 'offered'
   | 'submit'

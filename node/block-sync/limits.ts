@@ -34,6 +34,11 @@ export const STATUS_SILENCE_MS = 30_000
 export const STATUS_TIMEOUT_MS = 2000
 /** How long the node waits for each block that it has requested from a peer. */
 export const BLOCKS_TIMEOUT_MS = 10_000
+/**
+ * How long the node waits for a piece of a state. The largest has 33 MiB, and takes this long at 1 Mbit/s. The
+ * transport gives up sooner on a silent peer.
+ */
+export const PIECE_TIMEOUT_MS = 300_000
 /** How long the node waits for a missing block to arrive by gossip before it requests the block. */
 export const SYNC_GRACE_MS = 300
 /** Maximum number of blocks in one request. It must not exceed the limit of the `blocks` protocol. */

@@ -159,6 +159,16 @@ export function gossip(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'request for a piece of a state',
+        covers: 'network/messages/snapshot.ts decodeSnapshotRequest',
+        form: 'bytes',
+        samples: [network.encodeSnapshotRequest({ height: 7, piece: Uint8Array.of(1, 2, 3) })],
+      },
+      network.decodeSnapshotRequest,
+      network.encodeSnapshotRequest,
+    ),
+    ofBytes(
+      {
         name: 'relayed height',
         covers: 'network/messages/blocks.ts decodeRelayed',
         form: 'bytes',

@@ -54,6 +54,8 @@ export const BUCKET = {
   idPage: 16,
   /** nothing -> location of the next height's candidate, if it has one (`segments.ts`) */
   candidate: 17,
+  /** id of an election or a file that is erased (32 bytes) -> nothing (`erased-subjects.ts`) */
+  erased: 22,
 } as const
 
 export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]

@@ -5,6 +5,7 @@
 
 export { loadLastHeight, openChainStore } from './chain-store.ts'
 export { type GuardPaths, prepareDoubleSignGuards } from './double-sign-guards.ts'
+export { loadErasedSubjects } from './erased-subjects.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openAppendOnlyFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, systemFiles } from './files.ts'

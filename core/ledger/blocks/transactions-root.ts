@@ -8,10 +8,9 @@
  * three times as fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { appendTo, assert, splitBytes } from '../../base/index.ts'
+import { appendTo, assert } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { ROOT_WORDS } from '../trees/list-nodes.ts'
-import { buildListBranch, buildListFromValues } from '../trees/list-tree.ts'
 import { encodeSszLengthChunk, hashLevel, hashPair, isProvedInList, ROOT_BYTES } from '../trees/merkle.ts'
 
 /** The depth of one transaction's Merkle tree, and the depth of the tree of a block's transactions. */
@@ -35,12 +34,6 @@ export interface TransactionProof {
   readonly branch: readonly Uint8Array[]
 }
 
-export function proveTransaction(transactions: readonly Uint8Array[], index: number): TransactionProof {
-  const roots = splitBytes(computeTransactionRoots(transactions), ROOT_BYTES)
-  const branch = buildListBranch(buildListFromValues(LIST_DEPTH, roots), index)
-  return { transaction: transactions[index]!, index, branch }
-}
-
 /** Whether the block with this root of transactions has the proof's transaction. */
 export function isTransactionProved(
   root: Uint8Array,
@@ -57,7 +50,7 @@ const WORDS = /* @__PURE__ */ new Int32Array(NODES.buffer)
  * Computes the root of each transaction. Transactions of equal length, such as the ballots of one election,
  * are hashed together.
  */
-function computeTransactionRoots(transactions: readonly Uint8Array[]): Uint8Array {
+export function computeTransactionRoots(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
   for (let index = 0; index < transactions.length; index++)
     appendTo(byLength, transactions[index]!.length, index)

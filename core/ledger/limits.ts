@@ -212,6 +212,8 @@ export const MAX_EXTRA_DEPTH = 32
 export const MAX_NUMBERS = 30
 /** Maximum size of one part of a shuffle or a decryption: enough for a shuffle of 1,000 ciphertexts. */
 export const MAX_MIXING_PART_BYTES = 245_760
+/** Maximum size of a shuffle or decryption that blocks verify. A shuffle takes 224 bytes for each ciphertext. */
+export const MAX_MIXNET_OUTPUT_BYTES: number = 256 * MAX_MIXED
 /**
  * How long a trustee may take to shuffle, per ciphertext. This is enough to verify and shuffle one ciphertext
  * on a slow machine.
@@ -492,6 +494,13 @@ export const MAX_SMALL_PROOF_BYTES = 65_536
 export const MAX_PROVED_VOTERS = 64
 /** Maximum bytes of that proof: the election's outline, and at most 1.5 KiB for each credential. */
 export const MAX_VOTERS_PROOF_BYTES: number = MAX_SMALL_PROOF_BYTES + 1536 * MAX_PROVED_VOTERS
+
+/** Depth of the subtree that a snapshot's piece has of a list: 1,024 values, which are a page in memory. */
+export const PIECE_DEPTH = 10
+/** Depth of the subtree in a snapshot's piece of a board: 8,192 ballots, whose voters fill a page of their list. */
+export const BOARD_PIECE_DEPTH = 13
+/** Maximum size of a piece of a snapshot: the largest record with its ceremony. Few pieces reach 1 MiB. */
+export const MAX_SNAPSHOT_PIECE_BYTES: number = MAX_ELECTION_PROOF_BYTES
 
 /** Bytes that a block reserves for its header. */
 export const BLOCK_OVERHEAD_BYTES = 256

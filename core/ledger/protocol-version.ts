@@ -42,6 +42,8 @@ interface Version {
   readonly hasRotations?: boolean
   /** Whether budgets can have limits, points, packed ballots and the funding rules of cities. */
   readonly hasCityBudgets?: boolean
+  /** Whether the state root covers all that execution reads, so that a node can fetch a state. */
+  readonly hasSnapshots?: boolean
   /** Present if the network rests while nothing is due (blocks/idle.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -71,7 +73,7 @@ export const VERSIONS: readonly Version[] = [
   VERSION_4,
   { ...VERSION_4, hasEndings: true },
   VERSION_6,
-  { ...VERSION_6, hasSecrecy: true, hasRotations: true, hasCityBudgets: true },
+  { ...VERSION_6, hasSecrecy: true, hasRotations: true, hasCityBudgets: true, hasSnapshots: true },
 ]
 
 assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
@@ -116,6 +118,8 @@ const BLOCK_RULES = {
   moreAmendments: 'hasReconciliation',
   /** A trustee's change can be a rotation, and a draft may name a decided key before it takes office. */
   rotations: 'hasRotations',
+  /** Each election whose lists a block can read has a `votersRoot` (state/voters-root.ts). */
+  snapshots: 'hasSnapshots',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */

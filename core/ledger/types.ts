@@ -237,6 +237,11 @@ export interface ElectionRecord {
   readonly unstrikes?: readonly MadeUnstrike[]
   /** Present if the election was drafted under protocol version 7 or later. */
   readonly secrecy?: Secrecy
+  /**
+   * Root of the list that has each ballot's voter (state/voter-indexes.ts). Missing if no block of protocol
+   * version 7 or later could read the election's lists.
+   */
+  readonly votersRoot?: Uint8Array
 }
 
 /**

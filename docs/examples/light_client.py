@@ -83,7 +83,7 @@ CERTIFICATE = Container(height=U64, round=U32, blockId=HASH,
                         signatures=List(Container(validator=U16, signature=Fixed(64, bytes)), 300))
 LIGHT_BLOCK = Container(header=BYTES, certificate=BYTES, validators=KEYS, nextValidators=KEYS)
 ANSWER = Container(head=Container(header=BYTES, certificate=BYTES), proof=BYTES)
-OUTLINE = Option(Container(roots=List(HASH, 33), draftRoots=List(HASH, 13), values=List(BYTES, 46), index=U32,
+OUTLINE = Option(Container(roots=List(HASH, 64), draftRoots=List(HASH, 13), values=List(BYTES, 77), index=U32,
                            branch=List(HASH, 24)))
 SUMMARY_PROOF = Container(outline=OUTLINE, absence=BYTES)
 ELECTION_PROOF = Container(record=Option(Container(record=BYTES, index=U32, branch=BYTES)), ceremony=BYTES,
@@ -199,7 +199,7 @@ def verify_result(chain, url, uuid):
     # The outline proves the root of each field, so the other fields of the record can stay encoded.
     proof = ELECTION_PROOF.decode(ANSWER.decode(chain.ask(url, "election/2", uuid.encode())[0]).proof)
     record = proof.record[0].record
-    fields = split(record, RECORD_FIELDS + [BYTES] * min(14, (number(record[:4]) - 217) // 4))
+    fields = split(record, RECORD_FIELDS + [BYTES] * min(45, (number(record[:4]) - 217) // 4))
     counts = proved(COUNTS, fields[17], outline.roots[17], "result")[0]
     return {"election": uuid, "counts": counts, "isSealed": is_sealed(outline, 11)}
 

@@ -52,6 +52,7 @@ import {
   withChangedElections,
   withOfficerRoots,
 } from '../state/state.ts'
+import { addVotersRoots } from '../state/voters-root.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import { type ApplyContext, isRecordOnlyKind } from '../transactions/kind.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
@@ -87,6 +88,7 @@ export function openBlockWorkspace(state: State, time: number, inputs: Execution
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
   const governed = withOfficerRoots(advanceGovernance(state, log), state.head.height + 2)
   const touched: BlockWorkspace['touched'] = advanceElections(state, moment, log)
+  addVotersRoots(state, touched)
 
   const workspace: BlockWorkspace = {
     state: governed,
@@ -184,6 +186,7 @@ export function closeBlockWorkspace(workspace: BlockWorkspace): State {
   computeMerkleListRoots(
     loaded.filter(({ record }) => record.mixing).map(({ numbersHashes }) => numbersHashes),
   )
+  computeMerkleListRoots(loaded.filter(({ record }) => record.votersRoot).map(({ voters }) => voters))
   const updated = changed.map(updateRoots)
 
   for (const election of updated)

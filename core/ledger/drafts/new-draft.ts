@@ -21,6 +21,7 @@ import type { FindElection } from '../state/election-state.ts'
 import { createDraftElectionState, updateRoots, withElectionRecordFields } from '../state/election-state.ts'
 import { encodeCeremonyDbKey, encodeCompanionDbKey } from '../state/image.ts'
 import { isKeyAmongParties, nextGenesisOf, type State, withElection } from '../state/state.ts'
+import { withVotersRoot } from '../state/voters-root.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
@@ -142,7 +143,8 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
     : undefined
   const secrecy = applies('secrecy', block) ? { acceptingSeats: [] } : undefined
   const fields = present({ safeguards, companion, pieces, course, ending, reconciliation, secrecy })
-  const election = updateRoots(withElectionRecordFields(drafted, fields))
+  const recorded = withElectionRecordFields(drafted, fields)
+  const election = updateRoots(applies('snapshots', block) ? withVotersRoot(recorded) : recorded)
 
   if (companion !== undefined) block.log.put(encodeCompanionDbKey(index), utf8(companion))
   block.log.put(encodeCeremonyDbKey(index), encodeCeremony(election.ceremony))

@@ -16,7 +16,7 @@ import { NO_NUMBERS, withVoterCiphertexts } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { unpackVoterCiphertexts } from '../state/image.ts'
 import type { StoredRoll } from '../state/roll.ts'
-import type { Mixing } from '../types.ts'
+import type { ElectionRecord, Mixing } from '../types.ts'
 import { type ElectionParts, requireUndamaged, throwDamagedState } from './image-parts.ts'
 import { buildListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
@@ -56,15 +56,20 @@ export function* rebuildVoterMixnetCiphertexts(
   return { numbers: table, numbersHashes }
 }
 
+/** Returns a record's `mixing` if the state stores its shuffles and decryptions. */
+export function findStoredMixing(record: ElectionRecord): Mixing | undefined {
+  return hasFinalTally(record) && record.review === undefined ? record.mixing : undefined
+}
+
 /** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
 export function* rebuildMixnet(
   election: ElectionState,
   { mixed, parts }: ElectionParts,
 ): SlicedWork<ElectionState> {
   const { record, tally } = election
-  const { mixing, draft, decryptions, voted } = record
-  const isMixed = mixing !== undefined && hasFinalTally(record) && record.review === undefined
-  if (!isMixed || tally === undefined) {
+  const { draft, decryptions, voted } = record
+  const mixing = findStoredMixing(record)
+  if (mixing === undefined || tally === undefined) {
     if (mixed.size > 0 || parts.size > 0) throwDamagedState('there are shuffles of no mixnet')
     return election
   }

@@ -214,6 +214,7 @@ export const RECORD_FIELDS: ssz.SszFields<AnnexedRecord> = {
   reconciliation: ssz.optional(RECONCILIATION),
   unstrikes: ssz.optional(UNSTRIKES),
   secrecy: ssz.optional(SECRECY),
+  votersRoot: ssz.optional(ssz.BYTES32),
 }
 
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
@@ -237,6 +238,7 @@ type LaterField =
   | 'reconciliation'
   | 'unstrikes'
   | 'secrecy'
+  | 'votersRoot'
 
 /** Counts the fields in a record's encoding. */
 export function countEncodedRecordFields(record: Pick<AnnexedRecord, LaterField>): number {

@@ -18,13 +18,20 @@ export interface Turnout extends Pick<ElectionRecord, TopLevelField> {
   readonly minute: number
   readonly minuteFrom: number
   readonly numbersRoot: Uint8Array
+  /** Encoded only if the record has it, so that other turnouts keep the bytes of older releases. */
+  readonly votersRoot?: Uint8Array
 }
 
-export const turnoutCodec: ssz.SszCodec<Turnout> = /* @__PURE__ */ createTurnoutCodec()
+/** The first byte of a turnout without `votersRoot`: the offset of `board`. */
+const SHORT_OFFSET = 164
 
-function createTurnoutCodec(): ssz.SszCodec<Turnout> {
+type TurnoutCodec = Omit<ssz.SszCodec<Turnout>, 'root'>
+
+export const turnoutCodec: TurnoutCodec = /* @__PURE__ */ createTurnoutCodec()
+
+function createTurnoutCodec(): TurnoutCodec {
   const { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally } = RECORD_FIELDS
-  return recordCodec<Turnout>(MAX_RECORD_BYTES, {
+  const fields: ssz.SszFields<Omit<Turnout, 'votersRoot'>> = {
     board,
     ballotsRoot,
     ballots,
@@ -36,7 +43,16 @@ function createTurnoutCodec(): ssz.SszCodec<Turnout> {
     minute: ssz.UINT64,
     minuteFrom: ssz.UINT32,
     numbersRoot: ssz.BYTES32,
+  }
+  const short = recordCodec<Omit<Turnout, 'votersRoot'>>(MAX_RECORD_BYTES, fields)
+  const long = recordCodec<Turnout>(MAX_RECORD_BYTES, {
+    ...fields,
+    votersRoot: ssz.BYTES32 as ssz.SszSchema<Uint8Array | undefined>,
   })
+  return {
+    encode: (turnout) => (turnout.votersRoot ? long : short).encode(turnout),
+    decode: (bytes) => (bytes[0] === SHORT_OFFSET ? short : long).decode(bytes),
+  }
 }
 
 /** Returns the turnout of an election that has opened. */
@@ -52,9 +68,10 @@ export function turnoutFieldsOf(record: ElectionRecord): Turnout {
     tally,
     safeguards,
     mixing,
+    votersRoot,
   } = record
   assert(board !== undefined && tally !== undefined, 'an open election has a board and a tally')
-  return {
+  const turnout = {
     board,
     ballotsRoot,
     ballots,
@@ -67,6 +84,7 @@ export function turnoutFieldsOf(record: ElectionRecord): Turnout {
     minuteFrom: safeguards?.minuteFrom ?? 0,
     numbersRoot: mixing?.numbersRoot ?? ZERO_ROOT,
   }
+  return votersRoot === undefined ? turnout : copyWith<Turnout>(turnout, { votersRoot })
 }
 
 export function withTurnoutFields(

@@ -22,14 +22,23 @@ import { electionRecord, findElectionEntry, type State } from './state.ts'
 
 /** Whether no later block can read or change an election's lists. */
 export function canEvictElectionLists(state: State, entry: ElectionEntry): boolean {
+  return !canReadElectionLists(entry, state.head.time, (uuid) => electionRecord(state, uuid))
+}
+
+/** Whether a block after `time` can read an election's lists. `find` is asked only about an exchange's election. */
+export function canReadElectionLists(
+  entry: ElectionEntry,
+  time: number,
+  find: (uuid: string) => Pick<ElectionRecord, 'phase'> | undefined,
+): boolean {
   const brief = summariseElection(entry)
   const isSealed = brief.status === 'tallied' && brief.voted === 0 && brief.ballots > 0
-  if (isSealed && canOpenOnlineBallots(entry.record, state.head.time)) return false
-  if (!brief.isExchange || !hasResult(brief)) return hasEnded(brief)
+  if (isSealed && canOpenOnlineBallots(entry.record, time)) return true
+  if (!brief.isExchange || !hasResult(brief)) return !hasEnded(brief)
 
   const exchange = exchangeIn(entry.record.draft.questions)
   assert(exchange !== undefined, 'an exchange names its election')
-  return hasEnded(electionRecord(state, exchange.election))
+  return !hasEnded(find(exchange.election))
 }
 
 /** Whether this election exists, and the state lacks its lists. */

@@ -26,8 +26,8 @@
  *   q <election: 4> <position: 4>               the encrypted rankings and grades in the ballots of that `b`:
  *                                               their size (4), then for each voter the index on the roll (4)
  *                                               and the ciphertexts. A voter's last ones count
- *   n <election: 4> <index: 4>                  the same for one voter, as releases up to 0.10 wrote it. Each
- *                                               `q` is later
+ *   n <election: 4> <index: 4>                  the same for one voter, from a snapshot or a release up to
+ *                                               0.10. Each `q` is later
  *   p <election: 4> <trustee: 4> <part: 4>      one part of a trustee's incomplete shuffle or decryption
  *   m <election: 4> <number: 4>                 the shuffles and then the decryptions, numbered from 0; only
  *                                               if ballots are shuffled
@@ -90,6 +90,7 @@ export const encodeRollChunkDbKey: EncodeDbKey<[election: number, registrar: Uin
 export const encodeBoardDbKey: EncodeDbKey<[election: number, position: number]> = keysOfKind('b')
 export const encodeStrikeDbKey: EncodeDbKey<[election: number, rollIndex: number]> = keysOfKind('s')
 export const encodeCiphertextsDbKey: EncodeDbKey<[election: number, position: number]> = keysOfKind('q')
+export const encodeVoterCiphertextsDbKey: EncodeDbKey<[election: number, rollIndex: number]> = keysOfKind('n')
 export const encodeMixingPartDbKey: EncodeDbKey<[election: number, owner: number, part: number]> =
   keysOfKind('p')
 export const encodeMixnetOutputDbKey: EncodeDbKey<[election: number, number: number]> = keysOfKind('m')

@@ -58,6 +58,9 @@ export function emptyTicketBook(): TicketBook {
   }
 }
 
+/** Maximum size of an encoded entry: its small fields, and a signature of each registrar. */
+export const MAX_NAMED_TICKET_BYTES: number = 64 + 33 * MAX_REGISTRARS
+
 const STATUSES: readonly TicketStatus[] = ['named', 'waiting', 'absent', 'opened']
 let codecs: Readonly<Record<'short' | 'long', ssz.SszCodec<NamedTicket>>> | undefined
 
@@ -81,12 +84,11 @@ function selectTicketCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
       lapsesAt: ssz.UINT64,
       successions: ssz.UINT8,
     })
-    const maxBytes = 64 + 33 * MAX_REGISTRARS
     codecs = {
-      short: recordCodec<Omit<NamedTicket, 'waiting'>>(maxBytes, fields),
+      short: recordCodec<Omit<NamedTicket, 'waiting'>>(MAX_NAMED_TICKET_BYTES, fields),
       long: ssz.codecOf(
         ssz.container<Required<NamedTicket>>({ ...fields, waiting }) as ssz.SszSchema<NamedTicket>,
-        maxBytes,
+        MAX_NAMED_TICKET_BYTES,
       ),
     }
   }

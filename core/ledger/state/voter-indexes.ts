@@ -1,7 +1,7 @@
 /**
  * Maps each ballot's position on a board to its voter's index on the roll. The map is a `ListTree` with eight
- * indexes packed into each 32-byte value, so it takes only slightly more than four bytes per ballot. It is
- * never hashed, because it can be derived from the ballots.
+ * indexes packed into each 32-byte value, so it takes only slightly more than four bytes per ballot. From
+ * protocol version 7 on, the election's record has its root (voters-root.ts).
  */
 import { BOARD_DEPTH } from '../limits.ts'
 import {
@@ -13,8 +13,9 @@ import {
 } from '../trees/list-tree.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 
-const INDEXES = 8
-const INDEXES_DEPTH = 3
+/** Each value of the list has 2^3 indexes. */
+export const INDEXES_DEPTH = 3
+const INDEXES: number = 2 ** INDEXES_DEPTH
 const INDEX_BYTES: number = ROOT_BYTES / INDEXES
 
 /**

@@ -13,7 +13,7 @@ import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert, groupBy } from '../../base/index.ts'
 import { copyHashedNode, HASHED, HASHED_WORDS, hashTrees, NodeWithRoot, ROOT_WORDS } from './list-nodes.ts'
 import { GROUP_DEPTH, type ListChanges, ListPage, PAGE_DEPTH } from './list-page.ts'
-import { encodeSszLengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+import { encodeSszLengthChunk, hashLevels, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
 const MAX_DEPTH = 31
@@ -293,6 +293,21 @@ export function buildListBranch(list: ListTree, index: number): readonly Uint8Ar
     (tree as ListPage | undefined)?.buildBranch(index) ??
     Array.from({ length: level }, (_, i) => hashSubtree(undefined, i))
   return [...lowerSiblings, ...upperSiblings.reverse(), encodeSszLengthChunk(list.length)]
+}
+
+/** Returns the root of subtree `number` among those with 2^level values. `level` is at least that of a page. */
+export function hashListSubtree(list: ListTree, level: number, number: number): Uint8Array {
+  const first = number * 2 ** level
+  assert(level >= PAGE_DEPTH && first < list.length, 'a subtree has whole pages, and lies inside its list')
+
+  let { tree } = list
+  let height = computeListTreeHeight(list)
+  while (height > level) {
+    height -= 1
+    tree = tree && selectChildTowardsIndex(tree as ListBranch, first, height)
+  }
+
+  return hashLevels(hashSubtree(tree, height), height, level)
 }
 
 /** Returns the values from index `from` to just before `to`, without those that are undefined. */

@@ -32,6 +32,15 @@ export function hashLevel(nodes: Uint8Array, level: number): Uint8Array {
   return parents
 }
 
+/** Computes the node on level `to` above packed `nodes` on level `from`. All further nodes are zero subtrees. */
+export function hashLevels(nodes: Uint8Array, from: number, to: number): Uint8Array {
+  if (nodes.length === 0) return zeroHash(to).slice()
+
+  let parents = nodes
+  for (let level = from; level < to; level++) parents = hashLevel(parents, level)
+  return parents
+}
+
 /** Returns the chunk that SSZ mixes into the root of a list: its length as 32 little-endian bytes. */
 export function encodeSszLengthChunk(length: number): Uint8Array {
   const chunk = new Uint8Array(ROOT_BYTES)

@@ -106,8 +106,10 @@ export const MAX_VALIDATOR_KEYS = 256
  * again.
  */
 export const MAX_LIGHT_BLOCKS = 64
-/** Maximum bytes of the name of a piece of a state. It holds a few numbers and a key. */
-export const MAX_PIECE_NAME_BYTES = 256
+/** Maximum bytes of the name of a piece of a state. It holds a few numbers. */
+export const MAX_PIECE_NAME_BYTES = 32
+/** Maximum number of pieces in one request. Most have a few kilobytes, and an old network has thousands. */
+export const MAX_PIECES_PER_REQUEST = 64
 
 // ---- connections ----------------------------------------------------------------------------------------------------------
 /**

@@ -9,7 +9,7 @@ import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
 import * as queries from './messages/queries.ts'
-import { SNAPSHOT_REQUEST } from './messages/snapshot.ts'
+import { PIECES_REQUEST } from './messages/snapshot.ts'
 import { IDS, OUTCOMES } from './messages/transactions.ts'
 import { CAST_REQUEST, CHANGES, VOTER_REQUEST, WATCH_REQUEST } from './messages/voting.ts'
 import type { Protocol } from './types.ts'
@@ -92,10 +92,14 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   ),
   'keep-state': createAtomicResponseLimits(blocks.LIGHT_REQUEST.maxBytes, queries.HEIGHTS.maxBytes),
   // The largest piece is an election's record. The lists of an ended election are first loaded from disk.
-  snapshot: createAtomicResponseLimits(SNAPSHOT_REQUEST.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
-    ...FEW_STREAMS,
-    idleMs: 30_000,
-  }),
+  snapshot: createListResponseLimits(
+    PIECES_REQUEST.maxBytes,
+    queries.CERTIFIED_RESPONSE.maxBytes,
+    limits.MAX_PIECES_PER_REQUEST,
+    {
+      responseBytes: queries.CERTIFIED_RESPONSE.maxBytes + MIB,
+    },
+  ),
   transactions: createListResponseLimits(
     IDS.maxBytes,
     limits.MAX_TRANSACTION_BYTES,

@@ -1,31 +1,25 @@
-/** Requests a piece of a state from a peer. */
-
-import type { Protocol } from '../../network/index.ts'
-import {
-  encodeSnapshotRequest,
-  NetworkError,
-  type PeerName,
-  type SnapshotRequest,
-} from '../../network/index.ts'
+/** Requests pieces of a state from a peer. */
+import { encodeSnapshotRequest, type SnapshotRequest } from '../../core/ledger/index.ts'
+import { encodePiecesRequest, NetworkError, type PeerName, type Protocol } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { PIECE_TIMEOUT_MS } from './limits.ts'
 
 type Dependencies = Pick<CommonDependencies, 'transport' | 'clock'>
 
-/** Returns the unverified piece, or undefined if the peer refuses, stalls or is gone. */
-export async function fetchSnapshotPiece(
+/**
+ * Returns the first few of at most `MAX_PIECES_PER_REQUEST` pieces, unverified and in order. Returns none if the
+ * peer refuses, stalls or is gone.
+ */
+export async function fetchSnapshotPieces(
   peer: PeerName,
-  request: SnapshotRequest,
+  { height, pieces }: { readonly height: number; readonly pieces: readonly SnapshotRequest[] },
   dependencies: Dependencies,
   signal: AbortSignal,
-): Promise<Uint8Array | undefined> {
-  const query = {
-    protocol: 'snapshot',
-    request: encodeSnapshotRequest(request),
-    timeoutMs: PIECE_TIMEOUT_MS,
-  } as const
-  return (await fetchResponse(peer, query, dependencies, signal))?.[0]
+): Promise<readonly Uint8Array[]> {
+  const request = encodePiecesRequest({ height, pieces: pieces.map((piece) => encodeSnapshotRequest(piece)) })
+  const query = { protocol: 'snapshot', request, timeoutMs: PIECE_TIMEOUT_MS } as const
+  return (await fetchResponse(peer, query, dependencies, signal))?.slice(0, pieces.length) ?? []
 }
 
 /** Returns the chunks of a whole response, or undefined if the peer refuses, stalls or is gone. */

@@ -46,6 +46,7 @@ import { streamLeftOutBallots } from './left-out.ts'
 import { streamLightBlocks } from './light-blocks.ts'
 import { streamTransactionBatches } from './offered.ts'
 import { createEnvelopeRelayHandler, createRelayHandler, type RelayDependencies } from './relay.ts'
+import { serveSnapshots } from './snapshots.ts'
 import { createElectionWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
@@ -75,6 +76,7 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
   serveEventProofs(transport, dependencies)
   serveBlocksAndTransactions(dependencies)
   serveNodeQueries(dependencies)
+  serveSnapshots(dependencies)
 
   const loadVoterProofs: WatchDependencies['loadVoterProofs'] = (voter, host) =>
     chain.loadStateWithElection(voter.uuid, host).then(

@@ -159,13 +159,13 @@ export function gossip(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
-        name: 'request for a piece of a state',
-        covers: 'network/messages/snapshot.ts decodeSnapshotRequest',
+        name: 'request for pieces of a state',
+        covers: 'network/messages/snapshot.ts decodePiecesRequest',
         form: 'bytes',
-        samples: [network.encodeSnapshotRequest({ height: 7, piece: Uint8Array.of(1, 2, 3) })],
+        samples: [network.encodePiecesRequest({ height: 7, pieces: [Uint8Array.of(1, 2, 3)] })],
       },
-      network.decodeSnapshotRequest,
-      network.encodeSnapshotRequest,
+      network.decodePiecesRequest,
+      network.encodePiecesRequest,
     ),
     ofBytes(
       {

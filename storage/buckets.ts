@@ -56,6 +56,16 @@ export const BUCKET = {
   candidate: 17,
   /** id of an election or a file that is erased (32 bytes) -> nothing (`erased-subjects.ts`) */
   erased: 22,
+  /** first height of a gap (8 bytes) -> its last height (8 bytes); see `missing-history.ts` */
+  gap: 18,
+  /** number of an election whose lists the saved state lacks (4 bytes) -> nothing */
+  missingLists: 19,
+  /** height in a gap (8 bytes) -> its header and certificate, for light clients */
+  header: 20,
+  /** key of a piece of an unfinished state sync -> its value (`staging.ts`) */
+  staged: 21,
+  /** nothing -> height of the last state that a state sync has installed (8 bytes); absent if there is none */
+  installed: 22,
 } as const
 
 export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]

@@ -4,8 +4,8 @@
  * the state after the last block. One batch commits a height, so after a crash it is either complete or absent.
  *
  * The store treats blocks, certificates and state changes as opaque bytes, so the caller must have verified
- * them. On opening, the store checks the schema version and the network id. It allows no gaps between
- * heights, and fails with the code `damaged` if a required entry is missing.
+ * them. On opening, the store checks the schema version and the network id. Only a state sync leaves a gap
+ * between heights (`missing-history.ts`). If any other entry is missing, the store fails with the code `damaged`.
  *
  * If its log is damaged, LevelDB can lose the last writes without reporting an error. The node therefore
  * checks the root of the stored state when it starts.
@@ -42,12 +42,23 @@ import {
   migrateDatabaseSchema,
   OLDEST_SCHEMA,
 } from './migrations.ts'
+import {
+  addMissingHistory,
+  buildHeaderKey,
+  findGap,
+  loadMissingHistory,
+  withBlocksFilled,
+} from './missing-history.ts'
 import { type BlockRecord, buildLocationKey, type RecordLocation, Segments } from './segments.ts'
+import { createStaging } from './staging.ts'
 import type {
   ChainDatabase,
   ChainStore,
   Database,
   FinalisedHeight,
+  IndexedBlock,
+  MissingHistory,
+  Staging,
   StateChange,
   StateRange,
   TransactionLocation,
@@ -60,6 +71,22 @@ const VERIFIED_KEY = buildBucketKey(BUCKET.proofsVerified)
 /** Greater than every encoded height, because no height begins with the byte 255. */
 const AFTER_ALL_HEIGHTS: Uint8Array = Uint8Array.of(255)
 
+/** The parts of a store, for work that rewrites its history. They may be used only until that work ends. */
+export interface StoreParts {
+  readonly database: ChainDatabase
+  readonly segments: Segments
+  readonly index: IdIndex
+  /** The location of the next height's candidate, whose record must stay. */
+  readonly candidate: RecordLocation | undefined
+  /** Writes records, and then the batch with the digest. `replaced` has the history's keys that it may overwrite. */
+  commit<T>(batch: HistoryBatch, replaced: readonly Uint8Array[], writeRecords: () => Promise<T>): Promise<T>
+}
+
+export interface RewritableChainStore extends ChainStore {
+  /** Runs work while nothing else writes to the store. Commits wait for it, so it must be short. */
+  rewrite<T>(work: (parts: StoreParts) => Promise<T>): Promise<T>
+}
+
 /**
  * Opens the chain store, which takes ownership of the database. If `upgrade` is given, a database from an
  * older release is migrated first (`migrations.ts`).
@@ -68,7 +95,7 @@ export async function openChainStore(
   database: ChainDatabase,
   networkId: Uint8Array,
   upgrade?: MigrationHooks,
-): Promise<ChainStore> {
+): Promise<RewritableChainStore> {
   assert(networkId.length === ID_BYTES, 'a network id has 32 bytes')
 
   if (await isDatabaseEmpty(database)) {
@@ -108,6 +135,8 @@ export async function openChainStore(
     height,
     verifiedTo,
     digest: await loadHistoryDigest(database),
+    installedHeight: (await loadUint64(database, BUCKET.installed)) ?? 0,
+    missing: await loadMissingHistory(database, height),
   })
   // Check that there is a block at the recorded height, and none above it.
   if (height > 0) await store.loadBlock(height)
@@ -128,7 +157,8 @@ interface Candidate {
   readonly block: Uint8Array
 }
 
-class DatabaseChainStore implements ChainStore {
+class DatabaseChainStore implements RewritableChainStore {
+  readonly staging: Staging
   readonly #database: ChainDatabase
   readonly #segments: Segments
   readonly #index: IdIndex
@@ -136,6 +166,8 @@ class DatabaseChainStore implements ChainStore {
   #height: number
   #verifiedTo: number
   #digest: bigint
+  #missing: MissingHistory
+  #installedHeight: number
   #candidate: Candidate | undefined
   /** Bytes of lost candidates minus those of appended blocks, since opening. */
   #wastedBytes = 0
@@ -149,6 +181,8 @@ class DatabaseChainStore implements ChainStore {
       readonly height: number
       readonly verifiedTo: number
       readonly digest: bigint
+      readonly installedHeight: number
+      readonly missing: MissingHistory
       readonly candidate: Candidate | undefined
     },
   ) {
@@ -158,6 +192,9 @@ class DatabaseChainStore implements ChainStore {
     this.#height = stored.height
     this.#verifiedTo = stored.verifiedTo
     this.#digest = stored.digest
+    this.#missing = stored.missing
+    this.#installedHeight = stored.installedHeight
+    this.staging = createStaging(database)
     this.#candidate = stored.candidate
   }
 
@@ -166,27 +203,49 @@ class DatabaseChainStore implements ChainStore {
   }
 
   async append(...heights: readonly FinalisedHeight[]): Promise<void> {
+    const isConsecutive = heights.every(({ height }, i) => height === this.#height + 1 + i)
+    assert(isConsecutive, 'a height is appended directly after the last one')
+    await this.#advance(heights, new HistoryBatch())
+  }
+
+  async installState(head: FinalisedHeight, lists: ReadonlySet<number>): Promise<void> {
+    assert(head.height > this.#height, 'an installed state is later than the stored one')
+    const skipped = head.height > this.#height + 1 ? [{ from: this.#height + 1, to: head.height - 1 }] : []
+    const batch = new HistoryBatch()
+    batch.put(buildBucketKey(BUCKET.installed), encodeUint64(head.height))
+    await this.#advance([{ ...head, areProofsDeferred: true }], batch, ({ gaps }) => ({
+      gaps: [...gaps, ...skipped],
+      lists,
+    }))
+    this.#installedHeight = head.height
+  }
+
+  installedHeight(): number {
+    return this.#installedHeight
+  }
+
+  /** Stores later heights, and makes the last of them the head. */
+  async #advance(
+    heights: readonly FinalisedHeight[],
+    batch: HistoryBatch,
+    updateMissing?: (missing: MissingHistory) => MissingHistory,
+  ): Promise<void> {
     assert(!this.#isAppending, 'heights are appended one after the other')
 
     let [lastHeight, verifiedTo] = [this.#height, this.#verifiedTo]
     for (const { height, areProofsDeferred = false } of heights) {
-      assert(height === lastHeight + 1, 'a height is appended directly after the last one')
       if (!areProofsDeferred && verifiedTo === lastHeight) verifiedTo = height
       lastHeight = height
     }
     const isVerifiedFurther = verifiedTo > this.#verifiedTo
 
-    const batch = new HistoryBatch()
     batch.put(LAST_HEIGHT_KEY, encodeUint64(lastHeight))
     if (isVerifiedFurther) batch.put(VERIFIED_KEY, encodeUint64(verifiedTo))
-    batch.digestChange = BigInt(heights.length)
-    for (const finalised of heights) addSubjects(batch, finalised)
+    batch.digestChange = BigInt(lastHeight - this.#height)
+    const entries = addToIndexes(batch, heights)
     const replaced = addStateChanges(
       batch,
       heights.flatMap(({ changes }) => changes),
-    )
-    const entries = concatAll(
-      heights.map((one) => encodeEntries(one.height, one.transactionIds, one.otherIds)),
     )
 
     const unwritten = this.#settleCandidate(heights, batch)
@@ -195,13 +254,12 @@ class DatabaseChainStore implements ChainStore {
     this.#isAppending = true
     try {
       await this.#writes.runExclusive(async () => {
-        const finishIndex = await this.#index.append(entries, batch)
-        await this.#commit(batch, replaced, () => this.#segments.append(unwritten.map(toRecord), batch))
-        finishIndex()
+        const missing = updateMissing?.(this.#missing)
+        await this.#write(batch, { records: unwritten.map(toRecord), entries, replaced, missing })
+        if (lastHeight > this.#height) this.#candidate = undefined
+        this.#height = lastHeight
+        if (isVerifiedFurther) this.#verifiedTo = verifiedTo
       })
-      if (lastHeight > this.#height) this.#candidate = undefined
-      this.#height = lastHeight
-      if (isVerifiedFurther) this.#verifiedTo = verifiedTo
     } finally {
       this.#isAppending = false
     }
@@ -212,10 +270,76 @@ class DatabaseChainStore implements ChainStore {
     const [candidate, [next, ...later]] = [this.#candidate, heights]
     if (candidate === undefined || next === undefined) return heights
 
-    const isFinal = equalBytes(candidate.block, next.block)
+    const isFinal = next.height === this.#height + 1 && equalBytes(candidate.block, next.block)
     Segments.settleCandidate(next.height, candidate.location, isFinal ? next.certificate : undefined, batch)
     if (!isFinal) this.#wastedBytes += candidate.block.length
     return isFinal ? later : heights
+  }
+
+  /** Writes a batch with its records, entries of the index, and missing history. The caller holds the lock. */
+  async #write(
+    batch: HistoryBatch,
+    parts: {
+      readonly records?: readonly BlockRecord[]
+      readonly entries?: Uint8Array
+      readonly replaced?: readonly Uint8Array[]
+      readonly missing?: MissingHistory | undefined
+    },
+  ): Promise<void> {
+    const { records = [], entries = NO_VALUE, replaced = [], missing } = parts
+    if (missing !== undefined) addMissingHistory(batch, this.#missing, missing)
+    const finishIndex = await this.#index.append(entries, batch)
+    await this.#commit(batch, replaced, () => this.#segments.append(records, batch))
+    finishIndex()
+    if (missing !== undefined) this.#missing = missing
+  }
+
+  missingHistory(): MissingHistory {
+    return this.#missing
+  }
+
+  async fillBlocks(blocks: readonly IndexedBlock[]): Promise<void> {
+    const heights = blocks.map(({ height }) => height)
+    const batch = new HistoryBatch()
+    for (const height of heights) batch.remove(buildHeaderKey(height))
+    // In ascending order, a scan of the blocks reads the segment forwards.
+    const ascending = blocks.toReversed()
+    const [entries, records] = [addToIndexes(batch, ascending), ascending.map(toRecord)]
+    await this.#writes.runExclusive(() =>
+      this.#write(batch, { records, entries, missing: withBlocksFilled(this.#missing, heights) }),
+    )
+  }
+
+  async fillLists(election: number, changes: readonly StateChange[]): Promise<void> {
+    const batch = new HistoryBatch()
+    const replaced = addStateChanges(batch, changes)
+    await this.#writes.runExclusive(async () => {
+      const lists = new Set(this.#missing.lists)
+      if (lists.delete(election)) await this.#write(batch, { replaced, missing: { ...this.#missing, lists } })
+    })
+  }
+
+  saveHeader(height: number, signedHeader: Uint8Array): Promise<void> {
+    return this.#writes.runExclusive(async () => {
+      if (findGap(this.#missing, height) === undefined) return
+      await this.#database.write([{ type: 'put', key: buildHeaderKey(height), value: signedHeader }])
+    })
+  }
+
+  loadHeader(height: number): Promise<Uint8Array | undefined> {
+    return this.#database.get(buildHeaderKey(height))
+  }
+
+  rewrite<T>(work: (parts: StoreParts) => Promise<T>): Promise<T> {
+    return this.#writes.runExclusive(() =>
+      work({
+        database: this.#database,
+        segments: this.#segments,
+        index: this.#index,
+        candidate: this.#candidate?.location,
+        commit: (batch, replaced, writeRecords) => this.#commit(batch, replaced, writeRecords),
+      }),
+    )
   }
 
   async saveCandidate(block: Uint8Array): Promise<boolean> {
@@ -227,8 +351,9 @@ class DatabaseChainStore implements ChainStore {
 
     const batch = new HistoryBatch()
     const write = () => this.#segments.appendCandidate(this.#height + 1, compressBlock(block), batch)
-    const location = await this.#writes.runExclusive(() => this.#commit(batch, [], write))
-    this.#candidate = { location, block }
+    await this.#writes.runExclusive(async () => {
+      this.#candidate = { location: await this.#commit(batch, [], write), block }
+    })
     return true
   }
 
@@ -274,6 +399,8 @@ class DatabaseChainStore implements ChainStore {
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined> {
     if (!Number.isSafeInteger(height) || height < 1 || height > this.#height) return undefined
+    if (findGap(this.#missing, height) !== undefined)
+      throw new StorageError('lacking', `the node has not fetched block ${height} yet`)
 
     const { packed, certificate } = await this.#segments.read(height)
     const block = decompressBlock(packed)
@@ -283,20 +410,35 @@ class DatabaseChainStore implements ChainStore {
   }
 
   async *scanBlocks(): ReturnType<ChainStore['scanBlocks']> {
+    // A block that is stored during the scan may be missed, so the gaps of the start count.
+    const missing = this.#missing
     let next = 1
     for await (const { height, isSound } of this.#segments.scan()) {
       if (height > this.#height) return
       // These heights have no location.
-      for (; next < height; next++) yield { height: next, isSound: false }
+      for (; next < height; next++) {
+        const gap = findGap(missing, next)
+        if (gap === undefined) yield { height: next, isSound: false }
+        else next = Math.min(gap.to, height - 1)
+      }
       yield { height: next++, isSound }
     }
   }
 
-  async replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
-    assert(height >= 1 && height <= this.#height, 'only a stored block is replaced')
-    const batch = new HistoryBatch()
-    const write = () => this.#segments.append([toRecord({ ...stored, height })], batch)
-    await this.#writes.runExclusive(() => this.#commit(batch, [buildLocationKey(height)], write))
+  async replaceBlock(
+    height: number,
+    stored: Pick<IndexedBlock, 'block' | 'certificate' | 'otherIds'>,
+  ): Promise<void> {
+    assert(
+      height >= 1 && height <= this.#height && !findGap(this.#missing, height),
+      'only a stored block is replaced',
+    )
+    const parts = {
+      records: [toRecord({ ...stored, height })],
+      entries: encodeEntries(height, [], stored.otherIds),
+      replaced: [buildLocationKey(height)],
+    }
+    await this.#writes.runExclusive(() => this.#write(new HistoryBatch(), parts))
   }
 
   async findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
@@ -360,11 +502,14 @@ function toRecord({
   return { height, packed: compressBlock(block), certificate }
 }
 
-function addSubjects(batch: HistoryBatch, { height, subjects }: FinalisedHeight): void {
-  for (const subject of subjects) {
-    assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
-    batch.add(buildBucketKey(BUCKET.subject, subject, encodeUint64(height)), NO_VALUE)
-  }
+/** Adds the blocks' subjects to a batch, and returns their entries for the index of transactions. */
+function addToIndexes(batch: HistoryBatch, blocks: readonly IndexedBlock[]): Uint8Array {
+  for (const { height, subjects } of blocks)
+    for (const subject of subjects) {
+      assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
+      batch.add(buildBucketKey(BUCKET.subject, subject, encodeUint64(height)), NO_VALUE)
+    }
+  return concatAll(blocks.map((one) => encodeEntries(one.height, one.transactionIds, one.otherIds)))
 }
 
 /** Adds changes of the saved state to a batch, and returns the history's keys that they may overwrite. */

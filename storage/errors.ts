@@ -7,13 +7,22 @@
  *   the storage can no longer be trusted;
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
  * - `missing`: a required file is missing, such as the WAL or the last-signed record;
+ * - `lacking`: the block lies in a gap of the chain, which is no damage;
  * - `locked`: another process has the database open;
  * - `full`: a WAL has reached its limit (`MAX_WAL_BYTES`), or the disk has no room for a migration;
  * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another
  *   network.
  */
 export type StorageErrorCode =
-  'closed' | 'failed' | 'damaged' | 'missing' | 'locked' | 'full' | 'wrong-schema' | 'wrong-network'
+  | 'closed'
+  | 'failed'
+  | 'damaged'
+  | 'missing'
+  | 'lacking'
+  | 'locked'
+  | 'full'
+  | 'wrong-schema'
+  | 'wrong-network'
 
 /**
  * A storage failure. `message` says what is wrong, where, and what an operator can do; `cause` is the

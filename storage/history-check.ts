@@ -4,7 +4,14 @@ import { formatDigest, hashEntry, loadHistoryDigest } from './history-digest.ts'
 import { buildLocationKey, Segments } from './segments.ts'
 import type { ChainDatabase, DatabaseMaintenance, DatabaseRange } from './types.ts'
 
-const HISTORY_BUCKETS = [BUCKET.location, BUCKET.recentIds, BUCKET.idPage, BUCKET.subject]
+const HISTORY_BUCKETS = [
+  BUCKET.location,
+  BUCKET.recentIds,
+  BUCKET.idPage,
+  BUCKET.subject,
+  BUCKET.gap,
+  BUCKET.missingLists,
+]
 
 /** The offset of a history that fits its stored digest. */
 export const ZERO_DIGEST_OFFSET: string = formatDigest(0n)

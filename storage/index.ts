@@ -3,7 +3,7 @@
  * last-signed record.
  */
 
-export { loadLastHeight, openChainStore } from './chain-store.ts'
+export { loadLastHeight, openChainStore, type RewritableChainStore, type StoreParts } from './chain-store.ts'
 export { type GuardPaths, prepareDoubleSignGuards } from './double-sign-guards.ts'
 export { loadErasedSubjects } from './erased-subjects.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
@@ -39,6 +39,7 @@ export {
 } from './limits.ts'
 export { createMemoryFiles } from './memory-files.ts'
 export type { MigrationProgress } from './migrations.ts'
+export { countMissingBlocks, findGap } from './missing-history.ts'
 export { withSegmentFiles } from './segment-files.ts'
 export { type DataKind, estimateDiskSizeByKind, measureRecords } from './sizes.ts'
 export type {
@@ -49,10 +50,14 @@ export type {
   DatabaseMaintenance,
   DurableFiles,
   FinalisedHeight,
+  Gap,
+  IndexedBlock,
   LastSigned,
+  MissingHistory,
   OpenFile,
   SegmentFiles,
   SigningSlot,
+  Staging,
   StateChange,
   WriteAheadLog,
 } from './types.ts'

@@ -107,11 +107,8 @@ export interface StateChange {
   readonly history?: 'new' | 'replacing'
 }
 
-/**
- * All the data stored for one finalised height. It is stored atomically and durably. The store treats
- * the block, the certificate and the state values as opaque bytes.
- */
-export interface FinalisedHeight {
+/** A final block and its entries in the indexes. The store treats block and certificate as opaque bytes. */
+export interface IndexedBlock {
   readonly height: number
   readonly block: Uint8Array
   readonly certificate: Uint8Array
@@ -127,6 +124,10 @@ export interface FinalisedHeight {
    * `ChainStore.findHeightsBySubject`.
    */
   readonly subjects: readonly Uint8Array[]
+}
+
+/** All the data stored for one finalised height. It is stored atomically and durably. */
+export interface FinalisedHeight extends IndexedBlock {
   readonly changes: readonly StateChange[]
   /**
    * True if the node accepted the block because of its certificate, and has not yet verified the ballots'
@@ -146,12 +147,57 @@ export interface StateRange {
   readonly to?: Uint8Array | undefined
 }
 
-/** The finalised chain and the state after its last block, stored in a `ChainDatabase`. */
+/** Heights whose blocks a chain lacks, `from` and `to` included. */
+export interface Gap {
+  readonly from: number
+  readonly to: number
+}
+
+/** The history that a state sync has skipped, and that has not been fetched since. Lacking it is no damage. */
+export interface MissingHistory {
+  /** In ascending order. The block above each gap is stored. */
+  readonly gaps: readonly Gap[]
+  /** The numbers of the ended elections whose lists the saved state lacks. */
+  readonly lists: ReadonlySet<number>
+}
+
+/** Opaque entries of an unfinished state sync. They survive a restart, and no other reader sees them. */
+export interface Staging {
+  /** Applies the changes atomically and durably. */
+  write(changes: readonly Pick<StateChange, 'key' | 'value'>[]): Promise<void>
+  get(key: Uint8Array): Promise<Uint8Array | undefined>
+  /** Iterates over all entries in the order of their keys. */
+  entries(): AsyncIterable<readonly [Uint8Array, Uint8Array]>
+  /** Removes all entries. A crash may leave some of them. */
+  clear(): Promise<void>
+}
+
+/**
+ * The finalised chain and the state after its last block, stored in a `ChainDatabase`. The indexes cover only
+ * the stored blocks. So while there is a gap, a look-up does not show that something is absent.
+ */
 export interface ChainStore {
   /** Returns the last height, or 0 before the first block. */
   height(): number
   /** Stores the next heights atomically and durably. Calls must not overlap. After a failure, all later ones fail. */
   append(...heights: readonly FinalisedHeight[]): Promise<void>
+  /**
+   * Like `append`, for any later height. The heights in between become a gap, and stored blocks stay.
+   * `missingLists` replaces {@link MissingHistory.lists}.
+   */
+  installState(head: FinalisedHeight, missingLists: ReadonlySet<number>): Promise<void>
+  /** Returns the height of the last `installState`, also after its gap is filled; 0 if there was none. */
+  installedHeight(): number
+  readonly staging: Staging
+  /** Returns the same object until the missing history changes. */
+  missingHistory(): MissingHistory
+  /** Stores blocks that descend from the top of a gap, atomically and durably. */
+  fillBlocks(blocks: readonly IndexedBlock[]): Promise<void>
+  /** Stores the lists of an election that lacks them, atomically and durably. Does nothing for any other. */
+  fillLists(election: number, changes: readonly StateChange[]): Promise<void>
+  /** Keeps a signed header for a height in a gap, until its block is stored. */
+  saveHeader(height: number, signedHeader: Uint8Array): Promise<void>
+  loadHeader(height: number): Promise<Uint8Array | undefined>
   /**
    * Stores a proposed block durably as the next height's *candidate*, which `append` does not write again. Returns
    * false if the block is too small, the height has a candidate, or lost ones outweigh the blocks since opening.
@@ -172,14 +218,18 @@ export interface ChainStore {
   markProofsVerified(height: number): Promise<void>
   /**
    * Returns a finalised block with its certificate; undefined if the height is above `height()` or below 1.
+   * Rejects with `lacking` for a height in a gap.
    */
   loadBlock(
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
-  /** Yields each height in order, and whether it still has the record that was written, by its CRC. */
+  /** Yields each height outside the gaps in order, and whether it still has the record that was written, by its CRC. */
   scanBlocks(): AsyncIterable<{ readonly height: number; readonly isSound: boolean }>
-  /** Replaces the block and certificate of a stored height durably, to mend damage. */
-  replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>
+  /** Replaces a stored block and its certificate durably, to mend damage. Adds `otherIds` to the index. */
+  replaceBlock(
+    height: number,
+    stored: Pick<IndexedBlock, 'block' | 'certificate' | 'otherIds'>,
+  ): Promise<void>
   /**
    * Returns the positions in the chain where the transaction with this id might be. There is rarely more than
    * one. The caller must check the full id of the transaction at each position, because the index stores only

@@ -18,3 +18,8 @@ export function markHistory(change: Change): StateChange {
   if (!LIST_KINDS.has(key[0])) return change
   return { key, value, history: GROWING_KINDS.has(key[0]) ? 'new' : 'replacing' }
 }
+
+/** Returns the change that removes a stored entry. */
+export function markRemoval(key: Uint8Array): StateChange {
+  return LIST_KINDS.has(key[0]) ? { key, value: undefined, history: 'replacing' } : { key, value: undefined }
+}

@@ -2,9 +2,9 @@
 import { subjectsOfBlock } from '../../core/ledger/index.ts'
 import {
   type ChainDatabase,
-  type ChainStore,
   type MigrationProgress,
   openChainStore,
+  type RewritableChainStore,
 } from '../../storage/index.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
@@ -16,7 +16,7 @@ export function openMigratedStore(
   database: ChainDatabase,
   networkId: Uint8Array,
   onMigration?: OnMigration,
-): Promise<ChainStore> {
+): Promise<RewritableChainStore> {
   return openChainStore(database, networkId, {
     subjectsOf: (block) => {
       const subjects = subjectsOfBlock(block)

@@ -84,6 +84,7 @@ function toNodeError(error: unknown): NodeError {
 }
 
 const STORAGE_CODES: Readonly<Record<StorageErrorCode, NodeErrorCode>> = {
+  lacking: 'storage-failed',
   closed: 'storage-failed',
   failed: 'storage-failed',
   full: 'storage-failed',

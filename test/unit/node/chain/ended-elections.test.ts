@@ -61,7 +61,8 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
     }
   }
   const store = new Proxy(on.store, {
-    get: (real, name: keyof ChainStore) => (name === 'stateEntries' ? stateEntries : real[name].bind(real)),
+    get: (real, name: Exclude<keyof ChainStore, 'staging'>) =>
+      name === 'stateEntries' ? stateEntries : real[name].bind(real),
   })
   const startCache = {
     load: async () => ledger.buildStartCache(on.chain.state()),

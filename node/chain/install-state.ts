@@ -1,0 +1,56 @@
+/** Replaces the stored state by a later one that a state sync has fetched. */
+import {
+  buildListRanges,
+  buildNonListRanges,
+  type Change,
+  canEvictElectionLists,
+  findElectionEntry,
+  listElectionBriefs,
+  type State,
+} from '../../core/ledger/index.ts'
+import type { CertifiedBlock } from '../../network/index.ts'
+import type { ChainStore, StateChange } from '../../storage/index.ts'
+import { markHistory, markRemoval } from './history.ts'
+import { indexBlock } from './indexed-block.ts'
+
+export interface FetchedState {
+  /** The state that `loadLiveState` has made of `image`. */
+  readonly state: State
+  /** All entries of the state, apart from the lists of ended elections. */
+  readonly image: Iterable<Change>
+  /** The verified block that certifies the state. It may be cut. */
+  readonly head: CertifiedBlock
+}
+
+/**
+ * Stores a state and its block in one atomic step. `before` is the stored state, and no commit may run meanwhile.
+ * Its blocks stay, and so do the lists of its ended elections, which never change. The store notes all other
+ * history as missing.
+ */
+export async function installFetchedState(
+  store: Pick<ChainStore, 'stateEntries' | 'missingHistory' | 'installState'>,
+  before: State,
+  { state, image, head }: FetchedState,
+): Promise<void> {
+  const [endedBefore, ended] = [listEndedElections(before), listEndedElections(state)]
+  const kept = endedBefore.intersection(ended).difference(store.missingHistory().lists)
+
+  const count = listElectionBriefs(before).length
+  const replaced = Array.from({ length: count }, (_, index) => index).filter((index) => !kept.has(index))
+  const changes: StateChange[] = []
+  for (const range of [...buildNonListRanges(count), ...replaced.flatMap((index) => buildListRanges(index))])
+    for await (const [key] of store.stateEntries(range)) changes.push(markRemoval(key))
+  for (const change of image) changes.push(markHistory(change))
+
+  await store.installState({ ...indexBlock(head), changes }, ended.difference(kept))
+}
+
+/** Returns the numbers of the elections whose lists no later block reads or changes. */
+function listEndedElections(state: State): ReadonlySet<number> {
+  const ended = new Set<number>()
+  for (const { uuid } of listElectionBriefs(state)) {
+    const entry = findElectionEntry(state, uuid)
+    if (entry !== undefined && canEvictElectionLists(state, entry)) ended.add(entry.index)
+  }
+  return ended
+}

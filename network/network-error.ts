@@ -3,6 +3,9 @@
 /** The reason with which a node refuses a request while it loads lists. Clients then ask again. */
 export const BUSY_LOADING = 'busy: this node is reading ended elections'
 
+/** Begins the refusal of a node that has joined by state sync, and has not fetched what a request needs. */
+export const LACKING_HISTORY = 'this node has not fetched its history yet'
+
 export type NetworkErrorCode =
   'unreachable' | 'timeout' | 'too-large' | 'refused' | 'aborted' | 'address-in-use' | 'malformed' | 'stopped'
 export class NetworkError extends Error {

@@ -64,7 +64,7 @@ export const BUCKET = {
   header: 20,
   /** key of a piece of an unfinished state sync -> its value (`staging.ts`) */
   staged: 21,
-  /** nothing -> height of the last state that a state sync has installed (8 bytes); absent if there is none */
+  /** nothing -> height (8 bytes) and number of elections (4 bytes) of the last state that a state sync has installed */
   installed: 22,
 } as const
 

@@ -43,9 +43,11 @@ import {
   OLDEST_SCHEMA,
 } from './migrations.ts'
 import {
+  addInstalledState,
   addMissingHistory,
   buildHeaderKey,
   findGap,
+  loadInstalledState,
   loadMissingHistory,
   withBlocksFilled,
 } from './missing-history.ts'
@@ -57,6 +59,7 @@ import type {
   Database,
   FinalisedHeight,
   IndexedBlock,
+  InstalledState,
   MissingHistory,
   Staging,
   StateChange,
@@ -135,7 +138,7 @@ export async function openChainStore(
     height,
     verifiedTo,
     digest: await loadHistoryDigest(database),
-    installedHeight: (await loadUint64(database, BUCKET.installed)) ?? 0,
+    installed: await loadInstalledState(database),
     missing: await loadMissingHistory(database, height),
   })
   // Check that there is a block at the recorded height, and none above it.
@@ -167,7 +170,7 @@ class DatabaseChainStore implements RewritableChainStore {
   #verifiedTo: number
   #digest: bigint
   #missing: MissingHistory
-  #installedHeight: number
+  #installed: InstalledState
   #candidate: Candidate | undefined
   /** Bytes of lost candidates minus those of appended blocks, since opening. */
   #wastedBytes = 0
@@ -181,7 +184,7 @@ class DatabaseChainStore implements RewritableChainStore {
       readonly height: number
       readonly verifiedTo: number
       readonly digest: bigint
-      readonly installedHeight: number
+      readonly installed: InstalledState
       readonly missing: MissingHistory
       readonly candidate: Candidate | undefined
     },
@@ -193,7 +196,7 @@ class DatabaseChainStore implements RewritableChainStore {
     this.#verifiedTo = stored.verifiedTo
     this.#digest = stored.digest
     this.#missing = stored.missing
-    this.#installedHeight = stored.installedHeight
+    this.#installed = stored.installed
     this.staging = createStaging(database)
     this.#candidate = stored.candidate
   }
@@ -203,40 +206,38 @@ class DatabaseChainStore implements RewritableChainStore {
   }
 
   async append(...heights: readonly FinalisedHeight[]): Promise<void> {
-    const isConsecutive = heights.every(({ height }, i) => height === this.#height + 1 + i)
-    assert(isConsecutive, 'a height is appended directly after the last one')
-    await this.#advance(heights, new HistoryBatch())
+    let verifiedTo = this.#verifiedTo
+    for (const [i, { height, areProofsDeferred = false }] of heights.entries()) {
+      assert(height === this.#height + 1 + i, 'a height is appended directly after the last one')
+      if (!areProofsDeferred && verifiedTo === height - 1) verifiedTo = height
+    }
+    await this.#advance(heights, new HistoryBatch(), verifiedTo)
   }
 
-  async installState(head: FinalisedHeight, lists: ReadonlySet<number>): Promise<void> {
-    assert(head.height > this.#height, 'an installed state is later than the stored one')
-    const skipped = head.height > this.#height + 1 ? [{ from: this.#height + 1, to: head.height - 1 }] : []
+  async installState(head: FinalisedHeight, elections: number, lists: ReadonlySet<number>): Promise<void> {
+    const { height } = head
+    assert(height > this.#height, 'an installed state is later than the stored one')
+    const skipped = height > this.#height + 1 ? [{ from: this.#height + 1, to: height - 1 }] : []
     const batch = new HistoryBatch()
-    batch.put(buildBucketKey(BUCKET.installed), encodeUint64(head.height))
-    await this.#advance([{ ...head, areProofsDeferred: true }], batch, ({ gaps }) => ({
-      gaps: [...gaps, ...skipped],
-      lists,
-    }))
-    this.#installedHeight = head.height
+    addInstalledState(batch, { height, elections })
+    await this.#advance([head], batch, height, ({ gaps }) => ({ gaps: [...gaps, ...skipped], lists }))
+    this.#installed = { height, elections }
   }
 
-  installedHeight(): number {
-    return this.#installedHeight
+  installed(): InstalledState {
+    return this.#installed
   }
 
   /** Stores later heights, and makes the last of them the head. */
   async #advance(
     heights: readonly FinalisedHeight[],
     batch: HistoryBatch,
+    verifiedTo: number,
     updateMissing?: (missing: MissingHistory) => MissingHistory,
   ): Promise<void> {
     assert(!this.#isAppending, 'heights are appended one after the other')
 
-    let [lastHeight, verifiedTo] = [this.#height, this.#verifiedTo]
-    for (const { height, areProofsDeferred = false } of heights) {
-      if (!areProofsDeferred && verifiedTo === lastHeight) verifiedTo = height
-      lastHeight = height
-    }
+    const lastHeight = heights.at(-1)?.height ?? this.#height
     const isVerifiedFurther = verifiedTo > this.#verifiedTo
 
     batch.put(LAST_HEIGHT_KEY, encodeUint64(lastHeight))
@@ -389,10 +390,11 @@ class DatabaseChainStore implements RewritableChainStore {
 
   async markProofsVerified(height: number): Promise<void> {
     assert(height <= this.#height, 'only stored blocks have verified proofs')
-    if (height <= this.#verifiedTo) return
-
-    await this.#database.write([{ type: 'put', key: VERIFIED_KEY, value: encodeUint64(height) }])
-    this.#verifiedTo = height
+    await this.#writes.runExclusive(async () => {
+      if (height <= this.#verifiedTo) return
+      await this.#database.write([{ type: 'put', key: VERIFIED_KEY, value: encodeUint64(height) }])
+      this.#verifiedTo = height
+    })
   }
 
   async loadBlock(

@@ -52,6 +52,7 @@ export type {
   FinalisedHeight,
   Gap,
   IndexedBlock,
+  InstalledState,
   LastSigned,
   MissingHistory,
   OpenFile,

@@ -4,7 +4,7 @@
  *
  * The block above each gap is stored. So a gap is filled from its top, where that block names its parent.
  */
-import { assert, toHex } from '../core/base/index.ts'
+import { assert, concat, toHex } from '../core/base/index.ts'
 import {
   BUCKET,
   buildBucketKey,
@@ -16,9 +16,10 @@ import {
 } from './buckets.ts'
 import { createDamagedDatabaseError } from './errors.ts'
 import type { HistoryBatch } from './history-digest.ts'
-import type { Database, Gap, MissingHistory } from './types.ts'
+import type { Database, Gap, InstalledState, MissingHistory } from './types.ts'
 
 const NO_VALUE = new Uint8Array(0)
+const INSTALLED_KEY = buildBucketKey(BUCKET.installed)
 
 /** Returns the gap that contains a height. */
 export function findGap({ gaps }: MissingHistory, height: number): Gap | undefined {
@@ -76,6 +77,20 @@ export function withBlocksFilled(missing: MissingHistory, heights: readonly numb
   const rest = { from: gap.from, to: gap.to - heights.length }
   const gaps = missing.gaps.map((one) => (one === gap ? rest : one)).filter(({ from, to }) => from <= to)
   return { ...missing, gaps }
+}
+
+export async function loadInstalledState(database: Database): Promise<InstalledState> {
+  const stored = await database.get(INSTALLED_KEY)
+  if (stored === undefined) return { height: 0, elections: 0 }
+
+  const [height, elections] = [decodeUint64(stored.subarray(0, 8)), decodeUint32(stored.subarray(8))]
+  if (height === undefined || elections === undefined)
+    throw createDamagedDatabaseError('the height of the last state sync cannot be read')
+  return { height, elections }
+}
+
+export function addInstalledState(batch: HistoryBatch, { height, elections }: InstalledState): void {
+  batch.put(INSTALLED_KEY, concat(encodeUint64(height), encodeUint32(elections)))
 }
 
 export function buildHeaderKey(height: number): Uint8Array {

@@ -161,6 +161,12 @@ export interface MissingHistory {
   readonly lists: ReadonlySet<number>
 }
 
+export interface InstalledState {
+  readonly height: number
+  /** The number of elections in the state. The node has not executed all of their blocks. */
+  readonly elections: number
+}
+
 /** Opaque entries of an unfinished state sync. They survive a restart, and no other reader sees them. */
 export interface Staging {
   /** Applies the changes atomically and durably. */
@@ -183,11 +189,12 @@ export interface ChainStore {
   append(...heights: readonly FinalisedHeight[]): Promise<void>
   /**
    * Like `append`, for any later height. The heights in between become a gap, and stored blocks stay.
-   * `missingLists` replaces {@link MissingHistory.lists}.
+   * `missingLists` replaces {@link MissingHistory.lists}. `proofsVerifiedTo` moves to this height, so it says
+   * nothing about the elections of an installed state.
    */
-  installState(head: FinalisedHeight, missingLists: ReadonlySet<number>): Promise<void>
-  /** Returns the height of the last `installState`, also after its gap is filled; 0 if there was none. */
-  installedHeight(): number
+  installState(head: FinalisedHeight, elections: number, missingLists: ReadonlySet<number>): Promise<void>
+  /** Describes the last `installState`, also after its gap is filled. Both numbers are 0 if there was none. */
+  installed(): InstalledState
   readonly staging: Staging
   /** Returns the same object until the missing history changes. */
   missingHistory(): MissingHistory

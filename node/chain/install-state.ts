@@ -42,7 +42,11 @@ export async function installFetchedState(
     for await (const [key] of store.stateEntries(range)) changes.push(markRemoval(key))
   for (const change of image) changes.push(markHistory(change))
 
-  await store.installState({ ...indexBlock(head), changes }, ended.difference(kept))
+  await store.installState(
+    { ...indexBlock(head), changes },
+    listElectionBriefs(state).length,
+    ended.difference(kept),
+  )
 }
 
 /** Returns the numbers of the elections whose lists no later block reads or changes. */

@@ -1,5 +1,5 @@
-/** Defines the error with which a node refuses a block that is damaged on its disk (`stored-blocks.ts`). */
-import { NetworkError } from '../../network/index.ts'
+/** Defines the errors with which a node refuses a block that is damaged on its disk, or not fetched yet. */
+import { LACKING_HISTORY, NetworkError } from '../../network/index.ts'
 
 /** It is a refusal, so a peer or client that gets it asks another node, and punishes none. */
 export class DamagedBlockError extends NetworkError {
@@ -11,10 +11,17 @@ export class DamagedBlockError extends NetworkError {
   }
 }
 
-/** Returns the value of a read, or undefined if it needs a damaged block. */
+/** The refusal of history that a state sync has skipped (`../backfill/`). `what` is such as "block 7". */
+export class LackingHistoryError extends NetworkError {
+  constructor(what: string) {
+    super('refused', `${LACKING_HISTORY}, and lacks ${what}; ask another node`)
+  }
+}
+
+/** Returns the value of a read, or undefined if it needs a block that is damaged or not fetched yet. */
 export function catchDamagedBlock<T>(read: Promise<T>): Promise<T | undefined> {
   return read.catch((error: unknown) => {
-    if (error instanceof DamagedBlockError) return undefined
+    if (error instanceof DamagedBlockError || error instanceof LackingHistoryError) return undefined
     throw error
   })
 }

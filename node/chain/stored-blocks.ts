@@ -21,11 +21,11 @@ import {
 } from '../../core/base/index.ts'
 import { decodeHeaderOf } from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
-import { type ChainStore, StorageError } from '../../storage/index.ts'
+import { type ChainStore, findGap, StorageError } from '../../storage/index.ts'
 import { sleep } from '../system/time/clock.ts'
 import { type ProvenBlock, verifyCertifiedBlock } from './block-import.ts'
 import type { CommonDependencies } from './chain.ts'
-import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
+import { catchDamagedBlock, DamagedBlockError, LackingHistoryError } from './damaged-block.ts'
 import {
   MAX_CHECKED_BLOCKS,
   MAX_DAMAGED_BLOCKS,
@@ -37,7 +37,7 @@ import {
 import { ValidatorSets } from './validators/validator-sets.ts'
 
 export interface StoredBlocksDependencies extends Pick<CommonDependencies, 'chain' | 'clock' | 'logger'> {
-  readonly store: Pick<ChainStore, 'loadBlock' | 'replaceBlock' | 'scanBlocks'>
+  readonly store: Pick<ChainStore, 'loadBlock' | 'replaceBlock' | 'scanBlocks' | 'missingHistory'>
   /** Is called with the heights of all damaged blocks whenever they change. */
   readonly onChange?: ((heights: readonly number[]) => void) | undefined
 }
@@ -117,10 +117,13 @@ export class StoredBlocks {
 
   /**
    * Reads a final block with its certificate; undefined if the chain has no such height. Rejects with a
-   * {@link DamagedBlockError}. A read for a peer passes `takeTurn`, which precedes the costly checks.
+   * {@link DamagedBlockError} or a {@link LackingHistoryError}.
+   * A read for a peer passes `takeTurn`, which precedes the costly checks.
    */
   async loadBlock(height: number, takeTurn?: TakeTurn): Promise<CertifiedBlock | undefined> {
     if (height < 1 || height > this.#dependencies.chain.height()) return undefined
+    if (findGap(this.#dependencies.store.missingHistory(), height))
+      throw new LackingHistoryError(`block ${height}`)
     if (this.#damaged.has(height)) throw new DamagedBlockError(height)
     const inMemory = this.#newest.get(height)
     if (inMemory !== undefined) return inMemory

@@ -54,8 +54,6 @@ export const BUCKET = {
   idPage: 16,
   /** nothing -> location of the next height's candidate, if it has one (`segments.ts`) */
   candidate: 17,
-  /** id of an election or a file that is erased (32 bytes) -> nothing (`erased-subjects.ts`) */
-  erased: 22,
   /** first height of a gap (8 bytes) -> its last height (8 bytes); see `missing-history.ts` */
   gap: 18,
   /** number of an election whose lists the saved state lacks (4 bytes) -> nothing */
@@ -64,8 +62,10 @@ export const BUCKET = {
   header: 20,
   /** key of a piece of an unfinished state sync -> its value (`staging.ts`) */
   staged: 21,
+  /** id of an election or a file that is erased (32 bytes) -> nothing (`erased-subjects.ts`) */
+  erased: 22,
   /** nothing -> height (8 bytes) and number of elections (4 bytes) of the last state that a state sync has installed */
-  installed: 22,
+  installed: 23,
 } as const
 
 export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]

@@ -23,7 +23,8 @@ describe('the checked reads of stored blocks', () => {
     const disk = new Map<number, CertifiedBlock>([[height, sound[height - 1]!]])
     const store = {
       loadBlock: async (at: number) => disk.get(at),
-      scanBlocks: async function* () {},
+      missingHistory: () => ({ gaps: [], lists: new Set<number>() }),
+    scanBlocks: async function* () {},
       replaceBlock: async (at: number, block: CertifiedBlock) => void disk.set(at, block),
     }
     const chain = { state: () => made.state, height: () => height, onCommit: () => {} } as unknown as Chain

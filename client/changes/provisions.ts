@@ -16,8 +16,10 @@ import {
 } from '../../core/ledger/index.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
 
+type Drafted = WithCompanion & Pick<ElectionRecord, 'reconciliation'>
+
 /** Returns a sentence for each provision of a draft. */
-export function provisionLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
+export function provisionLines(election: Drafted, locale: ChangeLocale): readonly string[] {
   const t = locale.changes.provisions
   const { opensByHand, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
   const powers = compact([
@@ -51,13 +53,14 @@ export function countingLine(
   return t.subtotals({ count, hasParts })
 }
 
-function countLines(election: WithCompanion, { changes, format }: ChangeLocale): readonly string[] {
+function countLines(election: Drafted, { changes, format }: ChangeLocale): readonly string[] {
   const t = changes.provisions
   const { paper, release, reconcile, releaseMs, countMs } = provisionsOf(election)
   const wait = { duration: format.duration(maxCountWaitMs(election)) }
+  const releasing = election.reconciliation?.hasNoDeadline ? changes.awaited.release : t.release(wait)
   return compact([
     paper !== undefined && (paper ? t.paper : t.noPaper),
-    release && (reconcile ? t.reconcile : t.release(wait)),
+    release && (reconcile ? t.reconcile : releasing),
     !release && releaseMs !== undefined && t.longestWait(wait),
     // Without provisions, as in all early releases, there is nothing to list.
     companionOf(election).provisions && countingLine(election, { changes, format }),

@@ -44,6 +44,8 @@ interface Version {
   readonly hasCityBudgets?: boolean
   /** Whether the state root covers all that execution reads, so that a node can fetch a state. */
   readonly hasSnapshots?: boolean
+  /** Whether the count of a copy with earlier paper voters begins only by its release. */
+  readonly hasReleasedCopies?: boolean
   /** Present if the network rests while nothing is due (blocks/idle.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -73,7 +75,14 @@ export const VERSIONS: readonly Version[] = [
   VERSION_4,
   { ...VERSION_4, hasEndings: true },
   VERSION_6,
-  { ...VERSION_6, hasSecrecy: true, hasRotations: true, hasCityBudgets: true, hasSnapshots: true },
+  {
+    ...VERSION_6,
+    hasSecrecy: true,
+    hasRotations: true,
+    hasCityBudgets: true,
+    hasSnapshots: true,
+    hasReleasedCopies: true,
+  },
 ]
 
 assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
@@ -116,6 +125,8 @@ const BLOCK_RULES = {
   slowHeartbeat: 'hasReconciliation',
   /** The genesis file can have more than 512 amendments. */
   moreAmendments: 'hasReconciliation',
+  /** The copy of an election with strikes or paper totals has no deadline for its release. */
+  releasedCopies: 'hasReleasedCopies',
   /** A trustee's change can be a rotation, and a draft may name a decided key before it takes office. */
   rotations: 'hasRotations',
   /** Each election whose lists a block can read has a `votersRoot` (state/voters-root.ts). */

@@ -8,7 +8,7 @@
  *       registrar can delay a count, but not block it. A draft that says nothing is due at its closing.
  *   C3  The counts of a poll or series begin in one block, when all members are due.
  *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
- *   C5  With the provision `reconcile`, only the release makes an election due. Its deadline only ends C4.
+ *   C5  With `hasNoDeadline`, only the release makes an election due. Its deadline only ends C4.
  */
 import { exchangeIn } from '../../election/internal.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
@@ -132,7 +132,7 @@ function computeElectionCountWait(
     : record.ending?.calmAt
 
   if (groupTimes.votesUntil > 0) return { deadline, calmAt, awaits: 'voting' }
-  if (provisionsOf(record).reconcile && !isCountReleased(record)) {
+  if (record.reconciliation?.hasNoDeadline && !isCountReleased(record)) {
     const isCopyAwaited = groupTimes.copyVotesUntil > 0 && time < deadline
     return { deadline, calmAt, awaits: isCopyAwaited ? 'voting' : 'release' } // [C5]
   }

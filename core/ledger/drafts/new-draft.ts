@@ -14,11 +14,17 @@ import { provedLimitsOf } from '../record/ballot-limits.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { companionOf, findCompanionError, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
+import { listOriginals } from '../record/group.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
 import { isListsOrNumbers } from '../record/questions-ssz.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
 import type { FindElection } from '../state/election-state.ts'
-import { createDraftElectionState, updateRoots, withElectionRecordFields } from '../state/election-state.ts'
+import {
+  createDraftElectionState,
+  createRecordFinder,
+  updateRoots,
+  withElectionRecordFields,
+} from '../state/election-state.ts'
 import { encodeCeremonyDbKey, encodeCompanionDbKey } from '../state/image.ts'
 import { isKeyAmongParties, nextGenesisOf, type State, withElection } from '../state/state.ts'
 import { withVotersRoot } from '../state/voters-root.ts'
@@ -139,7 +145,7 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   const pieces = findReusableFilePieces(state, block.find, transaction)
   const ending = applies('endings', block) ? { revision: 0 } : undefined
   const reconciliation = applies('reconciliation', block)
-    ? present({ struckWeight: 0n, hasNoDeadline: provisionsOf(transaction).reconcile })
+    ? present({ struckWeight: 0n, hasNoDeadline: mustBeReleased(transaction, block) })
     : undefined
   const secrecy = applies('secrecy', block) ? { acceptingSeats: [] } : undefined
   const fields = present({ safeguards, companion, pieces, course, ending, reconciliation, secrecy })
@@ -150,6 +156,17 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   block.log.put(encodeCeremonyDbKey(index), encodeCeremony(election.ceremony))
   for (const changed of [election, ...markCompletePoll(election, block)]) block.touch(changed)
   return withElection(state, election)
+}
+
+/**
+ * Whether no deadline may begin an election's count. The ledger cannot tell whether a copy has the strikes of its
+ * originals, so only the registrars' release shows that no paper voter counts twice.
+ */
+function mustBeReleased(drafted: WithCompanion, block: ApplyContext): true | undefined {
+  const { reconcile, release, paper } = provisionsOf(drafted)
+  if (reconcile || !release || paper === false || !applies('releasedCopies', block)) return reconcile
+  const originals = listOriginals(drafted, createRecordFinder(block.find))
+  return originals.some((original) => original.paper ?? original.tickets) || undefined
 }
 
 function findClosingYearError({ closesAt }: ElectionDraft): string | undefined {

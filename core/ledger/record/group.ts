@@ -17,7 +17,7 @@ export function isCorrectedElectionCopy(election: WithCompanion): boolean {
 }
 
 /** Returns the election that a copy corrects, then the election that this one corrects, and so on. */
-export function listOriginals(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+export function listOriginals(record: WithCompanion, find: FindRecord): readonly ElectionRecord[] {
   const originals: ElectionRecord[] = []
   for (;;) {
     const earlier = findCorrectedElection(originals.at(-1) ?? record, find)

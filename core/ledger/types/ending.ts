@@ -74,7 +74,7 @@ export interface Ending {
 export interface Reconciliation {
   /** The total weight of the struck-off voters, and of the struck-off tickets that have no credential. */
   readonly struckWeight: bigint
-  /** Repeats the draft's provision `reconcile` for summaries, which lack the provisions. */
+  /** Set if only a release begins the count: by the provision `reconcile`, or in a copy with earlier paper voters. */
   readonly hasNoDeadline?: true
   /** Set if the declaration accepts the uncertain ballots. */
   readonly isAccepted?: true

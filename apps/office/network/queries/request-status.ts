@@ -25,7 +25,6 @@ import {
   madeChanges,
   maxCountWaitMs,
   type PlanChange,
-  provisionsOf,
   registrarSeatOf,
   registrarsOf,
   releaseFigures,
@@ -187,7 +186,7 @@ export function outcomeOf<A extends WholeAct>(
 
 /** Returns the time at which a count begins without a release; undefined if it never does. */
 export function countDeadline(record: ElectionRecord, isHeld: boolean | undefined): number | undefined {
-  if (provisionsOf(record).reconcile) return undefined
+  if (record.reconciliation?.hasNoDeadline) return undefined
   return record.course?.heldUntil ?? closingOf(record) + (isHeld ? maxCountWaitMs(record) : 0)
 }
 

@@ -346,3 +346,35 @@ describe('protocol version 5', () => {
     assertImpossible(chain, UUID, end.CANCEL, /ballots are counted/)
   })
 })
+
+describe('a corrected copy that waits for its release', () => {
+  const WAITING = { release: true, releaseMs: 5000 } as const
+
+  for (const [what, version, struck, provisions, copies, status] of [
+    ['has no deadline if its original has a strike', 7, 1, WAITING, 1, 'closed'],
+    ['has no deadline if an earlier original has a strike', 7, 1, WAITING, 2, 'closed'],
+    ['keeps its deadline without an earlier strike', 7, 0, WAITING, 1, 'decrypting'],
+    ['keeps its deadline if it takes no paper', 7, 1, { ...WAITING, paper: false }, 1, 'decrypting'],
+    ['keeps its deadline in version 6', 6, 1, WAITING, 1, 'decrypting'],
+  ] as const)
+    it(what, () => {
+      const chain = aChainOfVersion(version)
+      frozenWith(chain, aDraftWith({ provisions: WAITING }))
+      reach(chain, 10)
+      if (struck > 0) extend(chain, [aStrike(chain, UUID, 'registrar 1', [0])])
+
+      let uuid = UUID
+      for (let number = 1; number <= copies; number++) {
+        end.agreeOn(chain, uuid, end.CANCEL)
+        const fields = { uuid: `Second1Bridge${number}`, opensAt: atSecond(70), closesAt: atSecond(80) }
+        uuid = frozenWith(chain, aDraftWith({ corrects: uuid, provisions }, fields))
+      }
+      runUntil(chain, atSecond(100))
+      assert.equal(ledger.statusOf(recordOf(chain, uuid)), status)
+      if (status !== 'closed') return
+
+      end.agreeOn(chain, uuid, end.RELEASE)
+      extend(chain, [])
+      assert.equal(ledger.statusOf(recordOf(chain, uuid)), 'decrypting')
+    })
+})

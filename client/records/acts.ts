@@ -109,6 +109,14 @@ export function toAct(
         transaction.administrator,
         phrase('draftWithdrawal', { reason: { statedReason: transaction.reason } }),
       )
+    case 'hold': {
+      const { holder, isLifting, reason } = transaction
+      const office = (['registrar', 'administrator'] as const).find(
+        (held) => authors.genesis.nameOf(held, holder, height) !== undefined,
+      )
+      const wording = phrase(isLifting ? 'holdLifted' : 'hold', { reason: { statedReason: reason } })
+      return act(office ?? 'validator', holder, wording)
+    }
     case 'partialDecryption':
       return act('trustee', transaction.trustee, phrase('partialDecryption'))
     case 'mixingPart': {

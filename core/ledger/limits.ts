@@ -390,6 +390,19 @@ export const MAX_CAUSE_PARTS = 8
 /** Maximum size of a cause as JSON. */
 export const MAX_CAUSE_BYTES = 8192
 
+// ---- disposal ---------------------------------------------------------------------------------------------
+
+/** How long a disposal is public before it takes effect, so that a court can have it held. */
+export const DISPOSAL_NOTICE_MS: number = 30 * 86_400_000
+/** Maximum time between two blocks that counts towards that notice. A longer gap changes all scheduled records. */
+export const MAX_NOTICE_GAP_MS = 86_400_000
+/** Maximum number of elections that a block disposes of before it begins no further group. */
+export const MAX_BLOCK_DISPOSALS = 128
+/** Maximum number of holds of one key on one election. So a key whose holds are lifted cannot hold for ever. */
+export const MAX_HOLDS_PER_HOLDER = 8
+/** Maximum number of holds that a record lists. It has room for all present and former officers, and all validators. */
+export const MAX_HOLDS = 4096
+
 // ---- boards -----------------------------------------------------------------------------------------------
 
 /** Depth of a board's Merkle tree. The tree has room for 500 ballots a second for 24 days. */
@@ -510,6 +523,10 @@ export const TRANSACTION_OVERHEAD_BYTES = 4
 assert(
   MAX_TRANSACTION_BYTES + BLOCK_OVERHEAD_BYTES + TRANSACTION_OVERHEAD_BYTES <= MAX_BLOCK_BYTES,
   'every transaction fits a block',
+)
+assert(
+  (1 + MAX_REGISTRARS + MAX_SUCCESSIONS + MAX_VALIDATORS) * MAX_HOLDS_PER_HOLDER <= MAX_HOLDS,
+  'no holder uses up the room of the others',
 )
 assert(3 * MAX_VOTERS <= MAX_ARCHIVE_BALLOTS, 'every voter of the largest roll can vote three times')
 assert(MAX_ARCHIVE_BALLOTS <= MAX_BALLOTS, 'the largest archive fits a board')

@@ -46,6 +46,8 @@ interface Version {
   readonly hasSnapshots?: boolean
   /** Whether the count of a copy with earlier paper voters begins only by its release. */
   readonly hasReleasedCopies?: boolean
+  /** Whether registrars can dispose of ended elections, and validators can remove files. */
+  readonly hasDisposals?: boolean
   /** Present if the network rests while nothing is due (blocks/idle.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -82,6 +84,7 @@ export const VERSIONS: readonly Version[] = [
     hasCityBudgets: true,
     hasSnapshots: true,
     hasReleasedCopies: true,
+    hasDisposals: true,
   },
 ]
 
@@ -129,6 +132,8 @@ const BLOCK_RULES = {
   releasedCopies: 'hasReleasedCopies',
   /** A trustee's change can be a rotation, and a draft may name a decided key before it takes office. */
   rotations: 'hasRotations',
+  /** Elections of every version can be held and disposed of, and files removed (disposal/disposal.ts). */
+  disposals: 'hasDisposals',
   /** Each election whose lists a block can read has a `votersRoot` (state/voters-root.ts). */
   snapshots: 'hasSnapshots',
 } as const

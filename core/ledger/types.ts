@@ -7,6 +7,7 @@ import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
 import type { ReturnKey } from '../election/return-codes/index.ts'
 import type { Ceremony } from './types/ceremony.ts'
 import type { Changes, Course } from './types/changes.ts'
+import type { Disposal } from './types/disposal.ts'
 import type { Ending, MadeUnstrike, Reconciliation, Secrecy } from './types/ending.ts'
 import type { Mixing, Review } from './types/mixing.ts'
 import type { Paper, PaperAgreement } from './types/paper.ts'
@@ -16,6 +17,7 @@ import type { Tickets } from './types/tickets.ts'
 export type * from './types/blocks.ts'
 export type * from './types/ceremony.ts'
 export type * from './types/changes.ts'
+export type * from './types/disposal.ts'
 export type * from './types/ending.ts'
 export type * from './types/mixing.ts'
 export type * from './types/paper.ts'
@@ -242,6 +244,8 @@ export interface ElectionRecord {
    * version 7 or later could read the election's lists.
    */
   readonly votersRoot?: Uint8Array
+  /** Present once a registrar has signed a request to dispose of the election, or it was held. */
+  readonly disposal?: Disposal
 }
 
 /**

@@ -225,6 +225,8 @@ export function mempoolSlotOf(transaction: Transaction, state: State): MempoolSl
       return electionSlotOf(transaction, transaction.owner, transaction.index % PIECES_AT_ONCE)
     case 'finding':
       return electionSlotOf(transaction, toHex(transaction.validator))
+    case 'hold':
+      return electionSlotOf(transaction, toHex(transaction.holder))
     case 'paperTotals':
       return electionSlotOf(transaction, toHex(transaction.registrar))
     default:

@@ -280,6 +280,7 @@ export class MempoolShares {
     if ('validator' in transaction) return `/validator/${toHex(transaction.validator)}`
     if ('administrator' in transaction) return `/administrator/${toHex(transaction.administrator)}`
     if ('registrar' in transaction) return `/registrar/${toHex(transaction.registrar)}`
+    if ('holder' in transaction) return `/holder/${toHex(transaction.holder)}`
 
     const isBallot = transaction.kind === 'ballot'
     const administrator = this.#administratorOf(isBallot ? transaction.ballot.uuid : transaction.uuid)

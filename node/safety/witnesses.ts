@@ -76,8 +76,8 @@ export function selectLiveCopyAddresses(
   self: { readonly key: Uint8Array | undefined; readonly peer: PeerName | undefined },
 ): readonly string[] {
   const laterValidators = (inside?.amendments ?? []).flatMap(({ measure, isAccepted }) => {
-    if (!isAccepted || measure.kind === 'parameters') return []
-    if (measure.kind !== 'offices') return [{ publicKey: measure.validator, addresses: measure.addresses }]
+    if (measure.kind === 'addresses') return [{ publicKey: measure.validator, addresses: measure.addresses }]
+    if (!isAccepted || measure.kind !== 'offices') return []
     return measure.changes.flatMap(({ office, joining }) => (office === 'validator' && joining) || [])
   })
 

@@ -197,6 +197,10 @@ function measureText(measure: Measure, state: GovernanceState): string {
         .join(', ')
     case 'addresses':
       return `the addresses of ${nameOf(state.genesis, 'validator', measure.validator)}`
+    case 'removeFile':
+      return `the removal of a file of election ${measure.uuid}: ${measure.reason}`
+    case 'liftHold':
+      return `the lifting of a hold on election ${measure.uuid}: ${measure.reason}`
     default:
       return unreachable(measure)
   }

@@ -36,6 +36,8 @@ export const MAX_REOPEN_MS: number = 7 * 86_400_000
 export const MIN_WAIT_MS = 1000
 /** Maximum `releaseMs` and `countMs`. */
 export const MAX_WAIT_MS: number = 90 * 86_400_000
+/** Maximum time for which a draft can demand that its records are kept: a hundred years. */
+export const MAX_KEEP_MS: number = 36_525 * 86_400_000
 /** Maximum number of ballot papers or motions in a series. A large university has about 100 papers. */
 export const MAX_SERIES = 128
 /** Maximum length of the name of a series or ballot paper. Each member's companion has all these names. */

@@ -35,6 +35,8 @@ export interface Provisions {
   readonly maker?: true
   /** The release needs agreed paper totals, and no deadline replaces it. Needs `paper` and `release`. */
   readonly reconcile?: true
+  /** How long the records must be kept after the end. Needs protocol version 7. */
+  readonly keepMs?: number
 }
 
 /** The provisions that need protocol version 5. */
@@ -107,6 +109,7 @@ export function requireProvisions(json: unknown): Provisions {
     leastBallots: within(BALLOTS),
     maker: requireFlag,
     reconcile: requireFlag,
+    keepMs: within([1, limits.MAX_KEEP_MS]),
   }
   const fields = object(json, 'provisions', [], Object.keys(readers))
   if (fields.reconcile !== undefined && (fields.paper !== true || fields.release !== true))

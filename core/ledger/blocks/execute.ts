@@ -17,6 +17,8 @@ import {
 import { addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
 import { applyBallots } from '../ballots/ballot.ts'
 import { PASSED } from '../checks.ts'
+import { advanceDisposals } from '../disposal/disposal.ts'
+import { applyDisposalMeasures } from '../disposal/measures.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import { advanceGovernance } from '../governance/governance.ts'
 import { checkTransactionInContext, verifyTransactionInContext } from '../kinds/check.ts'
@@ -107,6 +109,8 @@ export function openBlockWorkspace(state: State, time: number, inputs: Execution
     touch: (election) => void touched.set(election.index, election),
     tallyOf: (election) => createTallyChangeCollector(workspace, election),
   }
+  advanceDisposals(workspace)
+  applyDisposalMeasures(workspace)
   return workspace
 }
 

@@ -43,6 +43,7 @@ const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[]>> = {
   cancel: [...BEFORE_COUNT, ...COUNTING],
   declare: ['tallied'],
   succeed: [...BEFORE_COUNT, ...COUNTING, 'tallied', 'cancelled', 'abandoned', 'failed'],
+  dispose: ['tallied', 'declared', 'cancelled', 'abandoned', 'failed'],
 }
 
 /** Says for each status why an act that belongs to another one is refused. */

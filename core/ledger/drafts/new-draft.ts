@@ -6,6 +6,7 @@ import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { CITY_FIELDS, ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
 import { findCopyError, findElectorateCopyError, findUnusedCopyError } from '../changes/copy.ts'
 import { PASSED } from '../checks.ts'
+import { findDisposedGroupError } from '../disposal/disposal.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
@@ -116,7 +117,8 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     (applies('pollCopies', at) ? findElectorateCopyError(transaction, find) : undefined) ??
     findCopyOfficersError(transaction, at) ??
     findExchangeUuidError(draft, administrator, find) ??
-    findPollIdError(draft, find)
+    findPollIdError(draft, find) ??
+    (applies('disposals', at) ? findDisposedGroupError(transaction, at) : undefined)
   return error === undefined ? PASSED : refuse('draft-invalid', error)
 }
 
@@ -126,6 +128,8 @@ function findCompanionVersionError(drafted: WithCompanion, at: CheckContext): st
     return 'provisions for paper ballots, for the count and for a maker need protocol version 5'
   if (!applies('reconciliation', at) && provisionsOf(drafted).reconcile)
     return 'the provision reconcile needs protocol version 6'
+  if (!applies('disposals', at) && provisionsOf(drafted).keepMs !== undefined)
+    return 'a time for which records must be kept needs protocol version 7'
 
   const { rules } = companionOf(drafted)
   if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(findNewerForms).length))

@@ -3,14 +3,22 @@
  * block. The record holds only that transaction's id, by which clients ask for the piece.
  */
 import { assert, equalBytes, memoize, ok, refuse, sha256Hex } from '../../base/index.ts'
-import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
+import { filesOf } from '../../election/rules/index.ts'
 import { PASSED } from '../checks.ts'
+import { listKeptPieces, pieceNames, REMOVED_PIECE, removalsAt } from '../disposal/files.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
+import { isDisposed } from '../record/disposal.ts'
 import { administratorOf } from '../record/registrars.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
-import { type ElectionState, type FindElection, withElectionRecordFields } from '../state/election-state.ts'
+import {
+  type ElectionEntry,
+  type ElectionState,
+  type FindElection,
+  withElectionRecordFields,
+} from '../state/election-state.ts'
+import type { FileRemoval } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
-import { liveElections } from '../state/state.ts'
+import { liveElections, nextHeightOf } from '../state/state.ts'
 import type { KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Pieces } from '../types.ts'
@@ -32,10 +40,6 @@ export function pieceName(content: Uint8Array): string {
   return `${sha256Hex(content)}/${content.length}`
 }
 
-export function pieceNames({ bytes, pieces }: FileReference): readonly string[] {
-  return pieces.map((hash, i) => `${hash}/${Math.min(PIECE_BYTES, bytes - i * PIECE_BYTES)}`)
-}
-
 /** Numbers the different pieces of an election's files, by their names. */
 export const pieceNumbers: (election: WithCompanion) => ReadonlyMap<string, number> = memoizeByDraft(
   (election) => {
@@ -47,6 +51,31 @@ export const pieceNumbers: (election: WithCompanion) => ReadonlyMap<string, numb
 /** Returns the id of the transaction that holds a piece; undefined if the election lacks the piece. */
 export function pieceId(record: ElectionRecord, name: string): Uint8Array | undefined {
   return record.pieces?.ids[pieceNumbers(record).get(name) ?? -1]
+}
+
+/** Returns the ids of the published pieces that an election still needs, by their names. */
+export function listSharablePieces(
+  record: ElectionRecord,
+  removals: readonly FileRemoval[],
+): ReadonlyMap<string, Uint8Array> {
+  const names = isDisposed(record) ? [] : [...listKeptPieces(record, removals)]
+  return new Map(
+    names.flatMap((name) => {
+      const id = pieceId(record, name)
+      return id === undefined ? [] : [[name, id] as const]
+    }),
+  )
+}
+
+/** Marks the removed pieces that a draft lacks, so that it opens without them. */
+export function withRemovedPieces(election: ElectionEntry, removals: readonly FileRemoval[]): ElectionEntry {
+  const { record } = election
+  assert(record.pieces !== undefined, 'an election that lacks a piece has files')
+  const kept = listKeptPieces(record, removals)
+  const ids = [...pieceNumbers(record).keys()].map(
+    (name) => pieceId(record, name) ?? (kept.has(name) ? undefined : REMOVED_PIECE),
+  )
+  return withElectionRecordFields(election, { pieces: { ...record.pieces, ids } })
 }
 
 /**
@@ -70,15 +99,25 @@ export function findReusableFilePieces(
     .filter((uuid) => uuid !== undefined)
     .flatMap((uuid) => find(uuid)?.record ?? [])
 
-  const ids = names.map((name) => sources.map((source) => pieceId(source, name)).find(Boolean))
+  const removals = removalsAt(state.inside.amendments, nextHeightOf(state))
+  const kept = listKeptPieces(drafted, removals)
+  const shared = sources.map((source) => listSharablePieces(source, removals))
+  const ids = names.map((name) =>
+    kept.has(name) ? shared.map((pieces) => pieces.get(name)).find(Boolean) : REMOVED_PIECE,
+  )
   return { ids, own: ids.filter((id) => id === undefined).length }
 }
 
 function checkFilePiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>): Checked {
   if (!equalBytes(piece.administrator, administratorOf(record)))
     return refuse('unknown-administrator', "only an election's administrator publishes its files")
-  if (record.pieces?.ids[piece.index] !== undefined)
-    return refuse('piece-exists', `the election has piece ${piece.index} already`)
+  const id = record.pieces?.ids[piece.index]
+  if (id !== undefined && equalBytes(id, REMOVED_PIECE))
+    return refuse(
+      'piece-exists',
+      `the validators have removed piece ${piece.index}; the election opens without it`,
+    )
+  if (id !== undefined) return refuse('piece-exists', `the election has piece ${piece.index} already`)
   return pieceNumbers(record).get(cachedPieceName(piece.content)) === piece.index
     ? PASSED
     : refuse('piece-invalid', `the companion names no such content as piece ${piece.index}`)

@@ -16,6 +16,7 @@
  * - M7: A change of offices takes effect within `maxOfficeLeadBlocks`, or together with a decided one, so that it can
  *   undo an older distant admission. Mempools apply this rule in every protocol version.
  * - M8: A rotation needs protocol version 7. It replaces a trustee's key, and keeps the trustee's name.
+ * - M9: Removing a file and lifting a hold need protocol version 7, a public reason, and that file or hold.
  *
  * Validators that run different releases of Node.js must reach the same result, so the rules must not depend
  * on the JavaScript engine. For example, they must not use \p{...} in regular expressions.
@@ -27,6 +28,8 @@
 import { equalBytes, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
 import { PASSED } from '../checks.ts'
+import { findHoldLiftingError } from '../disposal/holds.ts'
+import { findFileRemovalError } from '../disposal/measures.ts'
 import { isPeerMultiaddr, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -39,7 +42,14 @@ import {
   withMeasure,
 } from '../state/amendments.ts'
 import type { Governance } from '../state/governance-ssz.ts'
-import { type Amending, encodeMeasure, type Measure, type OfficeChange } from '../state/measure.ts'
+import {
+  type Amending,
+  encodeMeasure,
+  type FileRemoval,
+  type HoldLifting,
+  type Measure,
+  type OfficeChange,
+} from '../state/measure.ts'
 import { computeDecidedGenesis } from '../state/offices.ts'
 import { isKeyAmongParties, nextHeightOf, nextVersionContextOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
@@ -112,7 +122,19 @@ export function checkMeasureContent(state: State, measure: Exclude<Measure, { ki
     return refuseMeasure(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
 
   if (measure.kind === 'offices') return checkOfficesMeasure(state, measure)
+  if (measure.kind !== 'parameters') return checkDisposalMeasure(state, measure)
+
   const error = parametersFault(withMeasure(computeDecidedGenesis(state), measure).parameters)
+  return error === undefined ? PASSED : refuseMeasure(error)
+}
+
+function checkDisposalMeasure(state: State, measure: FileRemoval | HoldLifting): Checked {
+  if (!applies('disposals', nextVersionContextOf(state)))
+    return refuse('wrong-version', 'removing a file or lifting a hold needs protocol version 7')
+  const error =
+    measure.kind === 'removeFile'
+      ? findFileRemovalError(state, measure)
+      : findHoldLiftingError(state, measure)
   return error === undefined ? PASSED : refuseMeasure(error)
 }
 

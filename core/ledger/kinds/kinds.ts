@@ -6,6 +6,7 @@ import { assert } from '../../base/index.ts'
 import { BALLOT } from '../ballots/ballot.ts'
 import { DRAFT_WITHDRAWAL, PLAN_CHANGE } from '../changes/requests.ts'
 import { PARTIAL_DECRYPTION } from '../count/decryption.ts'
+import { HOLD } from '../disposal/holds.ts'
 import {
   CEREMONY_CERTIFICATE,
   CEREMONY_COMMITMENT,
@@ -57,6 +58,7 @@ const KINDS: { readonly [K in TransactionKind]: KindRules<K> } = {
   mixingPiece: MIXING_PIECE,
   finding: FINDING,
   paperTotals: PAPER_STATEMENT,
+  hold: HOLD,
   motion: MOTION,
   approval: APPROVAL,
   acceptance: ACCEPTANCE,

@@ -30,7 +30,7 @@ export interface StartCacheItem extends ElectionBrief {
 /** Maximum size of the cache. An item has less than 256 bytes. */
 export const MAX_START_CACHE_BYTES: number = 256 * MAX_ELECTIONS
 /** Part of the checksum. Change it with the form or the meaning of an item. */
-const FORMAT = 'psephos/start-cache/1'
+const FORMAT = 'psephos/start-cache/2'
 
 const ITEMS: ssz.SszCodec<readonly StartCacheItem[]> = ssz.codecOf(
   recordsUpTo<StartCacheItem>(MAX_ELECTIONS, {
@@ -52,6 +52,9 @@ const ITEMS: ssz.SszCodec<readonly StartCacheItem[]> = ssz.codecOf(
     endsAt: ssz.UINT64,
     isExchange: ssz.BOOLEAN,
     places: ssz.UINT32,
+    hasFiles: ssz.BOOLEAN,
+    disposalAt: ssz.UINT64,
+    isDisposed: ssz.BOOLEAN,
   }),
   MAX_START_CACHE_BYTES,
 )

@@ -26,6 +26,7 @@ import type {
 } from '../types.ts'
 import { ANNEX, type AnnexedRecord, fromAnnexedRecord, toAnnexedRecord } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
+import { DISPOSAL } from './disposal-ssz.ts'
 import { ENDING, RECONCILIATION, SECRECY, UNSTRIKES, withReasonText } from './ending-ssz.ts'
 import { COUNTS } from './paper-details.ts'
 import { QUESTIONS } from './questions-ssz.ts'
@@ -215,6 +216,7 @@ export const RECORD_FIELDS: ssz.SszFields<AnnexedRecord> = {
   unstrikes: ssz.optional(UNSTRIKES),
   secrecy: ssz.optional(SECRECY),
   votersRoot: ssz.optional(ssz.BYTES32),
+  disposal: ssz.optional(DISPOSAL),
 }
 
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
@@ -239,6 +241,7 @@ type LaterField =
   | 'unstrikes'
   | 'secrecy'
   | 'votersRoot'
+  | 'disposal'
 
 /** Counts the fields in a record's encoding. */
 export function countEncodedRecordFields(record: Pick<AnnexedRecord, LaterField>): number {

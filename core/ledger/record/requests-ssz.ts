@@ -5,9 +5,11 @@ import { sha256 } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
 import { hashesUpTo, recordCodec, recordsUpTo } from '../schemas.ts'
 import type { PlanChange } from '../types/changes.ts'
+import type { DisposalAct } from '../types/disposal.ts'
 import type { PaperTotals } from '../types/paper.ts'
 import type * as types from '../types/requests.ts'
 import { CHANGE_REASON, decodePlanChange, encodePlanChange, isPlanChange, REGISTRARS } from './changes-ssz.ts'
+import { DOSSIER_EVIDENCE } from './disposal-ssz.ts'
 import { COUNTS, PAPER_DETAILS } from './paper-details.ts'
 
 const ID_DOMAIN = utf8('psephos/request/1')
@@ -73,6 +75,10 @@ const BODIES: Readonly<Record<OtherKind, ssz.SszCodec<object>>> = {
   }),
   succeed: createActBodyCodec<types.SuccessionAct>(SEAT_CHANGE),
   unstrike: createActBodyCodec<types.Unstrike>({ voters: VOTERS, tickets: VOTERS, step: ssz.UINT32 }),
+  dispose: createActBodyCodec<DisposalAct>({
+    figures: ssz.BYTES32,
+    evidence: ssz.optional(DOSSIER_EVIDENCE),
+  }),
 }
 const KINDS = Object.keys(BODIES) as readonly OtherKind[]
 
@@ -113,7 +119,12 @@ export function isDeclarationAcceptingDifference(act: types.Act): boolean {
 
 /** Whether a request for this act must state a public reason. */
 export function needsPublicReason(act: types.Act): boolean {
-  return isPlanChange(act) || act.kind === 'unstrike' || isDeclarationAcceptingDifference(act)
+  return (
+    isPlanChange(act) ||
+    act.kind === 'unstrike' ||
+    act.kind === 'dispose' ||
+    isDeclarationAcceptingDifference(act)
+  )
 }
 
 export function isStrikeOffAct(act: types.Act): act is types.Strike {
@@ -149,15 +160,24 @@ export const requestId: (request: types.Request) => Uint8Array = memoize((reques
   sha256(concat(ID_DOMAIN, encode({ ...request, parts: request.parts.map(reduceToHashes) }))),
 )
 
-/** Gives hidden and open totals one form, so that their signatures add up only if the totals fit the hash. */
+/**
+ * Gives hidden and open totals one form, so that their signatures add up only if the totals fit the hash. Leaves
+ * out the evidence for a disposal, because each signer has its own.
+ */
 function reduceToHashes(part: types.RequestPart): types.RequestPart {
   const { uuid, act } = part
+  if (act.kind === 'dispose') return { uuid, act: withoutEvidence(act) }
   if (act.kind !== 'totals') return part
   if (act.totals === undefined) return { uuid, act: { ...act, envelope: sha256(act.envelope) } }
   if (act.opening === undefined) return part
 
   const { salt, envelopeHash } = act.opening
   return { uuid, act: { kind: act.kind, hash: hashTotals(uuid, salt, act.totals), envelope: envelopeHash } }
+}
+
+/** Returns an act as it waits in a record, where it is the same for all signers. */
+export function withoutEvidence<A extends types.Act>(act: A): A | DisposalAct {
+  return act.kind === 'dispose' ? { kind: act.kind, figures: act.figures } : act
 }
 
 /** Computes the salted hash of an election's paper totals. */

@@ -14,6 +14,7 @@ import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { shownDraft } from '../record/companion.ts'
 import { provisionsOf, votersOnPaper } from '../record/course.ts'
+import { findDisposedError, isDisposed } from '../record/disposal.ts'
 import {
   computeElectionGroupKey,
   type FindRecord,
@@ -28,7 +29,7 @@ import {
   isSameRegistrarAct,
 } from '../record/requests-ssz.ts'
 import { canOpenSealedBallots, DISCLOSURE_ACCEPTED, isDisclosureReason } from '../record/secrecy.ts'
-import { awaitsCount, hasEndedWithoutResult, hasResult } from '../record/status.ts'
+import { awaitsCount, hasEndedWithoutResult, hasResult, statusOf } from '../record/status.ts'
 import { allTrustees } from '../record/trustees.ts'
 import type {
   Act,
@@ -40,7 +41,7 @@ import type {
   RequestPart,
   SuccessionAct,
 } from '../types.ts'
-import { releaseFigures, resultFigures } from './figures.ts'
+import { disposalFigures, releaseFigures, resultFigures } from './figures.ts'
 import { findUnstrikeError } from './unstrike.ts'
 
 const NO_PAPER = 'the draft says that there are no paper ballots'
@@ -56,7 +57,15 @@ export function findRegistrarActError(
   time: number,
   reason: string = DISCLOSURE_ACCEPTED,
 ): string | undefined {
-  if (act.kind !== 'succeed' && !applies('requests', record))
+  if (act.kind !== 'succeed' || isDisposed(record)) {
+    const disposed = findDisposedError(record)
+    if (disposed !== undefined) return disposed
+  }
+  // A declared election needs its registrars for its disposal, and its administrator if none of them remains.
+  if (act.kind === 'succeed' && act.office !== 'trustee' && statusOf(record) === 'declared')
+    return findSeatChangeError(record, act)
+
+  if (act.kind !== 'succeed' && act.kind !== 'dispose' && !applies('requests', record))
     return 'the election was drafted before protocol version 5'
   if (isPlanChange(act)) return faultOfChange(record, act, time)
 
@@ -83,6 +92,10 @@ export function findRegistrarActError(
       return findDeclarationError(record, act)
     case 'succeed':
       return findSeatChangeError(record, act)
+    case 'dispose':
+      return equalBytes(act.figures, disposalFigures(record))
+        ? undefined
+        : 'the election was held, or its result has changed, since this request'
     default:
       return unreachable(act)
   }
@@ -187,6 +200,9 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
     return 'this act belongs to one election'
   if (parts.some((part, i) => part.act.kind !== act.kind || part.uuid <= (parts[i - 1]?.uuid ?? '')))
     return 'the parts of a request must have one kind of act, and ascending uuids'
+
+  // A disposal has a group of its own (disposal/group.ts).
+  if (act.kind === 'dispose') return undefined
 
   const records = parts.map(({ uuid }) => find(uuid)!)
   const firstRecord = records[0]!

@@ -1,6 +1,6 @@
 /**
- * Hashes the figures that registrars see before they release a count or declare a result. Their signatures
- * name the hash, so they are void once a figure changes. From protocol version 6 on, only acts of enough
+ * Hashes the figures that registrars see before they release a count, declare a result or dispose of it.
+ * Their signatures name the hash, so they are void once a figure changes. From protocol version 6 on, only acts of enough
  * registrars change them.
  */
 import { concat, toBigEndian, utf8 } from '../../base/index.ts'
@@ -8,6 +8,7 @@ import { sha256 } from '../../crypto/index.ts'
 import { agreedTotals } from '../paper/paper-totals.ts'
 import { applies } from '../protocol-version.ts'
 import { encodeRegistrarAct, TOTALS_CODEC } from '../record/requests-ssz.ts'
+import { statusOf } from '../record/status.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -26,4 +27,10 @@ export function resultFigures(record: ElectionRecord): Uint8Array {
       ? []
       : [isPlain ? encodeRegistrarAct({ kind: 'totals', totals }) : TOTALS_CODEC.encode(totals)]
   return sha256(concat(utf8('psephos/declaration/1'), releaseFigures(record), ...paper))
+}
+
+/** Also covers the election's status and its number of holds. */
+export function disposalFigures(record: ElectionRecord): Uint8Array {
+  const holds = toBigEndian(BigInt(record.disposal?.holds.length ?? 0), 4)
+  return sha256(concat(utf8('psephos/disposal/1'), resultFigures(record), holds, utf8(statusOf(record))))
 }

@@ -18,11 +18,12 @@
  * the roll's steps and lapses at the opening; a request only retracts that signature.
  */
 import { assert, equalBytes, refuse, sumOf, toHex, unreachable } from '../../base/index.ts'
-import { isVoterChange } from '../changes/allowed.ts'
+import { findActStatusError, isVoterChange } from '../changes/allowed.ts'
 import { applyPlanChange } from '../changes/effects.ts'
 import { findConcurrentRequestsError, findReasonError, maxRequestsPerRegistrar } from '../changes/requests.ts'
 import { findChangedCredentialsError } from '../changes/spares.ts'
 import { includesKey, PASSED } from '../checks.ts'
+import { checkDisposalRequest, noteDisposalSignature, scheduleDisposal } from '../disposal/disposal.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
 import { findBallotsToStrike, findWithdrawnBallotId } from '../paper/paper.ts'
@@ -33,7 +34,13 @@ import { supportersOf } from '../record/course.ts'
 import { isInIncompletePoll } from '../record/electorate.ts'
 import { INCOMPLETE_POLL, listElectionsCountedWith } from '../record/group.ts'
 import { administratorOf, anyRegistrarSeatOf, registrarSeatOf, successionsOf } from '../record/registrars.ts'
-import { isAgreedAsWhole, isStrikeOffAct, needsPublicReason, requestId } from '../record/requests-ssz.ts'
+import {
+  isAgreedAsWhole,
+  isStrikeOffAct,
+  needsPublicReason,
+  requestId,
+  withoutEvidence,
+} from '../record/requests-ssz.ts'
 import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutRollSignature } from '../roll/roll-signature.ts'
 import {
@@ -155,6 +162,9 @@ function standsInForAll(parts: readonly Part[], { registrar }: Signature): boole
 
 function checkRegistrarRequest(state: State, signature: Signature, at: CheckContext): Checked {
   const { registrar, request } = signature
+  if (!applies('disposals', at) && request.parts.some(({ act }) => act.kind === 'dispose'))
+    return refuse('wrong-version', 'a disposal needs protocol version 7')
+
   const unknown = request.parts.find(({ uuid }) => at.find(uuid) === undefined)
   if (unknown !== undefined) return refuse('unknown-election', `no election ${unknown.uuid}`)
 
@@ -174,13 +184,15 @@ function checkRegistrarRequest(state: State, signature: Signature, at: CheckCont
   // A signature can be retracted even if its act has become impossible.
   if (signature.isRetraction && isAgreedAsWhole(act))
     return thenCheckTotalsForm(
-      checkRequestSignatureRetraction(parts, requestId(request)),
+      checkRequestSignatureRetraction(parts, requestId(request), at),
       parts[0]!,
       signature,
     )
 
   const possible = checkActIsPossible(parts, request, at)
   if (!possible.ok) return possible
+  const disposable = act.kind === 'dispose' ? checkDisposalRequest(signature, at) : PASSED
+  if (!disposable.ok) return disposable
   if (isStrikeOffAct(act)) return checkStrikes(requireLiveElection(election), act, signature, at)
   return act.kind === 'roll'
     ? checkRollSignatureRetraction(parts[0]!, act, signature)
@@ -241,8 +253,12 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
 
   for (const { election, act } of parts) {
     const { record } = election
+    const isIncomplete = applies('completePolls', record) && isInIncompletePoll(record)
     const error =
-      (applies('completePolls', record) && isInIncompletePoll(record) ? INCOMPLETE_POLL : undefined) ??
+      (isIncomplete && !servesDisposal(record, act, at) ? INCOMPLETE_POLL : undefined) ??
+      (act.kind === 'succeed' && !applies('disposals', at)
+        ? findActStatusError(record, act.kind, at.time)
+        : undefined) ??
       findRegistrarActError(record, act, at.time, request.reason) ??
       (isVoterChange(act) ? findChangedCredentialsError(requireLiveElection(election), act) : undefined) ??
       (act.kind === 'unstrike'
@@ -256,6 +272,11 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
       )
   }
   return PASSED
+}
+
+/** Whether an act is one that every ended election takes, so that it can be disposed of. */
+function servesDisposal(record: ElectionRecord, { kind }: Act, at: CheckContext): boolean {
+  return applies('disposals', at) && hasEnded(record) && (kind === 'dispose' || kind === 'succeed')
 }
 
 function checkRollSignatureRetraction(
@@ -275,8 +296,12 @@ function checkRollSignatureRetraction(
 }
 
 /** Accepts a retraction only for the whole request, because its id covers all parts. */
-function checkRequestSignatureRetraction(parts: readonly Part[], id: Uint8Array): Checked {
-  if (parts.some(({ election }) => statusOf(election.record) === 'declared'))
+function checkRequestSignatureRetraction(parts: readonly Part[], id: Uint8Array, at: CheckContext): Checked {
+  if (
+    parts.some(
+      ({ election: { record }, act }) => statusOf(record) === 'declared' && !servesDisposal(record, act, at),
+    )
+  )
     return refuse('change-invalid', 'the result is declared, and can never change')
 
   const isSupporter = parts.some(({ election, seat }) => {
@@ -304,7 +329,15 @@ function checkRequestSigner(parts: readonly Part[], { request, registrar }: Sign
   return PASSED
 }
 
-const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'unstrike', 'totals', 'release', 'declare', 'succeed']
+const ENDING_ACTS: readonly Act['kind'][] = [
+  'cancel',
+  'unstrike',
+  'totals',
+  'release',
+  'declare',
+  'succeed',
+  'dispose',
+]
 
 /** Limits the signatures of each seat's holder. Room is kept for the acts that end an election. */
 function findSignatureLimitError(
@@ -382,7 +415,7 @@ function applySignatureOrRetraction(
 ): readonly ElectionEntry[] {
   const noted = parts.map((part) => ({
     ...part,
-    election: incrementSeatSignatureCount(part.election, part.seat),
+    election: incrementSeatSignatureCount(noteEvidence(part, signature, block.time), part.seat),
     entry: applyRequestSignature(part, signature),
   }))
   const isMade =
@@ -410,12 +443,24 @@ function applySignatureOrRetraction(
   })
 }
 
+function noteEvidence({ election, act, seat }: Part, signature: Signature, time: number): ElectionEntry {
+  const { request, registrar, isRetraction } = signature
+  if (act.kind !== 'dispose' || act.evidence === undefined || isRetraction || seat < 0) return election
+  return noteDisposalSignature(election, {
+    request: requestId(request),
+    registrar,
+    time,
+    evidence: act.evidence,
+  })
+}
+
 function applyRequestSignature(
-  { election, act, seat }: Part<WholeAct>,
+  { election, act: signed, seat }: Part<WholeAct>,
   { request, registrar, isRetraction }: Signature,
 ): WaitingRequest {
   const { parts, reason, expiresAt } = request
   const id = requestId(request)
+  const act = withoutEvidence(signed)
   const unsigned = {
     id,
     act,
@@ -452,6 +497,8 @@ function executeAgreedAct(election: ElectionEntry, made: WaitingRequest, block: 
       return declareResultFinal(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
     case 'succeed':
       return applySeatSuccession(election, act, agreed, block)
+    case 'dispose':
+      return scheduleDisposal(election, made, block)
     default:
       return unreachable(act)
   }

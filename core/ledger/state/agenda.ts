@@ -1,6 +1,6 @@
 /**
- * Defines the *agenda*, which sums up the live elections, so that a block need not read those that it does
- * not touch. It follows from the records, so it is neither stored nor part of the state root.
+ * Defines the *agenda*, which sums up the live elections and the disposals, so that a block need not read
+ * elections that it does not touch. It follows from the records, so it is neither stored nor part of the state root.
  *
  * Most live elections are *quiet*: until their next turn (`nextTurnOf`), time changes nothing in them unless
  * the network stalls, and no trustee or validator has work in them. All other live elections are *active*.
@@ -11,6 +11,7 @@ import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { memoizeVectorFold, type PersistentVector } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
+import type { ElectionBrief } from './brief.ts'
 import { nextTurnOf } from './lifecycle.ts'
 
 export interface Agenda {
@@ -22,14 +23,27 @@ export interface Agenda {
   readonly openedAt: number
   /** The minute of the latest ballot in the quiet elections that are open, counted from 1970. */
   readonly ballotMinute: number
+  /** The indexes of the ended elections whose disposal is scheduled, and the earliest time at which one is due. */
+  readonly scheduled: readonly number[]
+  readonly disposalAt: number
+  /** The indexes of the elections that are disposed of. */
+  readonly disposed: readonly number[]
 }
 
-/** The agenda without elections, and that of an ended election. */
+/** The agenda without elections, and that of an ended election without a disposal. */
 export const EMPTY_AGENDA: Agenda = {
   active: [],
   turnAt: Infinity,
   openedAt: -Infinity,
   ballotMinute: -Infinity,
+  scheduled: [],
+  disposalAt: Infinity,
+  disposed: [],
+}
+
+export function computeEndedAgenda(index: number, { disposalAt, isDisposed }: ElectionBrief): Agenda {
+  if (isDisposed) return { ...EMPTY_AGENDA, disposed: [index] }
+  return disposalAt === 0 ? EMPTY_AGENDA : { ...EMPTY_AGENDA, scheduled: [index], disposalAt }
 }
 
 /** Returns the agenda of one live election. Its ballots change it at most once a minute. */
@@ -38,6 +52,7 @@ export function computeElectionAgenda(index: number, record: ElectionRecord): Ag
   const isActive = !isIdleUntilTurn(record)
   const isOpen = !isActive && phase === 'open'
   return {
+    ...EMPTY_AGENDA,
     active: isActive ? [index] : EMPTY_AGENDA.active,
     turnAt: isActive ? EMPTY_AGENDA.turnAt : nextTurnOf(record),
     openedAt: isOpen ? draft.opensAt : EMPTY_AGENDA.openedAt,
@@ -64,5 +79,8 @@ export const sumAgendas: (agendas: PersistentVector<Agenda>) => Agenda = /* @__P
     turnAt: Math.min(EMPTY_AGENDA.turnAt, ...parts.map(({ turnAt }) => turnAt)),
     openedAt: Math.max(EMPTY_AGENDA.openedAt, ...parts.map(({ openedAt }) => openedAt)),
     ballotMinute: Math.max(EMPTY_AGENDA.ballotMinute, ...parts.map(({ ballotMinute }) => ballotMinute)),
+    scheduled: parts.flatMap(({ scheduled }) => scheduled),
+    disposalAt: Math.min(EMPTY_AGENDA.disposalAt, ...parts.map(({ disposalAt }) => disposalAt)),
+    disposed: parts.flatMap(({ disposed }) => disposed),
   }),
 )

@@ -104,6 +104,7 @@ export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
   if (measure.kind === 'parameters')
     return { ...genesis, parameters: { ...genesis.parameters, ...measure.values } }
   if (measure.kind === 'offices') return measure.changes.reduce(applyOfficeChange, genesis)
+  if (measure.kind !== 'addresses') return genesis
 
   const validators = genesis.validators.map((validator) =>
     equalBytes(validator.publicKey, measure.validator)

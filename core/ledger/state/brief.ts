@@ -4,6 +4,7 @@
  */
 import { exchangeIn } from '../../election/internal.ts'
 import { closingOf } from '../record/course.ts'
+import { disposalDueAt, isDisposed } from '../record/disposal.ts'
 import { measureElectionQuotaCost } from '../record/quota-usage.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -17,6 +18,10 @@ export interface ElectionBrief extends Pick<ElectionRecord, 'administrator' | 'p
   readonly isExchange: boolean
   /** Its size; see record/quota-usage.ts. */
   readonly places: number
+  readonly hasFiles: boolean
+  /** The time at which its scheduled disposal is due, or 0. */
+  readonly disposalAt: number
+  readonly isDisposed: boolean
 }
 
 const briefs = new WeakMap<ElectionEntry, ElectionBrief>()
@@ -37,6 +42,9 @@ export function summariseElection(entry: ElectionEntry): ElectionBrief {
     endsAt: ending?.declaration?.time ?? course?.cancelledAt ?? closingOf(record),
     isExchange: exchangeIn(draft.questions) !== undefined,
     places: measureElectionQuotaCost(record),
+    hasFiles: record.pieces !== undefined,
+    disposalAt: disposalDueAt(record) ?? 0,
+    isDisposed: isDisposed(record),
   }
 }
 

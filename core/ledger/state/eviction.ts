@@ -7,7 +7,7 @@
  * exchange, whose tickets can be opened (tickets/tickets.ts), keeps its lists until its election has ended. A
  * tallied election keeps them while its sealed ballots can be opened (mixing/sealing.ts).
  *
- * Only a node evicts. Executing a block keeps all lists.
+ * Only a node evicts. Executing a block keeps all lists, except those of an election that it disposes of.
  */
 import { assert, copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
@@ -32,6 +32,7 @@ export function canReadElectionLists(
   find: (uuid: string) => Pick<ElectionRecord, 'phase'> | undefined,
 ): boolean {
   const brief = summariseElection(entry)
+  if (brief.isDisposed) return true
   const isSealed = brief.status === 'tallied' && brief.voted === 0 && brief.ballots > 0
   if (isSealed && canOpenOnlineBallots(entry.record, time)) return true
   if (!brief.isExchange || !hasResult(brief)) return !hasEnded(brief)

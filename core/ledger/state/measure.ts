@@ -7,8 +7,10 @@
  */
 import { concat, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
+import { MAX_PIECES } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { PARAMETER_NAMES } from '../parameters.ts'
+import { CHANGE_REASON } from '../record/changes-ssz.ts'
 import { optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'
 import type { GenesisValidator, Parameters } from '../types.ts'
 
@@ -36,8 +38,34 @@ export type Measure =
   /** Protocol version `version` is in force from height `from` on. */
   { readonly kind: 'upgrade'; readonly version: number; readonly from: number } | Amending
 
-/** Measures that amend the genesis file. */
+/** Removes pieces of a file from all nodes (disposal/files.ts). */
+export interface FileRemoval {
+  readonly kind: 'removeFile'
+  /** An election that names the file, so that the validators can look at it. */
+  readonly uuid: string
+  /** Its `fileId`. */
+  readonly file: Uint8Array
+  /** The indexes of pieces within the file, ascending. */
+  readonly pieces: readonly number[]
+  readonly reason: string
+  readonly from: number
+}
+
+/** Lifts the hold of another party (disposal/holds.ts). */
+export interface HoldLifting {
+  readonly kind: 'liftHold'
+  readonly uuid: string
+  readonly holder: Uint8Array
+  /** The number of that key's holds on the election, with this one. */
+  readonly number: number
+  readonly reason: string
+  readonly from: number
+}
+
+/** Measures that the state keeps as amendments. All but the first two amend the genesis file. */
 export type Amending =
+  | FileRemoval
+  | HoldLifting
   | {
       readonly kind: 'offices'
       readonly changes: readonly OfficeChange[]
@@ -54,6 +82,7 @@ export type Amending =
       readonly from: number
     }
 
+const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
 const ADDRESSES = ssz.listOf(ssz.textUpTo(limits.MAX_ADDRESS_LENGTH), limits.MAX_ADDRESSES)
 
 type EncodedChange = Pick<OfficeChange, 'leaving' | 'joining'> & { readonly office: Office | 'rotation' }
@@ -111,9 +140,31 @@ const BODIES: { readonly [K in Measure['kind']]: ssz.SszCodec<Body<K>> } = {
   }),
   parameters: createMeasureBodyCodec({ values: PARAMETERS, from: ssz.SAFE_UINT64 }),
   addresses: createMeasureBodyCodec({ validator: ssz.BYTES32, addresses: ADDRESSES, from: ssz.SAFE_UINT64 }),
+  removeFile: createMeasureBodyCodec({
+    uuid: UUID,
+    file: ssz.BYTES32,
+    pieces: ssz.listOf(ssz.UINT8, MAX_PIECES),
+    reason: CHANGE_REASON,
+    from: ssz.SAFE_UINT64,
+  }),
+  liftHold: createMeasureBodyCodec({
+    uuid: UUID,
+    holder: ssz.BYTES32,
+    number: ssz.UINT16,
+    reason: CHANGE_REASON,
+    from: ssz.SAFE_UINT64,
+  }),
 }
 /** The order determines a measure's first byte, so add new kinds at the end and never remove one. */
-const KINDS: readonly Measure['kind'][] = ['upgrade', 'offices', 'parameters', 'addresses', 'offices']
+const KINDS: readonly Measure['kind'][] = [
+  'upgrade',
+  'offices',
+  'parameters',
+  'addresses',
+  'offices',
+  'removeFile',
+  'liftHold',
+]
 const FIRST_KIND = 1
 /** The first byte of a change of offices with `isLatest`. */
 const LATEST_OFFICES = 5

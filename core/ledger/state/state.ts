@@ -56,7 +56,7 @@ import {
   withVectorElement,
 } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
-import { type Agenda, computeElectionAgenda, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
+import { type Agenda, computeElectionAgenda, computeEndedAgenda, sumAgendas } from './agenda.ts'
 import { type Amendment, amendmentsRoot, genesisAt, validatorsAt } from './amendments.ts'
 import { type ElectionBrief, summariseElection } from './brief.ts'
 import {
@@ -329,7 +329,9 @@ function indexElection(inside: StateInternals, election: ElectionEntry): StateIn
   const isLive = !hasEnded(newBrief ?? election.record)
   const wasLive = newBrief === undefined && !hasEnded(elementAt(elections, index).record)
   // The record of an ended election may not be decoded yet (brief.ts).
-  const agenda = isLive ? computeElectionAgenda(index, election.record) : EMPTY_AGENDA
+  const agenda = isLive
+    ? computeElectionAgenda(index, election.record)
+    : computeEndedAgenda(index, newBrief ?? summariseElection(election))
   const isSameAgenda = newBrief === undefined && isSameValue(agenda, elementAt(agendas, index))
 
   let nextLive = live

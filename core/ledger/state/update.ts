@@ -6,6 +6,7 @@ import { ZERO_ROOT } from '../trees/merkle.ts'
 import type {
   Changes,
   Course,
+  Disposal,
   ElectionRecord,
   Ending,
   PlanChange,
@@ -81,6 +82,17 @@ export function withSecrecy<E extends ElectionEntry>(
   const before = election.record.secrecy
   if (before === undefined) return election
   return withElectionRecordFields(election, { secrecy: present({ ...before, ...update(before) }) as Secrecy })
+}
+
+/** Changes an election's `disposal`. The value undefined removes a field. */
+export function withDisposal<E extends ElectionEntry>(
+  election: E,
+  update: (before: Disposal) => { readonly [K in keyof Disposal]?: Disposal[K] | undefined },
+): E {
+  const before = election.record.disposal ?? { signatures: [], holds: [] }
+  return withElectionRecordFields(election, {
+    disposal: present({ ...before, ...update(before) }) as Disposal,
+  })
 }
 
 /** Adds to the weight of the struck-off voters. */

@@ -39,6 +39,7 @@ export function signTransactionBy(
 export function transactionAuthorKeyOf(body: UnsignedTransaction): Uint8Array {
   if ('registrar' in body) return body.registrar
   if ('trustee' in body) return body.trustee
+  if ('holder' in body) return body.holder
   return 'validator' in body ? body.validator : body.administrator
 }
 

@@ -83,6 +83,7 @@ const NUMBERS: Readonly<Record<TransactionKind, number>> = {
   finding: 33,
   returnKey: 34,
   request: 35,
+  hold: 51,
 }
 /** The first byte of each longer form. */
 const LONGER_NUMBERS = {
@@ -258,6 +259,13 @@ const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.SszCodec<ShortB
   draftWithdrawal: createTransactionBodyCodec({
     uuid: UUID,
     administrator: ssz.BYTES32,
+    reason: CHANGE_REASON,
+  }),
+  hold: createTransactionBodyCodec({
+    uuid: UUID,
+    holder: ssz.BYTES32,
+    number: ssz.UINT16,
+    isLifting: ssz.BOOLEAN,
     reason: CHANGE_REASON,
   }),
   filePiece: createTransactionBodyCodec({

@@ -88,6 +88,17 @@ export type Transaction =
       readonly content: Uint8Array
       readonly signature: Uint8Array
     }
+  /** A registrar, the administrator or a validator forbids a disposal, or lifts its hold; see disposal/holds.ts. */
+  | {
+      readonly kind: 'hold'
+      readonly uuid: string
+      readonly holder: Uint8Array
+      /** The number of this key's holds that the election has so far (`countHoldsOf`). */
+      readonly number: number
+      readonly isLifting: boolean
+      readonly reason: string
+      readonly signature: Uint8Array
+    }
   /** A registrar strikes off voters who voted on paper; see paper.ts. */
   | (RegistrarAct & {
       readonly kind: 'rollStrike'
@@ -332,6 +343,7 @@ export type RejectionCode =
   | 'already-struck'
   | 'struck-off'
   | 'change-invalid'
+  | 'hold-invalid'
   | 'spare-unused'
   | 'revoked'
   | 'already-voted'

@@ -1,5 +1,6 @@
 /** The acts that several registrars sign from protocol version 5 on, and the state of their requests. */
 import type { PlanChange } from './changes.ts'
+import type { DisposalAct } from './disposal.ts'
 import type { PaperTotals } from './paper.ts'
 
 /** An act of an election's registrars. */
@@ -7,7 +8,14 @@ export type Act = WholeAct | Strike | RollAct
 
 /** An act that is made as a whole, once enough registrars have signed one request for it. */
 export type WholeAct =
-  PlanChange | TotalsAct | HiddenTotalsAct | CountRelease | DeclarationAct | SuccessionAct | Unstrike
+  | PlanChange
+  | TotalsAct
+  | HiddenTotalsAct
+  | CountRelease
+  | DeclarationAct
+  | SuccessionAct
+  | Unstrike
+  | DisposalAct
 
 /** Strikes off voters who voted on paper. The signatures add up for each voter, whichever list has them. */
 export interface Strike {

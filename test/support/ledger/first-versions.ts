@@ -33,6 +33,7 @@ export const FIRST_VERSIONS: Readonly<Record<TransactionKind, number>> = {
   finding: 4,
   returnKey: 4,
   request: 5,
+  hold: 7,
 }
 
 /** The last version whose drafts take these kinds. Later elections take a `request` in their place. */

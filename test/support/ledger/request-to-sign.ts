@@ -2,7 +2,7 @@
 import { equalBytes } from '../../../core/base/index.ts'
 import { supportersOf } from '../../../core/ledger/record/course.ts'
 import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
-import { isSameRegistrarAct, requestId } from '../../../core/ledger/record/requests-ssz.ts'
+import { isSameRegistrarAct, requestId, withoutEvidence } from '../../../core/ledger/record/requests-ssz.ts'
 import { findWaitingRequest, isRequestSpent, sortPartsByUuid } from '../../../core/ledger/requests/waiting.ts'
 import type { ElectionRecord, Request } from '../../../core/ledger/types.ts'
 import { hideIfNeeded } from './hidden-totals.ts'
@@ -38,7 +38,8 @@ export function findOrCreateRequestToSign(
   const firstRecord = records.find(({ draft }) => draft.uuid === parts[0]?.uuid)
   const equalRequests = (firstRecord?.requests?.waiting ?? []).flatMap(({ id, act, reason, expiresAt }) => {
     const request = { parts, reason, expiresAt }
-    const isAlike = time < expiresAt && reason === wanted.reason && isSameRegistrarAct(act, parts[0]!.act)
+    const isAlike =
+      time < expiresAt && reason === wanted.reason && isSameRegistrarAct(act, withoutEvidence(parts[0]!.act))
     return isAlike && equalBytes(requestId(request), id) && !isUsedUp(request)
       ? [{ request, rank: rankRequestForSigning(records, id, registrar) }]
       : []

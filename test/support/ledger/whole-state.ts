@@ -17,6 +17,7 @@ import { buildTallyToDecrypt } from '../../../core/ledger/mixing/mixing.ts'
 import type { LoadPiece } from '../../../core/ledger/mixing/review-job.ts'
 import type { Release } from '../../../core/ledger/protocol-version.ts'
 import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
 import { summariseElection } from '../../../core/ledger/state/brief.ts'
 import { hasElectionListsLoaded } from '../../../core/ledger/state/election-state.ts'
 import { requireElectionLists, type State, withElection } from '../../../core/ledger/state/state.ts'
@@ -63,9 +64,10 @@ export async function loadStateFrom(
 }
 
 function addStoredElectionWithLists(state: State, index: number, parts: ElectionParts): State {
+  const entry = decodeStoredElection(index, parts)
   return withElection(
     state,
-    runSlicesWithoutPause(rebuildElectionLists(decodeStoredElection(index, parts), parts)),
+    isDisposed(entry.record) ? entry : runSlicesWithoutPause(rebuildElectionLists(entry, parts)),
   )
 }
 

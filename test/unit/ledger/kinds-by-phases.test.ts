@@ -17,6 +17,7 @@ import { aCopy } from '../../support/client/certified-peers.ts'
 import { anAttempt, complaintBy, dealingBy } from '../../support/ledger/ceremony-builders.ts'
 import { agreed, aRequest, aSignature, atSecond, aVote } from '../../support/ledger/changes.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
+import { aHold } from '../../support/ledger/disposals.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { FIRST_VERSIONS, LAST_VERSIONS } from '../../support/ledger/first-versions.ts'
 import {
@@ -77,6 +78,7 @@ const TABLE = `
   change:move          0       yes    yes     yes    yes    plan     plan        plan     plan
   change:cancel        0       yes    yes     yes    yes    yes      plan        plan     plan
   request              4       yes    yes     yes    yes    plan     plan        plan     plan
+  hold                 128     yes    yes     yes    yes    yes      yes         yes      yes
   ballot               0       shut   shut    yes    shut   shut     shut        shut     shut
   rollStrike           16      -      yes     yes    yes    -        -           -        -
   ticketStrike         1       -      yes     yes    yes    late     late        late     -
@@ -160,6 +162,7 @@ const EXAMPLES: Readonly<Record<Name, Example>> = {
     aSignature(chain, uuid, 3, aRequest({ kind: 'move', from: draft.closesAt, to: atSecond(800) })),
   'change:cancel': (chain) => aSignature(chain, uuid, 3, aRequest({ kind: 'cancel' }, { reason: 'A storm' })),
   request: (chain) => aSignature(chain, uuid, 3, aRequest({ kind: 'cancel' }, { reason: 'A storm' })),
+  hold: (chain) => aHold(chain, uuid, 'validator 1'),
   ballot: (chain) => aVote(chain, uuid, 1),
   rollStrike: (chain) => aStrike(chain, uuid, 'registrar 1', [1, 2]),
   ticketStrike: (chain) => aTicketStrike(chain, 'registrar 1', [0]),

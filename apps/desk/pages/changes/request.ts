@@ -46,6 +46,7 @@ const PAGE_OF_ACT = {
   release: 'release',
   declare: 'declare',
   succeed: 'successor',
+  dispose: 'declare',
 } as const
 
 export const requestPage: DeskPage = actPage('request', answerRequest, ['changes'])

@@ -62,6 +62,7 @@ export type SignatureRequestKind =
   | 'release'
   | 'declare'
   | 'succeed'
+  | 'dispose'
 
 /** An act of registrars in one election. It is made once no signature is `missing`. */
 export interface SignatureRequest extends SignatureProgress {

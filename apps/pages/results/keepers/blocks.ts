@@ -44,6 +44,7 @@ const SUBJECTS: Readonly<Record<TransactionKind, Subject>> = {
   ceremonyComplaint: 'keys',
   request: 'requests',
   change: 'requests',
+  hold: 'requests',
   rollStrike: 'requests',
   ticketStrike: 'requests',
   paperTotals: 'requests',

@@ -78,7 +78,7 @@ const REFUSALS: Readonly<Record<Status, RegExp>> = {
 const [voter, spare] = [credentialOf(3), credentialOf(6)]
 const totals = (ballots: number): Act => ({ kind: 'totals', totals: { ballots, counts: [[0n, 1n]] } })
 
-const ACTS: Readonly<Record<Act['kind'], end.RequestedAct>> = {
+const ACTS: Readonly<Record<Exclude<Act['kind'], 'dispose'>, end.RequestedAct>> = {
   roll: { kind: 'roll', step: 1 },
   open: { kind: 'open' },
   close: { kind: 'close' },

@@ -1,0 +1,56 @@
+/**
+ * Says which pieces of files the validators have removed [D10]. A removal is an amendment, so the proof of the
+ * governance shows it to clients. It holds in every election that names the same file. A booklet has all
+ * portraits of an election, so a measure can remove some of a file's pieces.
+ */
+import { concat, equalBytes, fromHex, memoize, toBigEndian, utf8 } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
+import { companionOf, type WithCompanion } from '../record/companion.ts'
+import type { Amendment } from '../state/amendments.ts'
+import type { FileRemoval } from '../state/measure.ts'
+
+/** Stands in a record for the id of a piece that was removed before the election got it. */
+export const REMOVED_PIECE: Uint8Array = /* @__PURE__ */ new Uint8Array(32)
+
+/** Computes the 32 bytes by which a measure names a file. */
+export const fileId: (file: FileReference) => Uint8Array = /* @__PURE__ */ memoize(({ bytes, pieces }) =>
+  sha256(
+    concat(utf8('psephos/file/1'), toBigEndian(BigInt(bytes), 4), ...pieces.map((hash) => fromHex(hash)!)),
+  ),
+)
+
+export function pieceNames({ bytes, pieces }: FileReference): readonly string[] {
+  return pieces.map((hash, i) => `${hash}/${Math.min(PIECE_BYTES, bytes - i * PIECE_BYTES)}`)
+}
+
+/** Returns the removals that are in force at a height, the oldest first. */
+export function removalsAt(amendments: readonly Amendment[], height: number): readonly FileRemoval[] {
+  return amendments.flatMap(({ measure }) =>
+    measure.kind === 'removeFile' && measure.from <= height ? measure : [],
+  )
+}
+
+/** Finds the removal of a file's piece with this index, or of any of its pieces. */
+export function findFileRemoval(
+  removals: readonly FileRemoval[],
+  file: FileReference,
+  index?: number,
+): FileRemoval | undefined {
+  return removals.find(
+    (removal) =>
+      equalBytes(removal.file, fileId(file)) && (index === undefined || removal.pieces.includes(index)),
+  )
+}
+
+/** Returns the names of the pieces of an election's files that are not removed. */
+export function listKeptPieces(
+  election: WithCompanion,
+  removals: readonly FileRemoval[],
+): ReadonlySet<string> {
+  return new Set(
+    filesOf(companionOf(election).appearance).flatMap((file) =>
+      pieceNames(file).filter((_, index) => findFileRemoval(removals, file, index) === undefined),
+    ),
+  )
+}

@@ -1,0 +1,116 @@
+/**
+ * Finds the elections that are held and disposed of together [D2]. It reads only records, so clients use it too.
+ * Every election of a group gives the same group.
+ */
+import { equalBytes, memoize } from '../../base/index.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { MAX_ELECTORATES } from '../limits.ts'
+import { isDisposed } from '../record/disposal.ts'
+import { hasElectorateIdentity } from '../record/electorate.ts'
+import { isDraftedAfter } from '../record/exchange.ts'
+import { findCorrectedElection } from '../record/group.ts'
+import { electorateUuid } from '../record/poll.ts'
+import { pollIdIn } from '../record/poll-id.ts'
+import { membershipOf, memberUuids } from '../record/series.ts'
+import type { ElectionRecord } from '../types.ts'
+
+/** The fields that decide on a group. A draft that is being checked has them, too. */
+export type Grouped = Pick<
+  ElectionRecord,
+  'draft' | 'administrator' | 'companion' | 'safeguards' | 'course' | 'ending' | 'disposal'
+>
+type Find<T> = (uuid: string) => T | undefined
+
+const cachedExchangeIn = memoize(exchangeIn)
+
+/** Returns the elections that a request to dispose of this one must name, ascending by uuid. */
+export function listDisposalMembers<T extends Grouped>(record: T, find: Find<T>): readonly T[] {
+  return listAllMembers(record, find).filter((member) => !isDisposed(member))
+}
+
+/** Returns all elections of a group, also those that are disposed of. */
+export function listDisposalGroup<T extends Grouped>(record: T, find: Find<T>): readonly T[] {
+  return listAllMembers(record, find).flatMap((member) => [member, ...listDependants(member, find)])
+}
+
+function listAllMembers<T extends Grouped>(record: T, find: Find<T>): readonly T[] {
+  const election = findServedElection(record, find) ?? record
+  const origin = listReplacedElections(election, find).at(-1) ?? election
+
+  return listSiblings(origin, find)
+    .map((sibling) => findLatestCopy(sibling, find))
+    .sort((a, b) => (a.draft.uuid < b.draft.uuid ? -1 : 1))
+}
+
+/** Returns the elections that go with a member: those that it corrects, and all their exchanges and its own. */
+export function listDependants<T extends Grouped>(member: T, find: Find<T>): readonly T[] {
+  const originals = listReplacedElections(member, find)
+  return [...originals, ...[member, ...originals].flatMap((served) => listExchanges(served, find))]
+}
+
+/** Returns the election that an exchange serves. An exchange whose election was never drafted stands alone. */
+function findServedElection<T extends Grouped>(record: T, find: Find<T>): T | undefined {
+  const uuid = cachedExchangeIn(record.draft.questions)?.election
+  const election = uuid === undefined ? undefined : find(uuid)
+  const isListed = ({ draft }: T): boolean => draft.uuid === record.draft.uuid
+  return election && listExchanges(election, find).some(isListed) ? election : undefined
+}
+
+/** Includes each exchange that can count for an election in any protocol version. */
+function listExchanges<T extends Grouped>(election: T, find: Find<T>): readonly T[] {
+  const { draft, administrator } = election
+  if (cachedExchangeIn(draft.questions) !== undefined) return []
+  return [...exchangeUuidsWhile(draft.uuid, (uuid) => find(uuid) !== undefined)]
+    .flatMap((uuid) => find(uuid) ?? [])
+    .filter(
+      (exchange) =>
+        cachedExchangeIn(exchange.draft.questions)?.election === draft.uuid &&
+        equalBytes(exchange.administrator, administrator) &&
+        !isDraftedAfter(exchange, election),
+    )
+}
+
+/** Returns the elections whose place a copy has taken, the latest first. A copy without a roll has taken none. */
+function listReplacedElections<T extends Grouped>(copy: T, find: Find<T>): readonly T[] {
+  const originals: T[] = []
+  for (let later = copy; ;) {
+    const earlier = findCorrectedElection(later, find)
+    if (earlier?.course?.successor !== later.draft.uuid) return originals
+    originals.push(earlier)
+    later = earlier
+  }
+}
+
+function findLatestCopy<T extends Grouped>(record: T, find: Find<T>): T {
+  const uuid = record.course?.successor
+  const copy = uuid === undefined ? undefined : find(uuid)
+  return copy === undefined ? record : findLatestCopy(copy, find)
+}
+
+/** Returns the drafted members of an election's series or poll, or the election alone. */
+function listSiblings<T extends Grouped>(origin: T, find: Find<T>): readonly T[] {
+  const isOrigin = (record: T): boolean =>
+    listReplacedElections(record, find).length === 0 && cachedExchangeIn(record.draft.questions) === undefined
+  if (!isOrigin(origin)) return [origin]
+
+  const member = membershipOf(origin)
+  if (member !== undefined)
+    return memberUuids(member.id, member.series)
+      .flatMap((uuid) => find(uuid) ?? [])
+      .filter((other) => membershipOf(other) !== undefined && isOrigin(other))
+
+  const poll = pollIdIn(origin.draft.uuid)
+  if (poll === undefined) return [origin]
+
+  // A later draft with a uuid of a complete poll lacks `electorates`, so it cannot keep that poll from its end.
+  const electorates = Array.from({ length: MAX_ELECTORATES }, (_, number) => electorateUuid(poll, number))
+    .flatMap((uuid) => find(uuid) ?? [])
+    .filter(
+      (other) =>
+        hasElectorateIdentity(other.draft) &&
+        equalBytes(other.administrator, origin.administrator) &&
+        other.ending?.electorates === origin.ending?.electorates &&
+        isOrigin(other),
+    )
+  return electorates.some(({ draft }) => draft.uuid === origin.draft.uuid) ? electorates : [origin]
+}

@@ -1,13 +1,19 @@
 /**
- * Reads the store's note of what it has erased. A *subject* is 32 bytes that name an election or a file. It is
+ * Keeps the store's note of what it has erased. A *subject* is 32 bytes that name an election or a file. It is
  * noted only when no file of the database has its data any more, so the note is also true of each later copy.
  */
 import { toHex } from '../core/base/index.ts'
-import { BUCKET, keyRangeOfBucket } from './buckets.ts'
+import { BUCKET, buildBucketKey, keyRangeOfBucket } from './buckets.ts'
 import type { Database } from './types.ts'
 
 /** Loads the erased subjects in hexadecimal. The database may have any schema version. */
 export async function loadErasedSubjects(database: Database): Promise<ReadonlySet<string>> {
   const entries = database.entries(keyRangeOfBucket(BUCKET.erased))
   return new Set(await Array.fromAsync(entries, ([key]) => toHex(key.subarray(1))))
+}
+
+/** Notes subjects durably. */
+export function noteErasedSubjects(database: Database, subjects: readonly Uint8Array[]): Promise<void> {
+  const keys = subjects.map((subject) => buildBucketKey(BUCKET.erased, subject))
+  return database.write(keys.map((key) => ({ type: 'put', key, value: new Uint8Array(0) })))
 }

@@ -7,15 +7,16 @@
  *     record = 1 to put or 0 to remove | length of the key, 4 bytes | key | value
  */
 
-import { open } from 'node:fs/promises'
+import { open, rename } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Mutex } from '../core/base/index.ts'
 import { assertDatabaseBatch } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
-import { createPrivateDirectory, systemFiles, withStorageErrors } from './files.ts'
-import { MAX_FILE_DATABASE_BYTES } from './limits.ts'
+import { createPrivateDirectory, openWriteAndSync, systemFiles, withStorageErrors } from './files.ts'
+import { MAX_FILE_DATABASE_BYTES, MAX_KEY_BYTES } from './limits.ts'
 import { createMemoryDatabase } from './memory-database.ts'
-import type { BatchOperation, Database, OpenFile } from './types.ts'
+import type { BatchOperation, Database, DatabaseMaintenance, OpenFile } from './types.ts'
+import { encodeWalFile } from './wal.ts'
 import { decodeWal, encodeWalFrame, encodeWalHeader } from './wal-format.ts'
 
 const KEY_OFFSET = 5
@@ -24,7 +25,7 @@ const KEY_OFFSET = 5
 export async function openAppendOnlyFileDatabase(
   path: string,
   maxBytes: number = MAX_FILE_DATABASE_BYTES,
-): Promise<Database> {
+): Promise<Database & Pick<DatabaseMaintenance, 'purge'>> {
   const memory = createMemoryDatabase()
   const stored = await systemFiles.read(path, maxBytes)
   const content = decodeWal(stored?.length ? stored : encodeWalHeader(0))
@@ -32,7 +33,7 @@ export async function openAppendOnlyFileDatabase(
   for (const record of content.records) await memory.write([decodeBatchOperation(record)])
 
   let length = content.intactBytes
-  const file = await withStorageErrors(path, () => openAndTruncate(path, length))
+  let file = await withStorageErrors(path, () => openAndTruncate(path, length))
   const mutex = new Mutex()
   let isOpen = true
   let isTorn = false
@@ -50,7 +51,30 @@ export async function openAppendOnlyFileDatabase(
     length += frame.length
   }
 
+  const replaceFile = async (): Promise<void> => {
+    const entries = memory.entries({ from: Uint8Array.of(0), to: new Uint8Array(MAX_KEY_BYTES).fill(255) })
+    const records = await Array.fromAsync(entries, ([key, value]) =>
+      encodeBatchOperation({ type: 'put', key, value }),
+    )
+    const bytes = encodeWalFile(0, records)
+    await openWriteAndSync(`${path}.new`, 'w', bytes)
+
+    // Close first, because Windows cannot replace an open file.
+    await file.close()
+    try {
+      await rename(`${path}.new`, path)
+      length = bytes.length
+    } finally {
+      file = await systemFiles.open(path)
+    }
+  }
+
   return {
+    purge: () =>
+      mutex.runExclusive(async () => {
+        if (!isOpen) throw new StorageError('closed', `${path} is closed`)
+        await withStorageErrors(path, replaceFile)
+      }),
     get: (key) => memory.get(key),
     entries: (range) => memory.entries(range),
     write: async (batch) => {

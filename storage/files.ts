@@ -86,7 +86,7 @@ const syncDescriptor = promisify(fsync)
  * thread. The other calls are synchronous, because handing them to a thread would take longer than running
  * them.
  */
-async function openWriteAndSync(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
+export async function openWriteAndSync(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
   try {
     if (bytes !== undefined) writeFileSync(descriptor, bytes)

@@ -12,7 +12,7 @@
  * Among a billion ids, the chance that some pair shares 8 bytes is 1 in 40. An attacker needs about 2^64 hashes
  * for each id that is to match a given one.
  */
-import { assert, concat } from '../core/base/index.ts'
+import { assert, concat, concatAll } from '../core/base/index.ts'
 import { BUCKET, buildBucketKey, decodeUint32, encodeUint32, keyRangeOfBucket, scanRange } from './buckets.ts'
 import { createDamagedDatabaseError } from './errors.ts'
 import type { HistoryBatch } from './history-digest.ts'
@@ -30,11 +30,13 @@ interface Chunk {
   readonly entries: Uint8Array
 }
 
-/** The index of one chain store. Calls of `append` and `loadRecent` must not overlap. */
+/** The index of one chain store. Calls of `append`, `dropRecent` and `loadRecent` must not overlap. */
 export class IdIndex {
   readonly #database: ChainDatabase
   #lastChunk: Chunk | undefined
   #recent: RecentList | undefined
+  /** Is told the height of each entry that is appended. */
+  onAppend: ((height: number) => void) | undefined
 
   constructor(database: ChainDatabase) {
     this.#database = database
@@ -43,6 +45,9 @@ export class IdIndex {
   /** Adds entries to a batch. The caller must call the result when the batch is written. */
   async append(entries: Uint8Array, batch: HistoryBatch): Promise<() => void> {
     if (entries.length === 0) return () => {}
+    const { onAppend } = this
+    if (onAppend !== undefined) visitAll(entries, (_, at) => onAppend(decodeLocation(entries, at).height))
+
     const last = this.#lastChunk ?? (await this.#loadLastChunk())
     const end = last.position + last.entries.length / ENTRY_BYTES
     if (end + entries.length / ENTRY_BYTES > (this.#database.sizes ?? STORE_SIZES).recentIds)
@@ -59,6 +64,25 @@ export class IdIndex {
     return () => {
       this.#lastChunk = chunk
       this.#recent?.add(entries)
+    }
+  }
+
+  /** Like `append`, but removes entries from the recent list. Those in pages need only {@link dropEntries}. */
+  async dropRecent(isDropped: IsDropped, batch: HistoryBatch): Promise<() => void> {
+    const chunks = await Array.fromAsync(this.#database.entries(keyRangeOfBucket(BUCKET.recentIds)))
+    const before = concatAll(chunks.map(([, entries]) => entries))
+    const entries = dropEntries(before, isDropped)
+    if (entries.length === before.length) return () => {}
+
+    for (const [key, stored] of chunks) {
+      batch.subtract(key, stored)
+      batch.remove(key)
+    }
+    if (entries.length > 0) batch.add(buildBucketKey(BUCKET.recentIds, encodeUint32(0)), entries)
+    return () => {
+      this.#lastChunk = { position: 0, entries }
+      this.#recent = new RecentList()
+      this.#recent.add(entries)
     }
   }
 
@@ -154,6 +178,7 @@ export class IdIndex {
   }
 }
 
+type IsDropped = (location: TransactionLocation) => boolean
 type Visit = (entries: Uint8Array, at: number) => unknown
 
 /** Entries in one array. Those of a page form a linked list, so no entry needs an object. */
@@ -220,6 +245,17 @@ export function encodeEntries(
   ids.forEach(add)
   for (const [index, id] of others) add(id, index)
   return entries
+}
+
+/** Returns the entries whose locations are not dropped. */
+export function dropEntries(entries: Uint8Array, isDropped: IsDropped): Uint8Array {
+  const kept = new Uint8Array(entries.length)
+  let end = 0
+  visitAll(entries, (_, at) => {
+    if (isDropped(decodeLocation(entries, at))) return
+    for (let i = 0; i < ENTRY_BYTES; i++) kept[end++] = entries[at + i]!
+  })
+  return kept.subarray(0, end)
 }
 
 export function encodeEntryInto(

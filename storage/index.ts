@@ -5,7 +5,9 @@
 
 export { loadLastHeight, openChainStore, type RewritableChainStore, type StoreParts } from './chain-store.ts'
 export { type GuardPaths, prepareDoubleSignGuards } from './double-sign-guards.ts'
-export { loadErasedSubjects } from './erased-subjects.ts'
+export type { BlockCutter } from './erase-blocks.ts'
+export { loadErasedSubjects, noteErasedSubjects } from './erased-subjects.ts'
+export { type Erasure, type ErasureProgress, eraseFromStore } from './erasure.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openAppendOnlyFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, systemFiles } from './files.ts'

@@ -15,6 +15,7 @@ import type { ClassicLevel } from 'classic-level'
 import { hasErrorCode, reasonOf } from '../core/base/index.ts'
 import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './argument-checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
+import { purgeLevel, Readers } from './level-purge.ts'
 import { findDamagedTables } from './level-tables.ts'
 import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
 import { SEGMENT_NAME, withSegmentFiles } from './segment-files.ts'
@@ -88,9 +89,11 @@ function wrapLevel(
   level: ClassicLevel<Uint8Array, Uint8Array>,
   fail: (error: unknown) => never,
 ): Database & DatabaseMaintenance {
+  const readers = new Readers()
   return {
     async get(key: Uint8Array): Promise<Uint8Array | undefined> {
       assertDatabaseKey(key)
+      using _ = readers.add()
       const value = await level.get(key).catch(fail)
       return value && toPlainBytes(value)
     },
@@ -116,6 +119,7 @@ function wrapLevel(
       const { from, to, reverse = false, limit = Number.POSITIVE_INFINITY } = range
       if (limit === 0) return
 
+      using _ = readers.add()
       try {
         const iterator = level.iterator({ gte: from, lt: to, reverse })
         let left = limit
@@ -135,6 +139,7 @@ function wrapLevel(
       { from, to }: Pick<DatabaseRange, 'from' | 'to'>,
       visit: (key: Uint8Array, value: Uint8Array) => void,
     ): Promise<void> {
+      using _ = readers.add()
       const iterator = level.iterator({ gte: from, lt: to, highWaterMarkBytes: SCAN_BYTES })
       const readBatch = (): Promise<[Uint8Array, Uint8Array][]> => iterator.nextv(SCAN_ENTRIES).catch(fail)
 
@@ -154,7 +159,10 @@ function wrapLevel(
       await level.compactRange(from, to).catch(fail)
     },
 
+    purge: () => purgeLevel(level, readers).catch(fail),
+
     async close(): Promise<void> {
+      readers.endAll()
       await level.close().catch(fail)
     },
   }

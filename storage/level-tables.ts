@@ -123,6 +123,14 @@ export function findMalformedBlocks(
   return malformed
 }
 
+/** Returns all keys and values in a sound table, also those that are overwritten. */
+export function decodeTable(file: Buffer): readonly BlockEntry[] {
+  const footer = new Cursor(file.subarray(-FOOTER_BYTES))
+  footer.readBlockHandle(file)
+  const index = decodeBlockOfHandles(file, footer.readBlockHandle(file))
+  return index.flatMap(([, handle]) => decodeTableBlock(file, handle))
+}
+
 function endOf({ offset, size }: BlockHandle): number {
   return offset + size + TRAILER_BYTES
 }

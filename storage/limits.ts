@@ -102,6 +102,13 @@ export const LOCK_TIMEOUT_MS = 2000
 /** Maximum size of a database in one file. All its content is also held in memory. */
 export const MAX_FILE_DATABASE_BYTES: number = 256 * 1024 * 1024
 
+/**
+ * Maximum number of records or entries, and about how many bytes, that an erasure writes in one batch. A commit
+ * may have to wait for that batch, which costs about as much as a full block.
+ */
+export const ERASURE_STEP_ITEMS = 512
+export const ERASURE_STEP_BYTES = 1_048_576
+
 /** Maximum number of entries, and about how many bytes, that a scan reads at once. */
 export const SCAN_ENTRIES = 4096
 export const SCAN_BYTES = 1_048_576

@@ -4,7 +4,7 @@
  * the other calls take less time than the hand-over.
  */
 import * as fs from 'node:fs'
-import { statfs } from 'node:fs/promises'
+import { readdir, stat, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { hasErrorCode, Mutex } from '../core/base/index.ts'
@@ -28,15 +28,19 @@ export function formatSegmentName(segment: number): string {
 export function withSegmentFiles<T extends Database>(
   database: T,
   directory: string,
-  files: Pick<DurableFiles, 'prepare'> = systemFiles,
+  files: Pick<DurableFiles, 'prepare' | 'remove'> = systemFiles,
 ): T & ChainDatabase {
   const pathOf = (segment: number): string => join(directory, formatSegmentName(segment))
   const appends = new Mutex()
   let durableSegment: number | undefined
   let isClosed = false
 
+  const change = (segment: number, work: () => Promise<void>): Promise<void> =>
+    appends.runExclusive(async () => {
+      if (isClosed) throw new StorageError('closed', `${directory}: the database is closed`)
+      await withStorageErrors(pathOf(segment), work)
+    })
   const append: SegmentFiles['append'] = async (segment, position, bytes) => {
-    if (isClosed) throw new StorageError('closed', `${directory}: the database is closed`)
     if (segment !== durableSegment) await createPrivateDirectory(directory)
     const wasEmpty = await appendAndSync(pathOf(segment), position, bytes)
     if (segment !== durableSegment || wasEmpty) await files.prepare(pathOf(segment))
@@ -50,8 +54,9 @@ export function withSegmentFiles<T extends Database>(
 
   const segments: SegmentFiles = {
     read: (segment, position, length) => readRange(pathOf(segment), position, length),
-    append: (segment, position, bytes) =>
-      appends.runExclusive(() => withStorageErrors(pathOf(segment), () => append(segment, position, bytes))),
+    append: (segment, position, bytes) => change(segment, () => append(segment, position, bytes)),
+    list: () => withStorageErrors(directory, () => listSegments(directory)),
+    remove: (segment) => change(segment, () => files.remove(pathOf(segment))),
     measureFreeSpace: () =>
       withStorageErrors(directory, async () => {
         await createPrivateDirectory(directory)
@@ -60,6 +65,15 @@ export function withSegmentFiles<T extends Database>(
       }),
   }
   return { ...database, segments, close }
+}
+
+async function listSegments(directory: string): Promise<ReadonlyMap<number, number>> {
+  await createPrivateDirectory(directory)
+  const sizes = new Map<number, number>()
+  for (const name of await readdir(directory))
+    if (SEGMENT_NAME.test(name))
+      sizes.set(Number(name.replaceAll(/\D/g, '')), (await stat(join(directory, name))).size)
+  return sizes
 }
 
 async function readRange(path: string, position: number, length: number): Promise<Uint8Array> {

@@ -10,7 +10,7 @@
  *
  * **The database's batch is the only commit.** A segment is synced before the batch that points into it. So
  * bytes beyond the tail belong to no height, whatever a crash has left there, and the next write cuts them off.
- * Opening writes nothing, and a copy of the database fits every later copy of the segments.
+ * Opening writes nothing, and a copy of the database fits every later copy of the segments that it names.
  *
  * **A small block costs one sync.** Its record gets its location at once, but waits in the batch, because a
  * second sync would write more than the record. The waiting records go into the segment with the next large
@@ -24,10 +24,8 @@
  * record at the tail. But a home whose database is older than its segments, such as a restored one, writes the
  * later segments anew. So backups must compare hashes, not names, and a home must not share their files.
  *
- * **Ballots can be cut out**, because records need not be in the order of their heights. Append a segment's live
- * records anew without the ballots, and delete the file. A certificate signs only the header, so it stays valid,
- * and the first byte of a packed block can name such a shorter form. Ballots also lie beyond the tail, among the
- * waiting records, and in unused records, which a walk along the records' lengths and CRCs finds.
+ * **A closed segment can vanish.** Records need not be in the order of their heights, so `erase-blocks.ts` appends
+ * a segment's records anew in a shorter form, and then deletes the file. Its number is not used again.
  *
  * A read does not check the CRC, because its callers verify ids and signatures, and can use the sound part of a
  * damaged block. The CRC lets scrubs and backups find damage without decoding a block.
@@ -117,13 +115,28 @@ export class Segments {
 
   /** Reads the record of a stored height. Rejects with `damaged` if it is missing. */
   async read(height: number): Promise<BlockRecord> {
-    const location = decodeLocation(await this.#database.get(buildLocationKey(height)))
+    const location = await this.locate(height)
     if (location === undefined) throw createDamagedDatabaseError(`the block of height ${height} is missing`)
-    const record = await this.#readRecord(height, location)
+    try {
+      return splitRecord(height, location, await this.#readRecord(height, location))
+    } catch (error) {
+      // An erasure may have moved the record during the read.
+      if ((await this.locate(height))?.segment !== location.segment) return this.read(height)
+      throw error
+    }
+  }
 
-    const blockAt = HEADER_BYTES + location.certificateLength
-    const certificate = location.certificate ?? record.slice(HEADER_BYTES, blockAt)
-    return { height, certificate, packed: record.subarray(blockAt) }
+  /** Reads a height's location; undefined if it is missing or malformed. */
+  async locate(height: number): Promise<RecordLocation | undefined> {
+    return decodeLocation(await this.#database.get(buildLocationKey(height)))
+  }
+
+  /** Reads a record of a closed segment; undefined if it is not what was written. */
+  async readIfSound(height: number, location: RecordLocation): Promise<BlockRecord | undefined> {
+    const record = await this.#database.segments.read(location.segment, location.offset, location.length)
+    return computeLocationCrc(record, location) === location.crc
+      ? splitRecord(height, location, record)
+      : undefined
   }
 
   /** Reads a height's candidate; undefined if it has none, or that is damaged. */
@@ -172,6 +185,12 @@ export class Segments {
     return written[1]
   }
 
+  /** Like `append`, but closes the open segment, if it has records. Returns the number of the next open one. */
+  async seal(batch: HistoryBatch): Promise<number> {
+    if (this.#tail.end > 0) await this.#write([], batch, true)
+    return this.#tail.segment
+  }
+
   /** Ends a height's candidate in a batch. With a certificate, it becomes the height's block. */
   static settleCandidate(
     height: number,
@@ -188,11 +207,12 @@ export class Segments {
   async #write(
     records: readonly BlockRecord[],
     batch: HistoryBatch,
+    isLast = false,
   ): Promise<readonly (readonly [height: number, location: RecordLocation])[]> {
     const sizes = this.#database.sizes ?? STORE_SIZES
     const { segment, synced, end: start } = this.#tail
     const end = records.reduce((sum, record) => sum + measureRecord(record), start)
-    const mayWait = end - start <= sizes.smallRecordBytes && end - synced <= sizes.waitingBytes
+    const mayWait = !isLast && end - start <= sizes.smallRecordBytes && end - synced <= sizes.waitingBytes
 
     const from = mayWait ? start : synced
     const bytes = new Uint8Array(end - from)
@@ -218,7 +238,7 @@ export class Segments {
       }
       await this.#database.segments.append(segment, synced, bytes)
       this.#waiting.clear()
-      const isFull = end >= sizes.segmentBytes
+      const isFull = isLast || end >= sizes.segmentBytes
       this.#tail = isFull ? { segment: segment + 1, synced: 0, end: 0 } : { segment, synced: end, end }
     }
     batch.put(TAIL_KEY, encodeUint32s(this.#tail.segment, this.#tail.synced, this.#tail.end))
@@ -241,8 +261,7 @@ export class Segments {
     }
 
     for await (const [height, location] of iterateLocations(this.#database, 1)) {
-      const recordCrc = computeCrc(this.#findWaiting(location) ?? (await readAhead(location)))
-      const crc = location.certificate ? crc32(location.certificate, recordCrc) : recordCrc
+      const crc = computeLocationCrc(this.#findWaiting(location) ?? (await readAhead(location)), location)
       yield { height, crc, isSound: crc === location.crc }
     }
   }
@@ -309,6 +328,17 @@ function encodeHeader(height: number, certificateLength: number, blockLength: nu
 
 function computeCrc(record: Uint8Array): number {
   return crc32(record.subarray(CRC_BYTES))
+}
+
+/** Returns the CRC that a location has if this is its record. */
+function computeLocationCrc(record: Uint8Array, { certificate }: RecordLocation): number {
+  return certificate ? crc32(certificate, computeCrc(record)) : computeCrc(record)
+}
+
+function splitRecord(height: number, location: RecordLocation, record: Uint8Array): BlockRecord {
+  const blockAt = HEADER_BYTES + location.certificateLength
+  const certificate = location.certificate ?? record.slice(HEADER_BYTES, blockAt)
+  return { height, certificate, packed: record.subarray(blockAt) }
 }
 
 /** Fills `target` with a record, and returns its CRC. */

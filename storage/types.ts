@@ -53,6 +53,11 @@ export interface DatabaseMaintenance {
    * temporarily needs as much free space as these files use.
    */
   compact(range?: Pick<DatabaseRange, 'from' | 'to'>): Promise<void>
+  /**
+   * Like `compact` for all keys, but promises that no file keeps a value that was overwritten or deleted before
+   * the call. Reads and writes may go on meanwhile.
+   */
+  purge(): Promise<void>
   /** Visits the entries of a range in order. For many entries, this is several times as fast as `entries`. */
   scan(
     range: Pick<DatabaseRange, 'from' | 'to'>,
@@ -69,6 +74,10 @@ export interface SegmentFiles {
    * file is durable when the promise resolves. A power cut before that changes nothing below `position`.
    */
   append(segment: number, position: number, bytes: Uint8Array): Promise<void>
+  /** Returns the size of each file, by its number. */
+  list(): Promise<ReadonlyMap<number, number>>
+  /** Removes a file durably, if it exists. */
+  remove(segment: number): Promise<void>
   /** Returns the free bytes of the files' disk. */
   measureFreeSpace(): Promise<number>
 }
@@ -312,6 +321,8 @@ export interface WriteAheadLog {
   sync(): Promise<void>
   /** Removes all records and moves the WAL to the given height. That is not durable until `sync`. */
   reset(height: number): Promise<void>
+  /** Syncs, and removes the records of earlier heights from the disk. */
+  dropHistory(): Promise<void>
   /** Syncs, then closes. */
   close(): Promise<void>
 }

@@ -5,7 +5,7 @@
  * the file's contents are unknown until it is reopened.
  *
  * Finished heights stay in the file until a new height replaces it. That happens beyond `MAX_WAL_HISTORY_BYTES`, on
- * closing, if the file is detached, and once in each process, because the file may have an older version.
+ * closing, on `dropHistory`, if the file is detached, and once in each process, because the file may have an older version.
  *
  * Only one process may have the WAL open at a time. The lock on the database in the same home directory
  * ensures this.
@@ -88,7 +88,7 @@ export async function saveWal(
   })
 }
 
-function encodeWalFile(height: number, records: readonly Uint8Array[]): Uint8Array {
+export function encodeWalFile(height: number, records: readonly Uint8Array[]): Uint8Array {
   const header = encodeWalHeader(height)
   return records.length === 0 ? header : concat(header, encodeWalFrame(records))
 }
@@ -174,6 +174,14 @@ export class FileWal implements WriteAheadLog {
     })
   }
 
+  dropHistory(): Promise<void> {
+    return this.#runWhileUsable(() => {
+      this.#isHeightPending = true
+      this.#mayKeepFile = false
+      return this.#flush()
+    })
+  }
+
   close(): Promise<void> {
     return this.#mutex.runExclusive(async () => {
       if (this.#refusal?.code === 'closed') return
@@ -219,7 +227,7 @@ export class FileWal implements WriteAheadLog {
   }
 
   async #replaceFile(): Promise<void> {
-    const bytes = encodeWalFile(this.#height, this.#pending)
+    const bytes = encodeWalFile(this.#height, this.#records)
     // Close first, because Windows cannot replace an open file.
     await this.#file.close()
     await this.#files.replace(this.#path, bytes)

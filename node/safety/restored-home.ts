@@ -83,6 +83,8 @@ export class HomeGuards {
     append: (record) => this.#openWal.append(record),
     sync: () => this.#openWal.sync(),
     reset: (height) => this.#openWal.reset(height),
+    // Unlocking replaces the whole file.
+    dropHistory: () => this.#writes.runExclusive(async () => this.#wal?.dropHistory()),
     close: () => this.#writes.runExclusive(async () => this.#wal?.close()),
   }
 

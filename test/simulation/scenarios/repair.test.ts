@@ -96,6 +96,7 @@ function openEnded(wal: NodeDisk['wal']): NodeDisk['wal'] {
     append: (record) => wal.append(record),
     sync: () => wal.sync(),
     reset: (height) => wal.reset(height),
+    dropHistory: () => wal.dropHistory(),
     close: async () => {},
   }
 }

@@ -75,6 +75,7 @@ export function aDisk(): NodeDisk {
       append: (record) => wal.append(record),
       sync: () => wal.sync(),
       reset: (height) => wal.reset(height),
+      dropHistory: () => wal.dropHistory(),
       close,
     },
     lastSigned: {

@@ -49,6 +49,9 @@ export function aVolatileWal(): VolatileWal {
     reset: async (height) => {
       current = { height, records: [] }
     },
+    dropHistory: async () => {
+      durable = current
+    },
     close: async () => {},
     pending: () => current.records.length - (current.height === durable.height ? durable.records.length : 0),
     cutPower: () => {
@@ -93,6 +96,7 @@ export function aCrashingDisk(below: NodeDisk, wal: VolatileWal, at: number): Cr
         segments: {
           ...below.database.segments,
           append: (...parameters) => guarded(() => below.database.segments.append(...parameters)),
+          remove: (segment) => guarded(() => below.database.segments.remove(segment)),
         },
         write: (batch) => guarded(() => below.database.write(batch)),
         close: async () => {},
@@ -103,6 +107,7 @@ export function aCrashingDisk(below: NodeDisk, wal: VolatileWal, at: number): Cr
         append: (record) => guarded(() => wal.append(record)),
         sync: () => guarded(() => wal.sync()),
         reset: (height) => guarded(() => wal.reset(height)),
+        dropHistory: () => guarded(() => wal.dropHistory()),
         close: async () => {},
       },
       lastSigned: {

@@ -23,6 +23,11 @@ export async function cutPowerAt(
     },
     segments: {
       ...database.segments,
+      remove: async (segment) => {
+        const isCut = writes++ === at
+        if (!isCut || tear === 'all') await database.segments.remove(segment)
+        if (isCut) throw CUT
+      },
       append: async (segment, position, bytes) => {
         if (writes++ !== at) return database.segments.append(segment, position, bytes)
         if (tear === 'all') await database.segments.append(segment, position, bytes)

@@ -15,7 +15,7 @@ export const SMALL_SIZES: StoreSizes = {
 /** All that a chain's disk holds. */
 export interface ChainContent {
   readonly entries: readonly BatchOperation[]
-  /** The bytes of the segments from the first on. */
+  /** The bytes of the segments from the first on. A removed segment has none. */
   readonly segments: readonly Uint8Array[]
 }
 
@@ -30,6 +30,8 @@ export function createMemorySegments(): SegmentFiles {
       file.set(bytes, position)
       files.set(segment, file)
     },
+    list: async () => new Map([...files].map(([segment, { length }]) => [segment, length])),
+    remove: async (segment) => void files.delete(segment),
     measureFreeSpace: async () => Number.POSITIVE_INFINITY,
   }
 }
@@ -43,11 +45,9 @@ export async function readChainContent(database: ChainDatabase): Promise<ChainCo
   const all = database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) })
   const entries = await Array.fromAsync(all, ([key, value]) => ({ type: 'put', key, value }) as const)
   const segments: Uint8Array[] = []
-  for (;;) {
-    const bytes = await database.segments.read(segments.length + 1, 0, 2 ** 25)
-    if (bytes.length === 0) return { entries, segments }
-    segments.push(bytes)
-  }
+  const last = Math.max(0, ...(await database.segments.list()).keys())
+  while (segments.length < last) segments.push(await database.segments.read(segments.length + 1, 0, 2 ** 25))
+  return { entries, segments }
 }
 
 /** Fills an empty database, and returns it. */
@@ -55,7 +55,8 @@ export async function writeChainContent(
   { entries, segments }: ChainContent,
   database: ChainDatabase = aChainDatabase(),
 ): Promise<ChainDatabase> {
-  for (const [index, bytes] of segments.entries()) await database.segments.append(index + 1, 0, bytes)
+  for (const [index, bytes] of segments.entries())
+    if (bytes.length > 0) await database.segments.append(index + 1, 0, bytes)
   await database.write(entries)
   return database
 }

@@ -229,9 +229,14 @@ for (const [name, openDatabase] of Object.entries(ADAPTERS))
           await segments.append(1, 3, Uint8Array.of(5))
           assert.deepEqual([await read(2), await read(7)], [[1, 5], []])
           assert.ok((await segments.measureFreeSpace()) > 0)
+
+          await segments.append(12, 0, Uint8Array.of(1))
+          for (const segment of [1, 2]) await segments.remove(segment)
+          assert.deepEqual([await read(0), [...(await segments.list())]], [[], [[12, 1]]])
         }
         await database.close()
         await assert.rejects(database.segments.append(1, 0, Uint8Array.of(1)), { code: 'closed' })
+        await assert.rejects(database.segments.remove(12), { code: 'closed' })
       }))
 
     it('never change once they are closed, also if their blocks are mended', () =>

@@ -24,6 +24,29 @@ import {
 } from '../../../storage/wal-format.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
+describe('a WAL that drops its history', () => {
+  it('keeps only the records of its height in the file, synced or not, and goes on', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [path, earlier] = [join(directory, 'journal'), randomBytes(32)]
+      await withJournal(path, async (wal) => {
+        for (const [height, written] of [earlier, record(1)].entries()) {
+          await wal.reset(height + 1)
+          await wal.append(written)
+          await wal.sync()
+        }
+        await wal.append(record(2))
+        assert.ok((await readFile(path)).includes(earlier))
+
+        await wal.dropHistory()
+        assert.ok(!(await readFile(path)).includes(earlier))
+        await wal.append(record(3))
+      })
+      await withJournal(path, async (wal) => {
+        assert.deepEqual([wal.height(), wal.records()], [2, [record(1), record(2), record(3)]])
+      })
+    }))
+})
+
 describe('the WAL after a power cut', () => {
   it('loses only the last frame, wherever the file was cut in it, and goes on', () =>
     inTemporaryDirectory(async (directory) => {

@@ -45,6 +45,7 @@ export async function openDisk(writes: Write[], seek: () => Promise<void>): Prom
       segments: {
         ...content.database.segments,
         append: (...parameters) => add(({ database }) => database.segments.append(...parameters)),
+        remove: (segment) => add(({ database }) => database.segments.remove(segment)),
       },
       write: (batch) => add(({ database }) => database.write(batch)),
       close: nothing,

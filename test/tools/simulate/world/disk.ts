@@ -6,7 +6,7 @@
 
 import { assert } from '../../../../core/base/index.ts'
 import { decompressBlock } from '../../../../storage/block-compression.ts'
-import { toStorageError } from '../../../../storage/files.ts'
+import { toStorageError, withStorageErrors } from '../../../../storage/files.ts'
 import {
   type ChainDatabase,
   type LastSigned,
@@ -29,7 +29,8 @@ import { type Moments, SimulatedFiles, systemError } from './files.ts'
 import { ProcessLife } from './life.ts'
 
 const JOURNAL = '/home/journal'
-const segmentPath = (segment: number): string => `/home/segment-${segment}`
+const SEGMENTS = '/home/segment-'
+const segmentPath = (segment: number): string => `${SEGMENTS}${segment}`
 const LAST_SIGNED = '/home/last-signed.json'
 
 /** Height, round and step of a signature. */
@@ -140,6 +141,11 @@ export class SimulatedDisk {
           await wal.reset(height)
           settle(before)
         },
+        dropHistory: async () => {
+          const before = undurable
+          await wal.dropHistory()
+          settle(before)
+        },
         close: () => wal.close(),
       },
       lastSigned: {
@@ -189,6 +195,13 @@ export class SimulatedDisk {
           throw toStorageError(path, error)
         }
       },
+      list: () =>
+        this.#reading(async () => {
+          const paths = this.#files.paths().filter((path) => path.startsWith(SEGMENTS))
+          const sizeOf = (path: string): number => this.#files.durable(path)?.length ?? 0
+          return new Map(paths.map((path) => [Number(path.slice(SEGMENTS.length)), sizeOf(path)]))
+        }),
+      remove: (segment) => withStorageErrors(segmentPath(segment), () => files.remove(segmentPath(segment))),
       measureFreeSpace: async () => Number.POSITIVE_INFINITY,
     }
   }

@@ -70,6 +70,10 @@ export class SimulatedFiles {
     return (this.#files.get(path)?.pending.length ?? 0) === 0
   }
 
+  paths(): readonly string[] {
+    return [...this.#files.keys()]
+  }
+
   /** What a power cut would leave at least. */
   durable(path: string): Uint8Array | undefined {
     return this.#files.get(path)?.durable

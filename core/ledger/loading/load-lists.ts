@@ -68,6 +68,8 @@ export function* rebuildElectionLists(
 
   if (record.tickets === undefined && parts.tickets.size > 0)
     throwDamagedState('tickets are stored, but the record has none')
+  if (record.mixing === undefined && parts.numbers.size + parts.ciphertexts.size > 0)
+    throwDamagedState('rankings are stored, but the record has none')
   // `updateRoots` recomputes the record's roots and counts from the loaded data, so this one comparison
   // checks them all.
   if (!equalBytes(hashElectionRecordCached(record), hashElectionRecordCached(updateRoots(loaded).record)))

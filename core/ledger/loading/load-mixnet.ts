@@ -42,6 +42,9 @@ export function* rebuildVoterMixnetCiphertexts(
     if (rollIndex >= voters) throwDamagedState('a ranking has a voter beyond the roll')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
   if (sizes.size > 1) throwDamagedState('the encrypted rankings differ in size')
+  // Such an entry would hide the rankings of later ballots at the next start.
+  for (const position of parts.ciphertexts.keys())
+    if (position >= parts.board.countBallots()) throwDamagedState('there are rankings beyond the board')
 
   const numbersHashes = yield* buildListInSlices(ROLL_DEPTH, voters, (rollIndex) => {
     const bytes = numbers.get(rollIndex)

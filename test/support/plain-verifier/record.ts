@@ -386,6 +386,7 @@ const withEnding = { ...withReturnKey, ending: optional(ending) }
 const withRequests = { ...withEnding, requests: optional(requests) }
 const withReconciliation = { ...withRequests, reconciliation: optional(reconciliation) }
 const withUnstrikes = { ...withReconciliation, unstrikes: optional(unstrikes) }
+const withSecrecy = { ...withUnstrikes, secrecy: optional(secrecy) }
 /** A record ends after its last field that is not empty. */
 const FORMS = [
   recordFields,
@@ -398,7 +399,8 @@ const FORMS = [
   withRequests,
   withReconciliation,
   withUnstrikes,
-  { ...withUnstrikes, secrecy: optional(secrecy) },
+  withSecrecy,
+  { ...withSecrecy, votersRoot: optional(b32) },
 ]
 const formOf = (record: PlainRecord) =>
   FORMS.findLast((form) => Object.keys(form).every((key) => key in record))!

@@ -23,6 +23,7 @@ import { repaired } from './targets/repair.ts'
 import { requestDecoders } from './targets/requests.ts'
 import { returnCodes } from './targets/return-codes.ts'
 import { signedThings } from './targets/signed.ts'
+import { snapshots } from './targets/snapshots.ts'
 import { databaseDecoders, walDecoders } from './targets/storage.ts'
 import { streams } from './targets/streams.ts'
 import { webInputs } from './targets/web.ts'
@@ -276,6 +277,7 @@ async function make(): Promise<readonly FuzzTarget[]> {
     ...returnCodes(),
     ...chainDecoders(),
     ...stateDecoders(),
+    ...snapshots(),
     ...requestDecoders(),
     ...paperDecoders(),
     ...companions(),

@@ -12,7 +12,7 @@ import { ENTRY_BYTES } from '../../../core/ledger/state/roll.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
 import {
   aChain,
-  anOpenElection,
+  aFrozenElection,
   aStrike,
   cast,
   closeElection,
@@ -30,7 +30,9 @@ const zeros = (length: number): Uint8Array => new Uint8Array(length)
 
 describe('the image of an election that is being mixed', () => {
   const chain = aChain()
-  const uuid = anOpenElection(chain, { draft: { questions: ALL_TYPES } })
+  const uuid = aFrozenElection(chain, { draft: { questions: ALL_TYPES } })
+  const whileFrozen = new Map(chain.image)
+  extend(chain, [], recordOf(chain, uuid).draft.opensAt)
   extend(chain, [
     ...['registrar 1', 'registrar 2'].map((name) => aStrike(chain, uuid, name, [2])),
     ...[0, 1].map((voter) => cast(anAnyBallot(chain, uuid, voter))),
@@ -116,6 +118,10 @@ describe('the image of an election that is being mixed', () => {
       /are malformed/,
       [image.encodeCiphertextsDbKey(0, 9), image.packVoterCiphertexts([[0, junk]]).subarray(0, -1)],
     ],
+    'rankings beyond the board': [
+      /rankings beyond the board/,
+      [image.encodeCiphertextsDbKey(0, 2), chain.image.get(toHex(image.encodeCiphertextsDbKey(0, 0)))![1]],
+    ],
     'an unreadable ticket': [/named ticket 0: /, [image.encodeTicketDbKey(0, 0), junk]],
     'a gap in the tickets': [/named ticket 0 is missing/, [image.encodeTicketDbKey(0, 1), ticket]],
     'an uncounted ticket': [/tickets are stored/, [image.encodeTicketDbKey(0, 0), ticket]],
@@ -152,6 +158,11 @@ describe('the image of an election that is being mixed', () => {
   it('has no shuffle and no part before the closing', () => {
     for (const key of [image.encodeMixnetOutputDbKey(0, 0), image.encodeMixingPartDbKey(0, 1, 0)])
       assert.match(outcomeOf([[key, junk]], whileOpen), /shuffles of no mixnet/)
+  })
+
+  it('has no ranking before the opening, when no root covers it', () => {
+    const edit = [image.encodeVoterCiphertextsDbKey(0, 0), zeros(64)] as const
+    assert.match(outcomeOf([edit], whileFrozen), /rankings are stored, but the record has none/)
   })
 
   it('has no entry of any kind without a head', () => {

@@ -150,7 +150,10 @@ describe('a state loaded from its durable image', () => {
         const flipped = value.with(at, value[at]! ^ (i % 2 === 0 ? 1 : 128))
         const loaded = load(chain, entriesOf(chain).with(i, [key, flipped]))
         const isTimeOrHeight = isHead && (at === 0 || at === 41)
-        assert.ok(!loaded.ok || isTimeOrHeight, `${toHex(key)} at ${at}`)
+        // A record ends with its `votersRoot`, which the entry `u` replaces.
+        const isReplaced =
+          key[0] === 0x72 && at === value.length - 1 && chain.image.has(toHex(key.with(0, 0x75)))
+        assert.ok(!loaded.ok || isTimeOrHeight || isReplaced, `${toHex(key)} at ${at}`)
       }
     }
   })

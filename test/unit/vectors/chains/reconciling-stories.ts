@@ -82,9 +82,24 @@ const OLDER_ELECTION: ChainStory = {
   },
 }
 
+const ROOTS_OF_VOTERS: ChainStory = {
+  name: 'an open election and its tallied exchange get the roots of their voters',
+  from: 7,
+  until: 7,
+  isUpgraded: true,
+  play: (chain) => {
+    openWithTickets(chain, {})
+    decide(chain, { kind: 'upgrade', version: 7, from: chain.state.head.height + 3 })
+    extend(chain, [])
+    extend(chain, [])
+    end.castVotes(chain, uuid, tickets.credentialNumber(2))
+  },
+}
+
 export const RECONCILING_STORIES: readonly ChainStory[] = [
   ...RECONCILED.map(({ name, play }): ChainStory => ({ name, from: 6, play })),
   ...DISCLOSED.map(({ name, play }): ChainStory => ({ name, from: 7, play })),
   ...Object.entries(PLAYS).map(([name, play]): ChainStory => ({ name, from: 6, play })),
   OLDER_ELECTION,
+  ROOTS_OF_VOTERS,
 ]

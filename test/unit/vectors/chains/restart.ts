@@ -1,6 +1,6 @@
 /** Loads the state of a replayed chain as a node does when it starts, and then each evicted election. */
 import { strict as assert } from 'node:assert'
-import { compareBytes, equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
+import { equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
 import {
   buildStartCache,
   decodeStartCache,
@@ -8,20 +8,24 @@ import {
   encodeStartCache,
   findChangedElections,
   hasEnded,
+  hasSnapshot,
   loadElectionLists,
   loadLiveState,
-  type ReadImage,
+  planElectionLists,
+  planSnapshot,
   type StartCacheItem,
+  withElectionListsRestored,
 } from '../../../../core/ledger/index.ts'
 import { encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
 import { markHistory } from '../../../../node/chain/history.ts'
 import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import { completePlan, loadImage, readerOf } from '../../../support/ledger/snapshots.ts'
 import { listEvictedUuids } from '../../../support/ledger/whole-state.ts'
 import type { ReplayedBlock } from './recording.ts'
 
 /**
  * Checks a restart after each block that changes an ended election or a turnout, on the branch of the last
- * block. Loading compares the state root.
+ * block. Also fetches each state as a snapshot, and the lists of each ended election. Loading compares the roots.
  */
 export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<void> {
   const branch: ReplayedBlock[] = []
@@ -30,18 +34,15 @@ export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<
   const image: TestChain['image'] = new Map()
   // Each start finds the cache of the previous one, in which the block's elections are outdated.
   let cache: readonly StartCacheItem[] = []
-  const read: ReadImage = async function* ({ from, to }) {
-    for (const entry of image.values())
-      if (compareBytes(entry[0], from) >= 0 && (to === undefined || compareBytes(entry[0], to) < 0))
-        yield entry
-  }
-  for (const { before, after, changes } of branch) {
+  const read = readerOf(image)
+  for (const { header, before, after, changes } of branch) {
     for (const { key, history } of changes.map(markHistory))
       assert.ok(
         history !== 'new' || !image.has(toHex(key)),
         "the history's digest misses no overwritten entry",
       )
     keepChanges(image, changes)
+    if (hasSnapshot(header)) unwrap(await loadImage(after, completePlan(planSnapshot(header), after).image))
     const changed = findChangedElections(before, after).map(({ uuid }) => uuid)
     const hasTurnout = changes.some(({ key }) => key[0] === encodeTurnoutDbKey(0)[0])
     if (!hasTurnout && !changed.some((uuid) => hasEnded(electionRecord(after, uuid)))) continue
@@ -49,6 +50,10 @@ export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<
     assert.deepEqual(buildStartCache(state), buildStartCache(after))
     cache = unwrap(decodeStartCache(encodeStartCache(buildStartCache(after))))
     assert.deepEqual(listEvictedUuids(state), listEvictedUuids(after))
-    for (const uuid of listEvictedUuids(state)) unwrap(await loadElectionLists(state, uuid, read))
+    for (const uuid of listEvictedUuids(state)) {
+      const peer = withElectionListsRestored(state, unwrap(await loadElectionLists(state, uuid, read)))
+      const fetched = completePlan(planElectionLists(state, uuid), peer)
+      unwrap(await loadElectionLists(state, uuid, readerOf(fetched.image)))
+    }
   }
 }

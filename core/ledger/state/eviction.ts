@@ -32,7 +32,7 @@ export function canReadElectionLists(
   find: (uuid: string) => Pick<ElectionRecord, 'phase'> | undefined,
 ): boolean {
   const brief = summariseElection(entry)
-  if (brief.isDisposed) return true
+  if (brief.isDisposed) return false
   const isSealed = brief.status === 'tallied' && brief.voted === 0 && brief.ballots > 0
   if (isSealed && canOpenOnlineBallots(entry.record, time)) return true
   if (!brief.isExchange || !hasResult(brief)) return !hasEnded(brief)

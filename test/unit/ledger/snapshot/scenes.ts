@@ -11,6 +11,7 @@ import {
 import { splitMixing } from '../../../../core/ledger/mixing/mixing-work.ts'
 import { atSecond, frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
+import { aDeclaredElection, disposeOf } from '../../../support/ledger/disposals.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import { evidenceAgainst } from '../../../support/ledger/evidence-builders.ts'
 import { aChange, changeOffices, upgradeTo } from '../../../support/ledger/governance-builders.ts'
@@ -80,6 +81,11 @@ export const PLAYS = {
     changeOffices(chain, aChange('registrar', { joining: 'registrar 4' }))
     extend(chain, [evidenceAgainst(chain.networkId, 'validator 2')])
     extend(chain, [...keys, ...signatures])
+  },
+  disposal: (chain, pause) => {
+    aDeclaredElection(chain)
+    pause()
+    disposeOf(chain, uuid)
   },
   // The smallest shuffle that needs two parts. Its bytes are false.
   parts: (chain, pause) => {

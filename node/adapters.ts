@@ -15,6 +15,7 @@ import {
 import { createStartCacheFile } from './chain/start-cache-file.ts'
 import { isPeerOfValidator, validatorsForGossip } from './chain/validators/validator-peers.ts'
 import { createVerifierPool } from './chain/verifier/verifier-pool.ts'
+import { createLeftoverRemover } from './disposal/leftovers.ts'
 import { dataPaths } from './home/home.ts'
 import { requireLinkedData } from './home/lost-data.ts'
 import { loadHomeNote, openDamageRecorder } from './home/notes.ts'
@@ -127,6 +128,7 @@ async function openStorage(home: UnlockedHome, { logger, stack, peers }: Adapter
   return {
     ...storage,
     scrubsBlocks: true,
+    removeLeftovers: createLeftoverRemover(directory, systemClock),
     scratch: createFileScratchSpace(paths.scratch),
     startCache: createStartCacheFile(paths.startCache, files),
   }

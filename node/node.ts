@@ -10,7 +10,12 @@ import { sumOf, toHex } from '../core/base/index.ts'
 import { arithmetic, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
-import { type ChainDatabase, type ChainStore, MAX_WAL_BYTES, type WriteAheadLog } from '../storage/index.ts'
+import {
+  type ChainDatabase,
+  MAX_WAL_BYTES,
+  type RewritableChainStore,
+  type WriteAheadLog,
+} from '../storage/index.ts'
 import { BlockSync } from './block-sync/block-sync.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
 import { BallotRecheck } from './chain/ballot-recheck.ts'
@@ -28,6 +33,8 @@ import { MAX_VERIFIER_JOBS } from './chain/verifier/limits.ts'
 import type { BallotVerifier, Mixer } from './chain/verifier/verifier.ts'
 import { RestScheduler } from './consensus/idle/rest-scheduler.ts'
 import { ConsensusReactor } from './consensus/reactor.ts'
+import { Eraser } from './disposal/eraser.ts'
+import type { RemoveLeftovers } from './disposal/leftovers.ts'
 import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
@@ -123,6 +130,8 @@ export interface NodePorts extends KeyPorts {
   readonly damagedBlocks?: readonly number[]
   /** Whether the node reads all its blocks once after the start, to find damage before a client does. */
   readonly scrubsBlocks?: boolean
+  /** Deletes the old copies of the chain in a home, if the node erases records. */
+  readonly removeLeftovers?: RemoveLeftovers
 }
 
 export interface RunningNode extends MonitoredNode {
@@ -304,6 +313,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     envelopes: new EnvelopeHandler(holders.envelopes),
     reviewer,
     recheck,
+    eraser: new Eraser({ ...ports, ...common, store, blocks, ballots }),
     tolerance,
     strain,
     heights: createHeightTimingTracker(validatorSets, { clock, consensus, logger }),
@@ -351,7 +361,7 @@ async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger)
     height: () => chain.height(),
     loadBlock: (height: number) => catchDamagedBlock(blocks.loadBlock(height)),
   }
-  return { store: store as Omit<ChainStore, 'loadBlock'>, ballots, chain, blocks, soundBlocks }
+  return { store: store as Omit<RewritableChainStore, 'loadBlock'>, ballots, chain, blocks, soundBlocks }
 }
 
 /**
@@ -382,6 +392,7 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   parts.reviewer.advanceReviews()
   parts.trustees.refreshDuties()
   parts.envelopes.afterCommit(committed)
+  parts.eraser.wakeIfDue()
   announceBlockIfProposer(committed, parts, parts.publish)
 }
 
@@ -398,6 +409,7 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
   stack.defer('the notice of a fork', () => showFork(parts, stack.failure?.error))
   stack.own('the gossip of transactions', parts.ownTransactions).start()
   stack.own('the recheck of ballots', recheck)
+  stack.own('the eraser', parts.eraser).wakeIfDue()
   await stack.own('the safety checks', safety).start()
 
   // Consensus replays its WAL before the transport starts, and can finalise a block that wakes these parts.

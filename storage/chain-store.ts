@@ -74,7 +74,7 @@ const VERIFIED_KEY = buildBucketKey(BUCKET.proofsVerified)
 /** Greater than every encoded height, because no height begins with the byte 255. */
 const AFTER_ALL_HEIGHTS: Uint8Array = Uint8Array.of(255)
 
-/** The parts of a store, for work that rewrites its history. They may be used only until that work ends. */
+/** The parts of a store, for work that rewrites its history. After that work, they may only be read. */
 export interface StoreParts {
   readonly database: ChainDatabase
   readonly segments: Segments

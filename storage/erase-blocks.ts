@@ -15,6 +15,8 @@ import { ERASURE_STEP_BYTES, ERASURE_STEP_ITEMS } from './limits.ts'
 import { type BlockRecord, buildLocationKey, iterateLocations } from './segments.ts'
 import type { Database } from './types.ts'
 
+export type ErasableStore = Pick<RewritableChainStore, 'rewrite' | 'height'>
+
 /** What the store must know about blocks to erase from them. */
 export interface BlockCutter {
   /**
@@ -31,7 +33,7 @@ export interface BlockCutter {
 }
 
 export interface BlockErasure {
-  readonly store: RewritableChainStore
+  readonly store: ErasableStore
   /** For reading, which needs no lock. */
   readonly parts: Pick<StoreParts, 'database' | 'segments'>
   readonly cutter: BlockCutter
@@ -49,7 +51,7 @@ interface Usage {
  * Closes the open segment, and deletes any later files, which a crash or an older database can leave. Returns the
  * number of the new open segment.
  */
-export function sealSegments(store: RewritableChainStore): Promise<number> {
+export function sealSegments(store: ErasableStore): Promise<number> {
   return store.rewrite(async ({ database, segments, commit }) => {
     const batch = new HistoryBatch()
     const open = await commit(batch, [], () => segments.seal(batch))
@@ -164,11 +166,7 @@ function* splitIntoSteps(records: readonly BlockRecord[]): Generator<readonly Bl
 }
 
 /** Appends records anew, unless a mended block has replaced them since they were read. */
-function moveRecords(
-  store: RewritableChainStore,
-  segment: number,
-  records: readonly BlockRecord[],
-): Promise<void> {
+function moveRecords(store: ErasableStore, segment: number, records: readonly BlockRecord[]): Promise<void> {
   return store.rewrite(async ({ segments, commit }) => {
     const locations = await Promise.all(records.map(({ height }) => segments.locate(height)))
     const moved = records.filter((_, i) => (locations[i]?.segment ?? segment) === segment)

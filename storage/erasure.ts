@@ -10,8 +10,7 @@
  * what is left. It reads all blocks, so one erasure should cover everything that is due.
  */
 import { BUCKET, buildBucketKey, keyRangeOfBucket } from './buckets.ts'
-import type { RewritableChainStore } from './chain-store.ts'
-import { type BlockCutter, eraseBlocks, sealSegments } from './erase-blocks.ts'
+import { type BlockCutter, type ErasableStore, eraseBlocks, sealSegments } from './erase-blocks.ts'
 import { ErasedPlaces } from './erased-places.ts'
 import { StorageError } from './errors.ts'
 import { HistoryBatch } from './history-digest.ts'
@@ -41,7 +40,7 @@ export type ErasureProgress =
  * the disk has no room for a step.
  */
 export async function* eraseFromStore(
-  store: RewritableChainStore,
+  store: ErasableStore,
   erasure: Erasure,
 ): AsyncGenerator<ErasureProgress, readonly number[]> {
   const parts = await store.rewrite(async (parts) => parts)
@@ -84,7 +83,7 @@ export async function* eraseFromStore(
 
 /** Begins with the recent list, because entries move from there into pages. */
 async function* eraseIndexEntries(
-  store: RewritableChainStore,
+  store: ErasableStore,
   database: Database,
   places: ErasedPlaces,
 ): AsyncGenerator<void> {
@@ -105,7 +104,7 @@ async function* eraseIndexEntries(
 
 /** Replaces entries of the history by shorter values, and removes those of which nothing remains. */
 function shortenEntries(
-  store: RewritableChainStore,
+  store: ErasableStore,
   entries: readonly Entry[],
   shorten: (value: Uint8Array) => Uint8Array,
 ): Promise<void> {

@@ -46,6 +46,8 @@ export interface BoardArchive extends BallotArchive {
   createTextReader(onLimitProof?: (proof: Uint8Array) => void): (id: Uint8Array) => Promise<string>
   /** Reads the content of a `mixingPiece` that an election's record lists as final. */
   readonly loadPiece: (id: Uint8Array) => Promise<Uint8Array>
+  /** Drops the cached blocks, because the stored ones have been cut. */
+  forget(): void
 }
 
 /** Maximum number of ballots that a sequential read skips before it uses the database's index instead. */
@@ -118,6 +120,7 @@ export function createBallotArchive(
   }
 
   return {
+    forget: () => cachedBlocks.clear(),
     loadReleaseReason,
     loadTransaction: async (id) => (await findTransaction(id))?.encoded,
     loadBallot: async (id) => (await findBallot(id)).ballot,

@@ -230,6 +230,11 @@ export class Chain {
     return this.#lists.cache.pin(uuid)
   }
 
+  /** Drops the lists of a disposed election from memory. Call it before they are erased from the store. */
+  forgetLists(uuid: string): void {
+    this.#lists.forget(uuid)
+  }
+
   height(): number {
     return this.#state.head.height
   }

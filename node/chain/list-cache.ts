@@ -59,6 +59,10 @@ export class ListCache {
     return () => void this.#pinned.delete(pin)
   }
 
+  delete(uuid: string): void {
+    this.#cached.delete(uuid)
+  }
+
   dropIdle(): void {
     for (const [uuid, { usedAt }] of this.#cached) {
       if (this.#clock.monotonic() - usedAt < LIST_IDLE_MS) return

@@ -50,6 +50,7 @@ export class ListLoader {
   readonly #lanes = { small: new JobLanes(1), large: new JobLanes(1) }
   readonly #waiters = new Set<Waiter>()
   readonly #damaged = new Set<string>()
+  readonly #forgotten = new Set<string>()
   #isStopped = false
 
   constructor(dependencies: ListLoaderDependencies) {
@@ -87,6 +88,12 @@ export class ListLoader {
     })
   }
 
+  /** Drops an election's lists before they are erased. A load that is under way then shows no damage. */
+  forget(uuid: string): void {
+    this.#forgotten.add(uuid)
+    this.cache.delete(uuid)
+  }
+
   /** Refuses all waiting requests. A running load ends after its slice. */
   stop(): void {
     this.#isStopped = true
@@ -118,6 +125,7 @@ export class ListLoader {
         throw error
       },
     )
+    if (this.#forgotten.has(uuid)) throw new NetworkError('refused', 'the election is disposed of')
     if (loaded.ok) {
       if (!this.#isStopped) this.cache.add(loaded.value)
       return loaded.value

@@ -110,6 +110,11 @@ export class StoredBlocks {
     }
   }
 
+  /** Drops the blocks in memory, because the stored ones have been cut. */
+  forget(): void {
+    this.#newest.clear()
+  }
+
   /** Ends the scrub and the waits for damaged blocks. */
   stop(): void {
     this.#stopping.abort()

@@ -15,6 +15,7 @@ import {
   electionCeremony,
   electionRecord,
   hasEndedWithoutResult,
+  isDisposed,
   memberNumber,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
@@ -121,6 +122,7 @@ export class LocalEnvelopeHolder implements EnvelopeKeyHolder {
     const record = electionRecord(this.#dependencies.chain.state(), uuid)
     if (record?.returnKey === undefined)
       return refuse('refused', 'this node knows no key of return codes for it')
+    if (isDisposed(record)) return refuse('refused', 'the election is disposed of')
     if (hasEndedWithoutResult(record)) return refuse('refused', 'the election is cancelled or abandoned')
 
     const member = this.#members.get(uuid) ?? this.#decryptReturnKeyShare(record) ?? 'none'

@@ -113,6 +113,7 @@ const ACTS = rowsOf(`
   open, close, move, withdraw, replace, proxy, add, remove, cancel, strike, ticketStrike, totals, release, declare,
   succeed, retracted roll, retracted strike, retracted ticketStrike, retracted cancel`).concat(
   rowsOf('unstrike', RECONCILIATION),
+  rowsOf('dispose', 7),
 )
 
 const REASONS_TO_WAIT = rowsOf('voting, ballots, release, strikes, request, standstill, copy, others')

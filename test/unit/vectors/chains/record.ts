@@ -7,6 +7,7 @@ import { encodeBlock, genesisFile, NEWEST_VERSION, RELEASE } from '../../../../c
 import { aChain, aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
 import { RELEASED_VERSION } from '../../../support/releases/released.ts'
+import { DISPOSAL_STORIES } from './disposal-stories.ts'
 import { ENDING_STORIES } from './ending-stories.ts'
 import { RECONCILING_STORIES } from './reconciling-stories.ts'
 import { type RecordedChain, saveChains } from './recording.ts'
@@ -20,6 +21,7 @@ for (const { name, from = 1, until = version, isUpgraded, begins, isReviewed, pl
   ...STORIES,
   ...ENDING_STORIES,
   ...RECONCILING_STORIES,
+  ...DISPOSAL_STORIES,
 ]) {
   if (version < from || version > until) continue
   const protocolVersion = begins ?? (isUpgraded ? version - 1 : version)

@@ -13,6 +13,7 @@
  * batches up to some point. The last log might end in a partial write, which does no harm.
  *
  * A chain's segments are listed afterwards, so they have all records that this database names (`segments.ts`).
+ * If an erasure has deleted a segment meanwhile, the attempt is repeated.
  *
  * Tables and segments are first hard-linked into a staging directory, which is fast whatever their size, and then
  * copied from there. Never open the staging directory as a database. LevelDB reuses file numbers, so it would
@@ -48,8 +49,6 @@ export interface LevelCopy {
 export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }: LevelCopy): Promise<void> {
   try {
     await stageLevelFiles(from, staging)
-    for (const name of await fs.readdir(from))
-      if (SEGMENT_NAME.test(name)) await linkOrCopy(join(from, name), join(staging, name))
 
     const names = await fs.readdir(staging)
     const files = await Promise.all(
@@ -91,6 +90,7 @@ async function stageLevelFiles(from: string, staging: string): Promise<void> {
 /** Makes one attempt at a copy. Returns false if LevelDB reorganised the database meanwhile. */
 async function tryStageLevelFiles(from: string, staging: string): Promise<boolean> {
   const before = await readLevelManifestNameAndSize(from)
+  const segments = await listSegments(from)
 
   try {
     for (const name of await fs.readdir(from)) {
@@ -101,13 +101,20 @@ async function tryStageLevelFiles(from: string, staging: string): Promise<boolea
     const manifest = await readFirstBytes(join(from, before.manifest), before.size)
     await fs.writeFile(join(staging, before.manifest), manifest, { mode: 0o600 })
     await fs.writeFile(join(staging, 'CURRENT'), `${before.manifest}\n`, { mode: 0o600 })
+    const after = await readLevelManifestNameAndSize(from)
+    if (after.manifest !== before.manifest || after.size !== before.size) return false
+
+    for (const name of segments.union(await listSegments(from)))
+      await linkOrCopy(join(from, name), join(staging, name))
+    return true
   } catch (error) {
     if (hasErrorCode(error, 'ENOENT')) return false
     throw error
   }
+}
 
-  const after = await readLevelManifestNameAndSize(from)
-  return after.manifest === before.manifest && after.size === before.size
+async function listSegments(directory: string): Promise<ReadonlySet<string>> {
+  return new Set((await fs.readdir(directory)).filter((name) => SEGMENT_NAME.test(name)))
 }
 
 interface ManifestState {

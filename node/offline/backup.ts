@@ -42,7 +42,8 @@ import {
   syncUnchangedTables,
   tryLoadBackupManifest,
 } from './manifest.ts'
-import { deleteOldBackups } from './rotation.ts'
+import { deleteOldBackups, listHomeBackups } from './rotation.ts'
+import { shareUnchangedFiles } from './shared-files.ts'
 import type { ComparedHistory } from './verified-history.ts'
 
 interface BackupOptions {
@@ -69,6 +70,8 @@ export interface Backup {
   readonly skipped: readonly string[]
   /** Sentences about keys that the card names and the home lacks. Older backups are kept then. */
   readonly missingKeys: readonly string[]
+  /** The bytes that take no further room, because the backup before it in the same folder has them. */
+  readonly sharedBytes: number
   readonly deleted: readonly string[]
 }
 
@@ -193,8 +196,10 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
       files: await syncAndHashFiles(draft, undefined, tables),
     }
     await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeBackupManifest(manifest))
+    const [neighbour] = await listHomeBackups(dirname(out), manifest)
     return {
       manifest,
+      sharedBytes: neighbour ? await shareUnchangedFiles(draft, manifest.files, neighbour) : 0,
       history: checked.chain.history,
       isLocked,
       skipped,

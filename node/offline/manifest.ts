@@ -24,7 +24,7 @@ import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from 
  * A file in a backup. `path` is relative to the backup's directory and uses `/` as the separator. `sha256` is
  * in hexadecimal.
  */
-interface BackupFile {
+export interface BackupFile {
   readonly path: string
   readonly bytes: number
   readonly sha256: string
@@ -186,7 +186,8 @@ export async function syncAndHashFiles(
   return files
 }
 
-async function syncAndHashFile(
+/** Syncs a file to the disk, and returns its length and SHA-256. */
+export async function syncAndHashFile(
   path: string,
   onRead?: (bytes: number) => void,
 ): Promise<Omit<BackupFile, 'path'>> {

@@ -28,14 +28,14 @@ export async function listDatedBackupPaths(folder: string): Promise<readonly str
 export async function listHomeBackups(
   folder: string,
   sample: BackupManifest,
-): Promise<readonly { readonly place: string; readonly height: number }[]> {
+): Promise<readonly (BackupManifest & { readonly place: string })[]> {
   const peerId = findManifestHash(sample, 'peer-id')
   const backups = []
   for (const place of await listDatedBackupPaths(folder)) {
     const manifest = await tryLoadBackupManifest(place)
     const isOwn =
       manifest !== undefined && peerId !== undefined && findManifestHash(manifest, 'peer-id') === peerId
-    if (isOwn) backups.push({ place, height: manifest.height })
+    if (isOwn) backups.push({ ...manifest, place })
   }
   return backups
 }

@@ -63,7 +63,7 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
 
   const retryMs = context.terminal === undefined ? BACKUP_RETRY_MS : 0
   // Only --keep needs the passphrase, so an outdated stored one must not prevent other backups.
-  const { manifest, history, isLocked, skipped, missingKeys, deleted } =
+  const { manifest, history, isLocked, skipped, missingKeys, sharedBytes, deleted } =
     keep === undefined && file === undefined
       ? await backUp()
       : await withHomePassphrase({ ...options, retryMs }, context, (ask, isKept) =>
@@ -85,11 +85,13 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
     history?.isVerified &&
       about.height > 0 &&
       `Blocks up to ${about.height} have the hash that they had when they were verified.`,
+    sharedBytes > 0 &&
+      `It shares ${megabytes(sharedBytes)} with the backup before it. Each can be restored or deleted alone.`,
     isLocked && LOCKED_KEYS,
     deleted.length > 0 && `Deleted ${count(deleted.length, 'older backup')}.`,
     'Keep it as secret as the home itself. psephos restore makes a home from it.',
   )
-  context.end({ ...about, files: files.length, bytes, out, skipped, deleted })
+  context.end({ ...about, files: files.length, bytes, sharedBytes, out, skipped, deleted })
 }
 
 interface RestoreOptions {

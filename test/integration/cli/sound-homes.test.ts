@@ -11,6 +11,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   symlinkSync,
   truncateSync,
   writeFileSync,
@@ -412,6 +413,28 @@ describe('a backup', () => {
         `psephos setup --home ${at('new')} --passphrase-file FILE`,
         `psephos backup --home ${at('new')} --into ${at('all')}`,
       ])
+    }))
+
+  it('shares unchanged files with the backup before it, but no damaged one, and each restores alone', () =>
+    withScene(1, async ({ at, done }) => {
+      const place = (day: number): string => at(`all/${formatDatedBackupName(day * DAY_MS)}`)
+      const backUp = (day: number) =>
+        backupHome({ home: at('home'), out: place(day), now: day * DAY_MS, release: '1' })
+      const first = await backUp(1)
+      const segments = first.manifest.files.map(({ path }) => path).filter((path) => path.endsWith('.seg'))
+      const [damaged = '', ...sound] = segments
+      writeFileSync(join(place(1), damaged), readFileSync(join(place(1), damaged)).reverse())
+
+      const second = await backUp(2)
+      const listShared = (paths: readonly string[]): readonly string[] =>
+        paths.filter((path) => statSync(join(place(2), path)).nlink > 1)
+      assert.ok(sound.length > 0)
+      assert.deepEqual(listShared([...segments, 'node.yaml']), sound)
+      assert.deepEqual([first.sharedBytes, second.sharedBytes > 0], [0, true])
+
+      rmSync(place(1), { recursive: true })
+      await done(`restore ${place(2)} --home ./new`)
+      assert.deepEqual(listShared(segments), [], 'a home shares no file')
     }))
 
   it('deletes only older backups of its own home that it replaces', () =>

@@ -9,8 +9,9 @@
  * - Receipts: how soon a ballot a second is final on four daemons, while one client checks a receipt of each
  *   of the 100 largest old elections in turn.
  * - Backups: the processor time of a first and a second backup, beside copying, syncing and hashing the
- *   database's files. The node has run before each.
+ *   database's files; and the room of seven. The network takes 100 ballots before each.
  */
+import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { appendFile, copyFile, mkdir, open, readdir, readFile } from 'node:fs/promises'
@@ -33,6 +34,8 @@ const STARTS = 3
 /** A client compares the lists of two nodes. */
 const PAGE_NODES = 2
 const RECEIPTS = 100
+const NIGHTS = 7
+const DAILY_BALLOTS = 100
 const PAGE_TIMEOUT_MS = 180_000
 
 type Figures = Readonly<Record<string, readonly [value: number, unit: string]>>
@@ -66,21 +69,25 @@ export async function runReceipts(report: BenchReporter, { scale, seconds }: Ben
 
 export function runBackups(report: BenchReporter, { scale }: BenchOptions): Promise<void> {
   return withAgedNetwork(halfYearsOf(scale), async (network) => {
-    const { nodes, directory } = network
-    for (const name of ['first', 'second']) {
-      await withProcesses(nodes.slice(0, 1), async () => undefined)
-      const { cpuMs, peak } = await measured([
-        'backup',
-        '--home',
-        nodes[0]!.home,
-        '--out',
-        join(directory, name),
-      ])
+    const { nodes, directory, spare } = network
+    const folder = join(directory, 'backups')
+    const sizes: number[] = []
+    for (let night = 0; night < NIGHTS; night++) {
+      const ballots = spare.slice(night * DAILY_BALLOTS, (night + 1) * DAILY_BALLOTS)
+      await withDaemons(network, (daemons) =>
+        cast(daemons, { ballots, rate: DAILY_BALLOTS, warmUp: 0, seconds: 1 }),
+      )
+      const { cpuMs, peak } = await measured(['backup', '--home', nodes[0]!.home, '--into', folder])
+      sizes.push(Number.parseInt(execFileSync('du', ['-sk', folder], { encoding: 'utf8' }), 10) * 1.024e-3)
+
+      const name = ['first', 'second'][night]
+      if (name === undefined) continue
       report(`age/${name}-backup`, cpuMs, 'ms of processor', {
         against: ['copying and hashing', await copyAndHashMs(network, `${name}-copy`)],
         note: `${Math.round(peak)} MB at the peak`,
       })
     }
+    report('age/seven-backups', sizes.at(-1)!, 'MB', { against: ['one backup', sizes[0]!] })
   })
 }
 

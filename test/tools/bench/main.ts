@@ -99,7 +99,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: async () => ({ run: (await import('./age.ts')).runReceipts }),
   },
   'age-backups': {
-    what: 'the first two backups after ten years, beside copying and hashing',
+    what: 'backups after ten years: two beside copying and hashing, and the room of seven',
     options: { scale: 100 },
     load: async () => ({ run: (await import('./age.ts')).runBackups }),
   },

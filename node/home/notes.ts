@@ -17,8 +17,8 @@ import { KIB } from '../system/limits.ts'
 import { type Confinement, UNCONFINED_REASONS } from '../system/sandbox/confinement.ts'
 import { setupChoicesPath } from './service.ts'
 
-/** Maximum size of a note, which has a few times, two sentences and a list of heights. */
-const MAX_NOTE_BYTES = 16 * KIB
+/** Maximum size of a note, which has two sentences, and a list of heights or backups. */
+const MAX_NOTE_BYTES = 256 * KIB
 
 /** When a backup began that was read back whole, its last block, and its directory. */
 export interface NotedBackup {
@@ -27,6 +27,8 @@ export interface NotedBackup {
   readonly place: string
   /** By these the backup is known to be gone (`./backup-presence.ts`). Older releases note none. */
   readonly directoryIds?: readonly string[] | undefined
+  /** As in the backup's manifest. */
+  readonly erased?: number | undefined
 }
 
 /** All times are in milliseconds since 1970. */
@@ -35,6 +37,8 @@ export interface HomeNotes {
     readonly good?: NotedBackup | undefined
     /** A later backup that lacks a key which the good one has. */
     readonly keyless?: NotedBackup | undefined
+    /** The other backups that are not known to be gone, the oldest first. */
+    readonly older?: readonly NotedBackup[] | undefined
     /** How the verified history differs from the node's digest (`../offline/verified-history.ts`). */
     readonly digestOffset?: string | undefined
     /** The last attempt, if it failed. `isDamage` means that the home itself is damaged. */
@@ -75,19 +79,19 @@ export const NOTE_FILES: Readonly<Record<keyof HomeNotes, string>> = {
 }
 
 const COUNT = z.int().nonnegative()
-const NOTED = z
-  .object({
-    at: z.number(),
-    height: z.number(),
-    place: z.string(),
-    directoryIds: z.array(z.string()).optional(),
-  })
-  .optional()
+const NOTED = z.object({
+  at: z.number(),
+  height: z.number(),
+  place: z.string(),
+  directoryIds: z.array(z.string()).optional(),
+  erased: COUNT.optional(),
+})
 
 const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
   backup: z.object({
-    good: NOTED,
-    keyless: NOTED,
+    good: NOTED.optional(),
+    keyless: NOTED.optional(),
+    older: z.array(NOTED).optional(),
     digestOffset: z.string().optional().catch(undefined),
     failed: z.object({ at: z.number(), isDamage: z.boolean(), reason: z.string() }).optional(),
   }),

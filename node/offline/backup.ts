@@ -18,7 +18,7 @@ import { copyLevelDatabase, systemFiles } from '../../storage/index.ts'
 import { removeRecursively } from '../../storage/writes.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
-import { loadAncestorDirectoryIds } from '../home/backup-presence.ts'
+import { isBackupGone, loadAncestorDirectoryIds } from '../home/backup-presence.ts'
 import { BACKUP_MANIFEST, dataPaths, pathExists, readPartialHome, requireNotBackup } from '../home/home.ts'
 import { createLostDataError, hasHadBlocks, requireLinkedData } from '../home/lost-data.ts'
 import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
@@ -31,7 +31,7 @@ import { findDamageMessage, type OnHeight } from './check-chain.ts'
 import { hasNoFiles } from './check-data.ts'
 import { type CheckedHome, checkHome, listBackupDamage, summariseChainHead } from './check-home.ts'
 import { listBackupFiles } from './inventory.ts'
-import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
+import { MAX_NOTED_BACKUPS, MAX_NOTED_REASON_LENGTH } from './limits.ts'
 import {
   type BackupManifest,
   copyFileKeepingTimes,
@@ -87,20 +87,20 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
 
   try {
     const made = await createVerifiedHomeCopy(options)
-    const place = resolve(out)
-    const noted = {
-      at,
-      height: made.manifest.height,
-      place,
-      directoryIds: await loadAncestorDirectoryIds(place),
-    }
+    const noted = await describeBackup({ ...made.manifest, place: resolve(out) })
     await updateBackupNote(home, async (before) => ({
       ...(await buildNoteAfterBackup(before, made, noted)),
+      older: await listOlderBackups(before, made.manifest, noted.place),
       digestOffset: made.history?.offset,
     }))
 
     const rotates = keep !== undefined && made.missingKeys.length === 0
-    return { ...made, deleted: rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : [] }
+    const deleted = rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : []
+    await updateBackupNote(home, async (note) => ({
+      ...note,
+      older: note.older?.filter(({ place }) => !deleted.some((path) => resolve(path) === place)),
+    }))
+    return { ...made, deleted }
   } catch (error) {
     const isMissing = hasErrorCode(error, 'storage-missing')
     const failure = toAdvisedError(error, isMissing ? home : undefined)
@@ -111,6 +111,41 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
     }))
     throw failure
   }
+}
+
+async function describeBackup(backup: BackupManifest & { readonly place: string }): Promise<NotedBackup> {
+  const { madeAt, height, place, erased } = backup
+  return {
+    at: Date.parse(madeAt),
+    height,
+    place,
+    erased,
+    directoryIds: await loadAncestorDirectoryIds(place),
+  }
+}
+
+/**
+ * Lists the backups that may come to hold disposed records. Those in the new backup's folder are read there,
+ * because the note does not know the backups of an earlier release or a lost machine.
+ */
+async function listOlderBackups(
+  { good, keyless, older = [] }: HomeNotes['backup'],
+  made: BackupManifest,
+  place: string,
+): Promise<readonly NotedBackup[]> {
+  const folder = dirname(place)
+  const found = new Map<string, NotedBackup>()
+  for (const backup of [...older, good, keyless]) {
+    if (backup === undefined) continue
+    const isGone =
+      dirname(backup.place) === folder ? !(await pathExists(backup.place)) : await isBackupGone(backup)
+    if (!isGone) found.set(backup.place, backup)
+  }
+  for (const backup of await listHomeBackups(folder, made))
+    found.set(backup.place, await describeBackup(backup))
+
+  found.delete(place)
+  return [...found.values()].sort((a, b) => a.at - b.at).slice(0, MAX_NOTED_BACKUPS)
 }
 
 async function buildNoteAfterBackup(
@@ -186,6 +221,7 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
     for (const name of ['LOG', 'LOG.old', 'LOCK'])
       await rm(join(dataPaths(draft).database, name), { force: true })
 
+    const missing = checked.chain.store?.missingHistory()
     const manifest: BackupManifest = {
       version: 1,
       backup: 'home',
@@ -193,6 +229,8 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
       ...summariseChainHead(checked),
       madeAt: isoTime(options.now),
       release: options.release,
+      erased: checked.chain.erased || undefined,
+      lacksHistory: (missing && missing.gaps.length + missing.lists.size > 0) || undefined,
       files: await syncAndHashFiles(draft, undefined, tables),
     }
     await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeBackupManifest(manifest))

@@ -7,6 +7,7 @@ import type { StartCacheItem } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   type Database,
+  loadErasedSubjects,
   MAX_WAL_BYTES,
   MAX_WAL_RECORD_BYTES,
   openChainDatabase,
@@ -71,6 +72,8 @@ export interface DataConditions {
 export interface CheckedDatabase extends CheckedChain {
   /** Absent if there is no database, or if it cannot be opened. */
   readonly store?: ChainStore
+  /** The number of disposed elections and removed files that are erased from the database. */
+  readonly erased?: number
   /** Whether the database names another network than the genesis file. Either of them may be damaged. */
   readonly isForeign?: boolean
   /** Whether the database exists but is not open, so that a daemon can start in the meantime. */
@@ -117,6 +120,7 @@ export async function checkDatabase(
     return {
       ...(await checkStoredChain(store, trust, onHeight, since && compare, since?.cache)),
       store,
+      erased: (await loadErasedSubjects(opened)).size,
       close,
     }
   } catch (error) {

@@ -12,6 +12,8 @@ export const MAX_BACKUP_MANIFEST_BYTES: number = 80 * MIB
 export const BACKUP_SLACK_BYTES: number = 32 * MIB
 /** Maximum length of the reason in the note about a failed backup. */
 export const MAX_NOTED_REASON_LENGTH = 600
+/** Maximum number of older backups in a home's note. Later ones are noted once these are deleted. */
+export const MAX_NOTED_BACKUPS = 100
 /** How long a backup may take. An unfinished copy of this age was left by a killed process. */
 export const MAX_BACKUP_MS = 86_400_000
 

@@ -46,6 +46,10 @@ export interface BackupManifest extends ChainHead {
   readonly network: string | null
   readonly madeAt: string
   readonly release: string
+  /** The number of disposed elections and removed files whose data the backup no longer has. Absent if 0. */
+  readonly erased?: number | undefined
+  /** Set if the node had not yet fetched all older blocks after a state sync. */
+  readonly lacksHistory?: true | undefined
   readonly files: readonly BackupFile[]
 }
 
@@ -64,6 +68,8 @@ const MANIFEST: z.ZodType<BackupManifest> = z.strictObject({
   blockId: HASH.nullable(),
   madeAt: z.iso.datetime(),
   release: z.string().max(MAX_NAME_LENGTH),
+  erased: z.int().positive().optional(),
+  lacksHistory: z.literal(true).optional(),
   files: z
     .array(FILE)
     .max(MAX_BACKUP_FILES)

@@ -42,7 +42,7 @@ export async function listHomeBackups(
 
 /**
  * Deletes all but the newest `keep` backups of a home, and returns their paths. It keeps the one just made,
- * and each with a longer chain. It also deletes what killed backups have left.
+ * each with a longer chain, and the newest with a whole history. It also deletes what killed backups have left.
  */
 export async function deleteOldBackups(
   folder: string,
@@ -53,7 +53,8 @@ export async function deleteOldBackups(
   const others = (await listHomeBackups(folder, made)).filter(
     ({ place }) => place !== join(folder, formatDatedBackupName(now)),
   )
-  const old = others.slice(keep - 1).filter(({ height }) => height <= made.height)
+  const lastWhole = [made, ...others].find(({ lacksHistory }) => !lacksHistory)
+  const old = others.slice(keep - 1).filter((other) => other.height <= made.height && other !== lastWhole)
   for (const { place } of old) {
     // Rename it first, so that a crash leaves no half of a backup under a backup's name.
     await rename(place, `${place}.new-delete`)

@@ -87,6 +87,8 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
       `Blocks up to ${about.height} have the hash that they had when they were verified.`,
     sharedBytes > 0 &&
       `It shares ${megabytes(sharedBytes)} with the backup before it. Each can be restored or deleted alone.`,
+    about.lacksHistory &&
+      'The node still fetches older blocks, so this backup lacks them. Keep a complete one.',
     isLocked && LOCKED_KEYS,
     deleted.length > 0 && `Deleted ${count(deleted.length, 'older backup')}.`,
     'Keep it as secret as the home itself. psephos restore makes a home from it.',

@@ -127,6 +127,7 @@ const REPORT = z.looseObject({
   awaitsConsent: FLAG.optional(),
   patienceMs: NUMBER.optional(),
   isUnchecked: FLAG.optional(),
+  disposals: NUMBER.optional(),
   nearLimits: rowsOf({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
   pool: z.looseObject(fields<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),

@@ -9,6 +9,7 @@ import {
   awaitedExchanges,
   type CountAwaits,
   convictionOf,
+  countDisposals,
   type ElectionStatus,
   electionCeremony,
   governance,
@@ -174,6 +175,8 @@ export interface Diagnostics {
   readonly isUnchecked?: boolean
   /** The limits over the network's life of which most is used. */
   readonly nearLimits: readonly LifetimeUsage[]
+  /** The number of disposed elections and removed files. */
+  readonly disposals?: number
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   /** The number of elections in each phase. */
@@ -291,6 +294,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     patienceMs: wait?.leftMs,
     isUnchecked: safety.isUnchecked,
     nearLimits: measureNetworkLifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
+    disposals: countDisposals(state),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
     ...summariseElections(state),
     waitingElections,

@@ -4,7 +4,7 @@ import { present } from '../../../core/base/index.ts'
 import { isBackupGone } from '../../home/backup-presence.ts'
 import { checkpointPath } from '../../home/checkpoint.ts'
 import { listKeySetFiles, listKeySetNumbers, type PublicHome } from '../../home/home.ts'
-import { loadBackupFolder, loadHomeNote } from '../../home/notes.ts'
+import { type HomeNotes, loadBackupFolder, loadHomeNote, type NotedBackup } from '../../home/notes.ts'
 import { listOutdatedSettings } from '../../home/running-settings.ts'
 import { detectStartStopCommands } from '../../home/service.ts'
 import { openDecryptionRecords, type WaitingDecryption } from '../../safety/trustee-decryptions.ts'
@@ -30,6 +30,7 @@ export async function loadHomeFacts({
     ...present({ damage: await loadHomeNote(directory, 'damage') }),
     backup,
     isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
+    keptBackups: await listKeptBackups(backup),
     backupFolder: await loadBackupFolder(directory),
     changedAt: genesis.practice === true ? undefined : await readKeyChangeTime(directory),
     hasLaterKeys: (await listKeySetNumbers(directory).catch(() => [])).length > 1,
@@ -37,6 +38,18 @@ export async function loadHomeFacts({
     confinement: settings.pages && (await loadHomeNote(directory, 'confinement')),
     outdatedSettings: await listOutdatedSettings(directory),
   }
+}
+
+/** Looks for one backup after the other, so that a disk that hangs takes few threads. */
+async function listKeptBackups({
+  older = [],
+  good,
+  keyless,
+}: HomeNotes['backup'] = {}): Promise<readonly NotedBackup[]> {
+  const kept = new Map<string, NotedBackup>()
+  for (const backup of [...older, good, keyless])
+    if (backup !== undefined && !(await isBackupGone(backup))) kept.set(backup.place, backup)
+  return [...kept.values()]
 }
 
 /** Lists the decryptions that wait for the operator. A stopped trustee still lists those that are allowed. */

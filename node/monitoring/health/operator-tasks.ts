@@ -64,6 +64,8 @@ export interface HomeFacts {
   readonly backup?: HomeNotes['backup'] | undefined
   /** Whether the last good backup has certainly been deleted or moved. */
   readonly isBackupGone?: boolean
+  /** The noted backups that are not known to be gone, the oldest first. */
+  readonly keptBackups?: readonly NotedBackup[]
   /** The folder for backups that `psephos setup` was given. */
   readonly backupFolder?: string | undefined
   /** When a key or the checkpoint last changed. Absent if the home has nothing that needs a backup. */
@@ -94,6 +96,7 @@ export type NodeFacts = Pick<
   | 'awaitsConsent'
   | 'patienceMs'
   | 'nearLimits'
+  | 'disposals'
   | 'retirement'
   | 'rotation'
 >
@@ -121,6 +124,7 @@ const RULES = {
   recovery: listRecoveryTasks,
   keys: listRotationTasks,
   backup: listBackupTasks,
+  'old-backups': listOldBackupTasks,
   copy: listLiveCopyTasks,
   release: listInstallReleaseTasks,
   motion: listMotionTasks,
@@ -377,6 +381,19 @@ function describeBackupProblem(
   const age = `The last checked backup is ${durationText(ageMs)} old.`
   if (backupFolder === undefined) return ageMs > BACKUP_AGE_MS ? age : undefined
   return ageMs > NIGHTLY_BACKUP_AGE_MS ? `${age} Find out why last night's backup did not run.` : undefined
+}
+
+function listOldBackupTasks({ home, network, atHome }: Facts): Tasks {
+  const places = (home?.keptBackups ?? [])
+    .filter(({ height, erased = 0 }) => height > 0 && erased < (network?.disposals ?? 0))
+    .map(({ place }) => place)
+  const [oldest] = places
+  if (oldest === undefined) return []
+
+  const text =
+    `These backups can still hold disposed elections or removed files: ${listText(places)}. Nightly backups with ` +
+    '--keep replace them in time. Otherwise make a new backup, and then delete them and their copies.'
+  return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${dirname(oldest)}` }]
 }
 
 function listLiveCopyTasks({ node, atHome }: Facts): Tasks {

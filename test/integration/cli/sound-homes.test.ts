@@ -31,7 +31,7 @@ import { loadHomeFacts } from '../../../node/monitoring/health/home-facts.ts'
 import { listOperatorTasks } from '../../../node/monitoring/health/operator-tasks.ts'
 import { backupHome } from '../../../node/offline/backup.ts'
 import { encodeBackupManifest, loadBackupManifest, syncAndHashFiles } from '../../../node/offline/manifest.ts'
-import { formatDatedBackupName } from '../../../node/offline/rotation.ts'
+import { deleteOldBackups, formatDatedBackupName } from '../../../node/offline/rotation.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { openChainDatabase } from '../../../storage/index.ts'
 import { memoize } from '../../support/basics/memoize.ts'
@@ -435,6 +435,25 @@ describe('a backup', () => {
       rmSync(place(1), { recursive: true })
       await done(`restore ${place(2)} --home ./new`)
       assert.deepEqual(listShared(segments), [], 'a home shares no file')
+    }))
+
+  it('knows its older backups, also after a restore, and keeps the last one with a whole history', () =>
+    withScene(1, async ({ at, done }) => {
+      const place = (day: number): string => at(`all/${formatDatedBackupName(day * DAY_MS)}`)
+      const backUp = (home: string, day: number) =>
+        backupHome({ home: at(home), out: place(day), keep: 2, now: day * DAY_MS, release: '1' })
+      const listKept = async (home: string): Promise<readonly string[] | undefined> =>
+        (await loadHomeFacts(await readHome(at(home)))).keptBackups?.map(({ place }) => place).sort()
+
+      await done('backup --home ./home --out ./elsewhere')
+      for (const day of [1, 2, 3]) await backUp('home', day)
+      assert.deepEqual(await listKept('home'), [place(2), place(3), at('elsewhere')])
+      await done(`restore ${place(3)} --home ./new`)
+      const { manifest } = await backUp('new', 4)
+      assert.deepEqual(await listKept('new'), [place(3), place(4)])
+
+      const partial = { ...manifest, lacksHistory: true as const, madeAt: new Date(5 * DAY_MS).toISOString() }
+      assert.deepEqual(await deleteOldBackups(at('all'), partial, 1), [place(3)])
     }))
 
   it('deletes only older backups of its own home that it replaces', () =>

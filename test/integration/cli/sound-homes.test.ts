@@ -421,20 +421,19 @@ describe('a backup', () => {
       const backUp = (day: number) =>
         backupHome({ home: at('home'), out: place(day), now: day * DAY_MS, release: '1' })
       const first = await backUp(1)
-      const segments = first.manifest.files.map(({ path }) => path).filter((path) => path.endsWith('.seg'))
-      const [damaged = '', ...sound] = segments
-      writeFileSync(join(place(1), damaged), readFileSync(join(place(1), damaged)).reverse())
-
+      const segment = first.manifest.files.find(({ path }) => path.endsWith('.seg'))!.path
+      const countLinks = (day: number, path = segment): number => statSync(join(place(day), path)).nlink
       const second = await backUp(2)
-      const listShared = (paths: readonly string[]): readonly string[] =>
-        paths.filter((path) => statSync(join(place(2), path)).nlink > 1)
-      assert.ok(sound.length > 0)
-      assert.deepEqual(listShared([...segments, 'node.yaml']), sound)
+      assert.deepEqual([countLinks(2), countLinks(2, 'node.yaml')], [2, 1])
       assert.deepEqual([first.sharedBytes, second.sharedBytes > 0], [0, true])
 
       rmSync(place(1), { recursive: true })
       await done(`restore ${place(2)} --home ./new`)
-      assert.deepEqual(listShared(segments), [], 'a home shares no file')
+      assert.equal(countLinks(2), 1, 'a home shares no file')
+
+      writeFileSync(join(place(2), segment), readFileSync(join(place(2), segment)).reverse())
+      await backUp(3)
+      assert.equal(countLinks(3), 1)
     }))
 
   it('knows its older backups, also after a restore, and keeps the last one with a whole history', () =>

@@ -14,7 +14,7 @@ import { rejectionSites } from './rejection-sites.ts'
 
 /** Code that judges no transaction, block or genesis file. */
 const ELSEWHERE = [
-  /^(loading|proofs|trees|trustee)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#parseDraftFields$/,
+  /^(loading|proofs|snapshot|trees|trustee)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#parseDraftFields$/,
   /^record\/(annex|ending-ssz|exchange|poll|record|trustees|verify-poll)#|#AMENDMENT$|#WHOLE_ACT$|#DISCLOSURE_ACCEPTED$/,
 ]
 

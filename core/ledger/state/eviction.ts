@@ -25,7 +25,10 @@ export function canEvictElectionLists(state: State, entry: ElectionEntry): boole
   return !canReadElectionLists(entry, state.head.time, (uuid) => electionRecord(state, uuid))
 }
 
-/** Whether a block after `time` can read an election's lists. `find` is asked only about an exchange's election. */
+/**
+ * Whether a block after `time` can read an election's lists. `find` is asked only about an exchange's election.
+ * The answer is part of the protocol, because it decides which older elections get a `votersRoot`.
+ */
 export function canReadElectionLists(
   entry: ElectionEntry,
   time: number,

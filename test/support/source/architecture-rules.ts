@@ -212,7 +212,7 @@ const LEDGER_LAYERS: readonly string[] = [
     'ballots',
     'count',
   ],
-  ...['kinds', 'blocks', 'proofs', 'loading', 'trustee'],
+  ...['kinds', 'blocks', 'proofs', 'loading', 'snapshot', 'trustee'],
 ]
 
 /** Finds files of the ledger that import more than types from a higher layer, or that have no layer. */

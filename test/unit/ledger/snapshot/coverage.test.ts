@@ -152,7 +152,7 @@ function editsAreHarmless(
   scenes: readonly Scene[],
   kind: string,
   edit: string,
-): fc.IAsyncProperty<[Choices]> {
+): fc.Property<[Choices]> {
   const entriesOf = ({ image }: Scene): Entry[] => [...image.values()].filter((one) => kindOf(one) === kind)
   const sources = scenes.filter((scene) => entriesOf(scene).length > 0)
   assert.ok(sources.length > 0, `no scene has an entry ${kind}`)

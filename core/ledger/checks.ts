@@ -1,5 +1,6 @@
 /** The small parts that the ledger's checks have in common. */
 import { equalBytes } from '../base/index.ts'
+import { isPlainLine } from '../election/rules/index.ts'
 
 /** The outcome of a check that has found no fault. */
 export const PASSED = { ok: true, value: undefined } as const
@@ -11,4 +12,9 @@ export function isIntegerIn(value: number, min: number, max: number): boolean {
 
 export function includesKey(keys: readonly Uint8Array[], key: Uint8Array): boolean {
   return keys.some((other) => equalBytes(other, key))
+}
+
+/** Describes why a text cannot be the public reason of an act; undefined if it can. */
+export function findReasonError(reason: string): string | undefined {
+  return isPlainLine(reason) ? undefined : 'the reason must be one line of text without control characters'
 }

@@ -4,7 +4,7 @@
  *
  *   D1  Only the registrars' act `dispose` schedules a disposal. Nothing happens by itself.
  *   D2  A *group* is held and disposed of as a whole: the members of a poll or series, with the elections that
- *       they correct and all exchanges. The request names each member's latest copy (group.ts).
+ *       they correct and all exchanges. The request names each member's latest copy (record/disposal-group.ts).
  *   D3  All of the group has ended, and no copy of it is live. Each result is declared, unless it is older than
  *       protocol version 5 or lacks paper totals for good (allowed.ts).
  *   D4  The longest `keepMs` of the group's drafts has passed since the group's last end.
@@ -20,7 +20,7 @@
  *   D9  When it takes effect, the record loses all ciphertexts that were not decrypted, and the state loses
  *       the election's lists.
  *   D10 The validators can remove pieces of a file at any time. A draft that names them opens without them
- *       (files.ts).
+ *       (record/removals.ts).
  *   D11 A piece stays while an election that is not disposed of needs it for a file (subjects.ts).
  *
  * Remaining risks (docs/security/risks.md):
@@ -29,10 +29,9 @@
  */
 import { assert, equalBytes, present, refuse } from '../../base/index.ts'
 import { PASSED } from '../checks.ts'
-import { createNewDraftSafeguards } from '../drafts/safeguards.ts'
 import { DISPOSAL_NOTICE_MS, MAX_BLOCK_DISPOSALS, MAX_NOTICE_GAP_MS } from '../limits.ts'
-import { disposalDueAt, findDisposedError, isDisposed, listDisposalSignatures } from '../record/disposal.ts'
-import { findCorrectedElection } from '../record/group.ts'
+import { disposalDueAt, isDisposed, listDisposalSignatures } from '../record/disposal.ts'
+import { listDependants, listDisposalGroup, listDisposalMembers } from '../record/disposal-group.ts'
 import { createRecordFinder, type ElectionEntry } from '../state/election-state.ts'
 import { liveElections, sumLiveElectionAgendas } from '../state/state.ts'
 import { withDisposal } from '../state/update.ts'
@@ -41,7 +40,6 @@ import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { DisposalSignature, ElectionRecord, WaitingRequest } from '../types.ts'
 import { findDisposalError } from './allowed.ts'
-import { type Grouped, listDependants, listDisposalGroup, listDisposalMembers } from './group.ts'
 
 /** Checks what a signature under a request to dispose needs beyond each named record [D2] to [D5]. */
 export function checkDisposalRequest({ request }: TransactionOf<'request'>, at: CheckContext): Checked {
@@ -91,22 +89,6 @@ export function requireEntry({ draft }: ElectionRecord, { find }: CheckContext):
   const entry = find(draft.uuid)
   assert(entry !== undefined, 'the elections of a group exist')
   return entry
-}
-
-/** Describes why a draft cannot join its group or correct its original [D8]; undefined if it can. */
-export function findDisposedGroupError(
-  { draft, companion, administrator }: TransactionOf<'draft'>,
-  at: CheckContext,
-): string | undefined {
-  const safeguards = createNewDraftSafeguards(draft, at.time)
-  const drafted: Grouped = { draft, administrator, safeguards, ...present({ companion }) }
-  const find = (uuid: string): Grouped | undefined => (uuid === draft.uuid ? drafted : at.find(uuid)?.record)
-  const original = findCorrectedElection(drafted, find)
-  for (const record of [...(original ? [original] : []), ...listDisposalGroup(drafted, find)]) {
-    const error = findDisposedError(record)
-    if (error !== undefined) return `the draft belongs to election ${record.draft.uuid}, but ${error}`
-  }
-  return undefined
 }
 
 /** At the start of a block, completes the disposals that are due, and moves the others after an outage [D6]. */

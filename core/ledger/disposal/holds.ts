@@ -5,22 +5,27 @@
  * A transaction or measure names the number of its holder's holds so far, so it never works twice.
  */
 import { equalBytes, ok, present, refuse, toHex } from '../../base/index.ts'
-import { findReasonError } from '../changes/requests.ts'
-import { includesKey, PASSED } from '../checks.ts'
+import { findReasonError, includesKey, PASSED } from '../checks.ts'
 import { convictionOf } from '../governance/evidence.ts'
 import { MAX_BLOCK_POINTS, MAX_HOLDS, MAX_HOLDS_PER_HOLDER } from '../limits.ts'
-import { countHoldsOf, disposalDueAt, findStandingHold, isDisposed } from '../record/disposal.ts'
+import {
+  countHoldsOf,
+  disposalDueAt,
+  findLiftingError,
+  findStandingHold,
+  isDisposed,
+} from '../record/disposal.ts'
+import { listDisposalGroup } from '../record/disposal-group.ts'
 import { administratorOf, registrarSeatOf } from '../record/registrars.ts'
 import { createRecordFinder, type ElectionEntry } from '../state/election-state.ts'
 import type { HoldLifting } from '../state/measure.ts'
 import { isRemovedFromOffice } from '../state/offices.ts'
-import { electionRecord, nextValidatorsOf, type State } from '../state/state.ts'
+import { nextValidatorsOf, type State } from '../state/state.ts'
 import { withDisposal } from '../state/update.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { DisposalHold, ElectionRecord, HolderOffice } from '../types.ts'
 import { requireEntry } from './disposal.ts'
-import { listDisposalGroup } from './group.ts'
 
 type Hold = TransactionOf<'hold'>
 
@@ -70,22 +75,6 @@ function hasRoomForHold(record: ElectionRecord, holder: Uint8Array): boolean {
   return (
     countHoldsOf(record, holder) < MAX_HOLDS_PER_HOLDER && (record.disposal?.holds.length ?? 0) < MAX_HOLDS
   )
-}
-
-function findLiftingError(
-  record: ElectionRecord,
-  { holder, number }: Pick<Hold, 'holder' | 'number'>,
-): string | undefined {
-  if (findStandingHold(record, holder) === undefined) return `the key ${toHex(holder)} has no hold to lift`
-  const count = countHoldsOf(record, holder)
-  return number === count ? undefined : `the standing hold of this key is number ${count}, not ${number}`
-}
-
-/** Describes why the validators cannot decide to lift this hold; undefined if they can. */
-export function findHoldLiftingError(state: State, measure: HoldLifting): string | undefined {
-  const record = electionRecord(state, measure.uuid)
-  if (record === undefined) return `there is no election ${measure.uuid}`
-  return findReasonError(measure.reason) ?? findLiftingError(record, measure)
 }
 
 function applyHold(election: ElectionEntry, hold: Hold, block: ApplyContext): ElectionEntry {

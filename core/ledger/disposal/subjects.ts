@@ -5,13 +5,13 @@
 import { equalBytes, memoize, toHex } from '../../base/index.ts'
 import { listSharablePieces, pieceNumbers } from '../drafts/pieces.ts'
 import { isDisposed } from '../record/disposal.ts'
+import { listKeptPieces, REMOVED_PIECE, removalsAt } from '../record/removals.ts'
 import { summariseElection } from '../state/brief.ts'
 import type { FileRemoval } from '../state/measure.ts'
 import { electionRecord, findElectionEntry, type State, sumLiveElectionAgendas } from '../state/state.ts'
 import type { Transaction, TransactionOf } from '../transactions/transaction.ts'
 import { elementAt, iterateElements } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
-import { listKeptPieces, REMOVED_PIECE, removalsAt } from './files.ts'
 
 /** An election's uuid, and its index in the state. */
 export interface ElectionPlace {

@@ -5,10 +5,10 @@
 import { assert, equalBytes, memoize, ok, refuse, sha256Hex } from '../../base/index.ts'
 import { filesOf } from '../../election/rules/index.ts'
 import { PASSED } from '../checks.ts'
-import { listKeptPieces, pieceNames, REMOVED_PIECE, removalsAt } from '../disposal/files.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { isDisposed } from '../record/disposal.ts'
 import { administratorOf } from '../record/registrars.ts'
+import { listKeptPieces, pieceNames, REMOVED_PIECE, removalsAt } from '../record/removals.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
 import {
   type ElectionEntry,

@@ -28,8 +28,6 @@
 import { equalBytes, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
 import { PASSED } from '../checks.ts'
-import { findHoldLiftingError } from '../disposal/holds.ts'
-import { findFileRemovalError } from '../disposal/measures.ts'
 import { isPeerMultiaddr, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -54,6 +52,7 @@ import { computeDecidedGenesis } from '../state/offices.ts'
 import { isKeyAmongParties, nextHeightOf, nextVersionContextOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
+import { findElectionMeasureError } from './election-measures.ts'
 import { convictionOf } from './evidence.ts'
 import { maxLifetimeAmendments } from './lifetime.ts'
 
@@ -131,10 +130,7 @@ export function checkMeasureContent(state: State, measure: Exclude<Measure, { ki
 function checkDisposalMeasure(state: State, measure: FileRemoval | HoldLifting): Checked {
   if (!applies('disposals', nextVersionContextOf(state)))
     return refuse('wrong-version', 'removing a file or lifting a hold needs protocol version 7')
-  const error =
-    measure.kind === 'removeFile'
-      ? findFileRemovalError(state, measure)
-      : findHoldLiftingError(state, measure)
+  const error = findElectionMeasureError(state, measure)
   return error === undefined ? PASSED : refuseMeasure(error)
 }
 

@@ -1,5 +1,5 @@
 /** Reads an election's disposal and holds from its record. disposal/disposal.ts has the rules. */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/index.ts'
 import type { DisposalHold, DisposalSignature, ElectionRecord, WaitingRequest } from '../types.ts'
 import { supportersOf } from './course.ts'
 import { registrarsOf } from './registrars.ts'
@@ -51,4 +51,14 @@ export function findDisposedError(election: WithDisposal): string | undefined {
   return isDisposed(election)
     ? 'the election was disposed of'
     : 'the disposal of the election is scheduled; a hold must stop it first'
+}
+
+/** Describes why a key's hold with this number, counted from 1, cannot be lifted; undefined if it can. */
+export function findLiftingError(
+  election: WithDisposal,
+  { holder, number }: { readonly holder: Uint8Array; readonly number: number },
+): string | undefined {
+  if (findStandingHold(election, holder) === undefined) return `the key ${toHex(holder)} has no hold to lift`
+  const count = countHoldsOf(election, holder)
+  return number === count ? undefined : `the standing hold of this key is number ${count}, not ${number}`
 }

@@ -8,12 +8,12 @@ import { faultOfChange, findActStatusError } from '../changes/allowed.ts'
 import { includesKey } from '../checks.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { faultOfTotals } from '../paper/budget-totals.ts'
-import { agreedTotals, areSameTotals } from '../paper/paper-totals.ts'
+import { agreedTotals, areSameTotals, lacksRequiredPaperTotals } from '../paper/paper-totals.ts'
 import { hasUncertainBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { shownDraft } from '../record/companion.ts'
-import { provisionsOf, votersOnPaper } from '../record/course.ts'
+import { provisionsOf } from '../record/course.ts'
 import { findDisposedError, isDisposed } from '../record/disposal.ts'
 import {
   computeElectionGroupKey,
@@ -140,12 +140,6 @@ function findReleaseFiguresError(record: ElectionRecord, figures: Uint8Array): s
     : 'the ballots or strikes have changed since this request'
 }
 
-/** Whether a declaration must wait for paper totals, even if they are zero. */
-export function lacksRequiredPaperTotals(record: ElectionRecord): boolean {
-  const hasPaper = provisionsOf(record).paper === true || votersOnPaper(record) > 0
-  return hasPaper && agreedTotals(record) === undefined
-}
-
 function findDeclarationError(record: ElectionRecord, act: DeclarationAct): string | undefined {
   const { figures, lots } = act
   if (act.acceptsDifference && !applies('reconciliation', record))
@@ -201,7 +195,7 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
   if (parts.some((part, i) => part.act.kind !== act.kind || part.uuid <= (parts[i - 1]?.uuid ?? '')))
     return 'the parts of a request must have one kind of act, and ascending uuids'
 
-  // A disposal has a group of its own (disposal/group.ts).
+  // A disposal has a group of its own (record/disposal-group.ts).
   if (act.kind === 'dispose') return undefined
 
   const records = parts.map(({ uuid }) => find(uuid)!)

@@ -38,7 +38,7 @@ export type Measure =
   /** Protocol version `version` is in force from height `from` on. */
   { readonly kind: 'upgrade'; readonly version: number; readonly from: number } | Amending
 
-/** Removes pieces of a file from all nodes (disposal/files.ts). */
+/** Removes pieces of a file from all nodes (record/removals.ts). */
 export interface FileRemoval {
   readonly kind: 'removeFile'
   /** An election that names the file, so that the validators can look at it. */

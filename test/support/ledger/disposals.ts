@@ -1,20 +1,24 @@
 /** Builds disposals, holds and removals of files. They need protocol version 7. */
 import { strict as assert } from 'node:assert'
+import { unwrap } from '../../../core/base/index.ts'
 import { filesOf } from '../../../core/election/rules/index.ts'
 import {
   companionOf,
   countHoldsOf,
   type DossierEvidence,
+  decodeTransaction,
   disposalDueAt,
   disposalFigures,
   electionRecord,
   fileId,
   genesisAt,
   isDisposed,
+  isTransactionDisposed,
   listDisposalMembers,
   type Measure,
   noticeBlocks,
   type Transaction,
+  transactionId,
 } from '../../../core/ledger/index.ts'
 import { MAX_NOTICE_GAP_MS } from '../../../core/ledger/limits.ts'
 import { agreeOn, castVotes, declaring, decryptBy, requestedBy, TWO_REGISTRARS } from './endings.ts'
@@ -138,4 +142,18 @@ export function enact(chain: TestChain, measure: Measure): void {
   const motion = aMotionFor(chain, 'validator 1', measure)
   extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
   while (chain.state.head.height < measure.from) extend(chain, [])
+}
+
+export function transactionsOf({ blocks }: TestChain): readonly Transaction[] {
+  return blocks.flatMap(({ transactions }) => transactions).map((bytes) => unwrap(decodeTransaction(bytes)))
+}
+
+/** Whether the chain's state has disposed of a transaction. */
+export function isGone({ state }: TestChain, transaction: Transaction): boolean {
+  return isTransactionDisposed(state, transaction, transactionId(transaction))
+}
+
+/** Returns the kinds of the chain's transactions that are disposed of, sorted. */
+export function listDisposedKinds(chain: TestChain): readonly string[] {
+  return [...new Set(transactionsOf(chain).flatMap((one) => (isGone(chain, one) ? one.kind : [])))].sort()
 }

@@ -208,6 +208,7 @@ const LEDGER_LAYERS: readonly string[] = [
     'changes',
     'drafts',
     'roll',
+    'disposal',
     'requests',
     'ballots',
     'count',

@@ -1,14 +1,15 @@
 /**
- * Says which pieces of files the validators have removed [D10]. A removal is an amendment, so the proof of the
+ * Says which pieces of files the validators have removed (rule D10 of disposal/disposal.ts).
+ * A removal is an amendment, so the proof of the
  * governance shows it to clients. It holds in every election that names the same file. A booklet has all
  * portraits of an election, so a measure can remove some of a file's pieces.
  */
 import { concat, equalBytes, fromHex, memoize, toBigEndian, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
-import { companionOf, type WithCompanion } from '../record/companion.ts'
 import type { Amendment } from '../state/amendments.ts'
 import type { FileRemoval } from '../state/measure.ts'
+import { companionOf, type WithCompanion } from './companion.ts'
 
 /** Stands in a record for the id of a piece that was removed before the election got it. */
 export const REMOVED_PIECE: Uint8Array = /* @__PURE__ */ new Uint8Array(32)

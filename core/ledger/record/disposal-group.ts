@@ -1,18 +1,18 @@
 /**
- * Finds the elections that are held and disposed of together [D2]. It reads only records, so clients use it too.
- * Every election of a group gives the same group.
+ * Finds the elections that are held and disposed of together (rule D2 of disposal/disposal.ts). It reads only
+ * records, so clients use it too. Every election of a group gives the same group.
  */
 import { equalBytes, memoize } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
-import { isDisposed } from '../record/disposal.ts'
-import { hasElectorateIdentity } from '../record/electorate.ts'
-import { isDraftedAfter } from '../record/exchange.ts'
-import { findCorrectedElection } from '../record/group.ts'
-import { electorateUuid } from '../record/poll.ts'
-import { pollIdIn } from '../record/poll-id.ts'
-import { membershipOf, memberUuids } from '../record/series.ts'
 import type { ElectionRecord } from '../types.ts'
+import { isDisposed } from './disposal.ts'
+import { hasElectorateIdentity } from './electorate.ts'
+import { isDraftedAfter } from './exchange.ts'
+import { findCorrectedElection } from './group.ts'
+import { electorateUuid } from './poll.ts'
+import { pollIdIn } from './poll-id.ts'
+import { membershipOf, memberUuids } from './series.ts'
 
 /** The fields that decide on a group. A draft that is being checked has them, too. */
 export type Grouped = Pick<

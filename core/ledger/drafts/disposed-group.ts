@@ -1,8 +1,7 @@
 /** Keeps new drafts out of a group whose disposal is scheduled or done (rule D8 of disposal/disposal.ts). */
 import { present } from '../../base/index.ts'
 import { findDisposedError } from '../record/disposal.ts'
-import { type Grouped, listDisposalGroup } from '../record/disposal-group.ts'
-import { findCorrectedElection } from '../record/group.ts'
+import { type Grouped, listNeighbours } from '../record/disposal-group.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import { createNewDraftSafeguards } from './safeguards.ts'
@@ -15,8 +14,7 @@ export function findDisposedGroupError(
   const safeguards = createNewDraftSafeguards(draft, at.time)
   const drafted: Grouped = { draft, administrator, safeguards, ...present({ companion }) }
   const find = (uuid: string): Grouped | undefined => (uuid === draft.uuid ? drafted : at.find(uuid)?.record)
-  const original = findCorrectedElection(drafted, find)
-  for (const record of [...(original ? [original] : []), ...listDisposalGroup(drafted, find)]) {
+  for (const record of listNeighbours(drafted, find)) {
     const error = findDisposedError(record)
     if (error !== undefined) return `the draft belongs to election ${record.draft.uuid}, but ${error}`
   }

@@ -6,6 +6,7 @@ import { equalBytes, memoize } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionRecord } from '../types.ts'
+import { memoizeByDraft } from './companion.ts'
 import { isDisposed } from './disposal.ts'
 import { hasElectorateIdentity } from './electorate.ts'
 import { isDraftedAfter } from './exchange.ts'
@@ -33,11 +34,18 @@ export function listDisposalGroup<T extends Grouped>(record: T, find: Find<T>): 
   return listAllMembers(record, find).flatMap((member) => [member, ...listDependants(member, find)])
 }
 
+/** Returns a few elections that tell whether the group of a new draft is scheduled, without reading all of it. */
+export function listNeighbours<T extends Grouped>(drafted: T, find: Find<T>): readonly T[] {
+  const sibling = iterateSiblings(drafted, find).find((other) => other !== drafted)
+  const linked = [sibling, findCorrectedElection(drafted, find), findServedElection(drafted, find)]
+  return [...linked.filter((other) => other !== undefined), ...listExchanges(drafted, find)]
+}
+
 function listAllMembers<T extends Grouped>(record: T, find: Find<T>): readonly T[] {
   const election = findServedElection(record, find) ?? record
   const origin = listReplacedElections(election, find).at(-1) ?? election
 
-  return listSiblings(origin, find)
+  return [...iterateSiblings(origin, find)]
     .map((sibling) => findLatestCopy(sibling, find))
     .sort((a, b) => (a.draft.uuid < b.draft.uuid ? -1 : 1))
 }
@@ -87,30 +95,34 @@ function findLatestCopy<T extends Grouped>(record: T, find: Find<T>): T {
   return copy === undefined ? record : findLatestCopy(copy, find)
 }
 
-/** Returns the drafted members of an election's series or poll, or the election alone. */
-function listSiblings<T extends Grouped>(origin: T, find: Find<T>): readonly T[] {
+/** Yields the drafted members of an election's series or poll, or the election alone. */
+function* iterateSiblings<T extends Grouped>(origin: T, find: Find<T>): Generator<T> {
   const isOrigin = (record: T): boolean =>
     listReplacedElections(record, find).length === 0 && cachedExchangeIn(record.draft.questions) === undefined
-  if (!isOrigin(origin)) return [origin]
-
-  const member = membershipOf(origin)
-  if (member !== undefined)
-    return memberUuids(member.id, member.series)
-      .flatMap((uuid) => find(uuid) ?? [])
-      .filter((other) => membershipOf(other) !== undefined && isOrigin(other))
-
-  const poll = pollIdIn(origin.draft.uuid)
-  if (poll === undefined) return [origin]
-
-  // A later draft with a uuid of a complete poll lacks `electorates`, so it cannot keep that poll from its end.
-  const electorates = Array.from({ length: MAX_ELECTORATES }, (_, number) => electorateUuid(poll, number))
-    .flatMap((uuid) => find(uuid) ?? [])
-    .filter(
-      (other) =>
-        hasElectorateIdentity(other.draft) &&
+  const isSibling = (other: T): boolean =>
+    membershipOf(origin) === undefined
+      ? hasElectorateIdentity(other.draft) &&
         equalBytes(other.administrator, origin.administrator) &&
-        other.ending?.electorates === origin.ending?.electorates &&
-        isOrigin(other),
-    )
-  return electorates.some(({ draft }) => draft.uuid === origin.draft.uuid) ? electorates : [origin]
+        // A later draft with a uuid of a complete poll lacks this, so it cannot keep that poll from its end.
+        other.ending?.electorates === origin.ending?.electorates
+      : membershipOf(other) !== undefined
+
+  const uuids = listSiblingUuids(origin)
+  if (!uuids.includes(origin.draft.uuid) || !isOrigin(origin)) {
+    yield origin
+    return
+  }
+  for (const uuid of uuids) {
+    const other = find(uuid)
+    if (other !== undefined && isSibling(other) && isOrigin(other)) yield other
+  }
 }
+
+const listSiblingUuids = memoizeByDraft((election): readonly string[] => {
+  const member = membershipOf(election)
+  if (member !== undefined) return memberUuids(member.id, member.series)
+  const poll = hasElectorateIdentity(election.draft) ? pollIdIn(election.draft.uuid) : undefined
+  return poll === undefined
+    ? []
+    : Array.from({ length: MAX_ELECTORATES }, (_, number) => electorateUuid(poll, number))
+})

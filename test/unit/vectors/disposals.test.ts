@@ -69,7 +69,9 @@ describe('the elections of recorded chains', () => {
           statuses.add(ledger.statusOf(after))
         }
         const kept = ledger.elections(chain.state).filter((record) => !ledger.isDisposed(record))
-        const hasUnfinished = kept.some((record) => !ledger.hasEnded(record) || (record.ending && ledger.statusOf(record) === 'tallied'))
+        const hasUnfinished = kept.some(
+          (record) => !ledger.hasEnded(record) || (record.ending && ledger.statusOf(record) === 'tallied'),
+        )
         assert.ok(kept.length === 0 || hasUnfinished, recorded.name)
 
         disposeOfAll(evicted)

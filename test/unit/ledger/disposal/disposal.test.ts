@@ -288,7 +288,12 @@ describe('the group of a disposal', () => {
   it('can be an incomplete poll, which then takes no further electorate', () => {
     const chain = aChainOfVersion(7)
     const [first, second] = end.electorateDrafts(chain, {})
-    const withdrawal = { kind: 'draftWithdrawal', uuid: first!.uuid, administrator: keyOf('administrator 1'), reason: 'No' } as const
+    const withdrawal = {
+      kind: 'draftWithdrawal',
+      uuid: first!.uuid,
+      administrator: keyOf('administrator 1'),
+      reason: 'No',
+    } as const
     extend(chain, [draftBy(chain, first!), signed(chain.networkId, withdrawal, 'administrator 1')])
     scheduleDisposal(chain, first!.uuid)
     assertRefused(chain, draftBy(chain, second!), 'draft-invalid', 'check', /scheduled/)

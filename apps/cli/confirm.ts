@@ -10,7 +10,7 @@ import {
   type DisclosureOptions,
   ENGLISH_VIEWS,
   hashOfPlan,
-  requireSecrecy,
+  requireSignable,
   type UnreportedAct,
   viewerOf,
   viewLines,
@@ -92,7 +92,7 @@ async function confirmPlan<P extends ActPlan>(
   isRoutine?: boolean,
 ): Promise<ApprovedPlan<P>> {
   assert(plan.acts === undefined, 'a plan is shown with its consequences')
-  requireSecrecy(plan)
+  requireSignable(plan)
   const shownHash = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
 

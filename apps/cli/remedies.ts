@@ -151,10 +151,16 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'give-register': 'Give it with --register FILE',
   'give-own-list': 'Check them with your own list: --voters FILE',
   'settle-paper': 'Say whether these ballots still count: --earlier-paper count, or --earlier-paper void',
+  'carry-paper':
+    'Strike them off with psephos roll carry. If their ballots are void, and in no paper totals, give psephos election release --earlier-paper void',
+  'compare-paper':
+    'Run psephos roll carry for each earlier election, with its register as --old-register. If that is not possible or not enough, ' +
+    'compare the names on all earlier lists of paper voters with the strikes, and give psephos election release --earlier-paper struck. ' +
+    'If these ballots are void, and in no paper totals, give --earlier-paper void',
   'give-both-registers':
     'Add --old-register FILE and --voters FILE. After an exchange, --old-register and --register are your registers of tickets',
   'name-paper-voters':
-    'Add --paper-list FILE with the names of all paper voters. If nobody has the names, these ballots cannot count: ' +
+    'Add --paper-list FILE with the names of all paper voters. If the names are unknown, these ballots cannot count: ' +
     'sign the roll with --earlier-paper void, and let all paper voters vote again',
   'give-paper-list':
     'Add --paper-list FILE with all who did, including the lines that you deleted for `roll strike`, or add --paper-list none',

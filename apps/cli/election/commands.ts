@@ -114,6 +114,11 @@ function defineEnding(election: Command): void {
       '--register <file...>',
       'after a ballot paper was corrected: registers.zip and the register of the copy, if they have moved since you signed the rolls',
     )
+    .choice(
+      '--earlier-paper <what>',
+      'for a corrected copy: you have checked by name that its earlier paper voters are struck off, or their ballots are void',
+      ['struck', 'void'],
+    )
     .explain(RELEASE_HELP)
     .examples('psephos election release UUID --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./ending.ts')).runRelease)

@@ -5,6 +5,7 @@ import { isoTime, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
 import {
   type DisclosureOptions,
+  type EarlierPaperOptions,
   type NamedDeclaration,
   type NamedRelease,
   planNamedDeclaration,
@@ -20,7 +21,9 @@ type EndingOptions = OfficeKeyOptions & NamedDeclaration
 
 export function runRelease(
   id: string,
-  options: OfficeKeyOptions & DisclosureOptions & { readonly register?: readonly string[] },
+  options: OfficeKeyOptions &
+    DisclosureOptions &
+    EarlierPaperOptions & { readonly register?: readonly string[] },
   context: CommandContext,
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) =>

@@ -29,7 +29,12 @@ import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature 
 import { type DeclarationPlan, planDeclaration } from './declaration/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from './declaration/named-lots.ts'
 import { notedRegisters } from './release/noted-registers.ts'
-import { loadReleaseFacts, planRelease, type ReleasePlan } from './release/release.ts'
+import {
+  type EarlierPaperOptions,
+  loadReleaseFacts,
+  planRelease,
+  type ReleasePlan,
+} from './release/release.ts'
 import { findPriorCancellation } from './release/short-papers.ts'
 import type { DisclosureOptions } from './requests/disclosure.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction } from './requests/plan.ts'
@@ -88,7 +93,7 @@ export async function planNamedChange(
 export async function planNamedRelease(
   session: SigningSession,
   id: string,
-  options: DisclosureOptions,
+  options: DisclosureOptions & EarlierPaperOptions,
   files?: readonly string[],
 ): Promise<NamedRelease> {
   const whole = await session.client.wholeGroup(id)
@@ -99,8 +104,8 @@ export async function planNamedRelease(
     throw usageError('registers are only for several ballot papers; give the id of their series')
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
-  const { reason, acceptDisclosure } = options
-  const plan = planRelease(records, session.key, { ...facts, reason, acceptDisclosure })
+  const { reason, acceptDisclosure, earlierPaper } = options
+  const plan = planRelease(records, session.key, { ...facts, reason, acceptDisclosure, earlierPaper })
   requireCancellationFirst(plan, group, session)
   const planNext: NamedRelease['planNext'] = (isMade) =>
     plan.revocation && (isMade || plan.revocation.hasNext)

@@ -57,7 +57,7 @@ export function planSignature(
     )
   if (act.kind === 'succeed') return { ...plan, view: viewSuccession }
   if (act.kind === 'release')
-    return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
+    return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, signer, options)
 
   if (act.kind === 'totals') {
     if (act.totals === undefined) throw new Refusal('totals-invalid', UNREADABLE)

@@ -86,16 +86,21 @@ function toPlainJson(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? `${value}` : value
 }
 
-/** Approves a plan. Fails with `plan-changed` unless `shown` is its hash, and like {@link requireSecrecy}. */
+/** Approves a plan. Fails with `plan-changed` unless `shown` is its hash, and like {@link requireSignable}. */
 export function approve<P extends ActPlan>(plan: P, shown: string): ApprovedPlan<P> {
   if (hashOfPlan(plan) !== shown)
     throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
-  requireSecrecy(plan)
+  requireSignable(plan)
   return plan as ApprovedPlan<P>
 }
 
-/** Fails with `reveals-votes` if a plan would reveal a vote, and its registrar has not accepted that by name. */
-export function requireSecrecy({ disclosure, problems }: ActPlan): void {
+/**
+ * Fails with `change-invalid` if a problem bars a plan. Fails with `reveals-votes` if the plan would reveal a vote,
+ * and its registrar has not accepted that by name.
+ */
+export function requireSignable({ disclosure, problems }: ActPlan): void {
+  const bar = problems.find(({ isBarring }) => isBarring)
+  if (bar) throw new Refusal('change-invalid', bar.message, bar.remedy, bar.values)
   if (disclosure === undefined || disclosure.isOptional || disclosure.reason !== undefined) return
 
   const lines = problems.filter(({ code }) => disclosure.codes.includes(code)).map(problemLine)

@@ -179,7 +179,7 @@ export interface RequestOptions {
 export interface RollFiles {
   /** The path of `roll.json`. For ballot papers, that of the confidential `registers.zip`. */
   readonly roll: string
-  /** The path of the confidential `register.csv`. Missing only for ballot papers. */
+  /** The path of the confidential `register.csv`. Missing for ballot papers, and for a roll from an exchange. */
   readonly register?: string
   /** For a corrected copy, your register of its original, if that had an accepted roll. */
   readonly oldRegister?: string
@@ -394,8 +394,13 @@ export interface Registrar {
    * voted on a corrected ballot paper, the plan has the problem `revoked-ballot`, and only removes that ballot.
    * `isMade` is false then. Plan again after the signature, for the next such ballot or for the release.
    * If such a ballot cannot be removed, the release has the problem `revoked-ballot-counts`.
+   * With `strikes-uncarried` or `copy-unchecked`, `sign` fails: use `planCarry`, or state in `earlierPaper` that you
+   * have compared the names of the earlier paper voters with the strikes, or that their ballots are void.
    */
-  planRelease(id: string, options?: RequestOptions): Promise<RequestPlan>
+  planRelease(
+    id: string,
+    options?: RequestOptions & { readonly earlierPaper?: 'struck' | 'void' },
+  ): Promise<RequestPlan>
   /**
    * Plans to make a result final, like `psephos election declare`. A tie fails with `tie-open`, unless `lot`
    * has the tied names in the order in which they win, or `leaveTie` is true. If uncertain ballots could

@@ -6,7 +6,7 @@ import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { loadKey } from '../../../node/keys/index.ts'
 import { hasStableCode } from '../../../node/system/index.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
-import { type ActPlan, approve, hashOfPlan, requireSecrecy } from '../acts/plan.ts'
+import { type ActPlan, approve, hashOfPlan, requireSignable } from '../acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../acts/requests/disclosure.ts'
 import type { Act, UnreportedAct } from '../acts/view.ts'
 import { wordView } from '../acts/view.ts'
@@ -133,6 +133,10 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   // Paper
   'give-register': 'Give it as "registers".',
   'settle-paper': 'Say in "earlierPaper" whether these ballots still count: "count" or "void".',
+  'carry-paper':
+    'Strike them off with planCarry. If their ballots are void, give planRelease "earlierPaper": "void".',
+  'compare-paper':
+    'Use planCarry for each earlier election. If that is not enough, compare the names yourself, and give planRelease "earlierPaper".',
   'give-both-registers': 'Give your register of the original as "oldRegister".',
   'name-paper-voters': 'Give the names of all paper voters as "paperVoters", or void their ballots.',
   'give-paper-list': 'Give all who did as "paperVoters", which may be empty.',
@@ -214,7 +218,7 @@ export function offerAct<P extends ActPlan, Outcome, Json = Outcome, Shown exten
         const before = await earlier()
         if (before) return before.outcome
 
-        requireSecrecy(plan)
+        requireSignable(plan)
         requireAccepted(binding, accept)
         try {
           const approved = approve(await makePlan(now), hash)

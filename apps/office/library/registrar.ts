@@ -49,6 +49,7 @@ import { createRequestPlanner, type EndedPlan, offerRequest } from './request.ts
 import { createCodeCopier, createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const CHANGING = DISCLOSING.extend({ mayRelease: FLAG })
+const RELEASING = DISCLOSING.extend({ earlierPaper: z.enum(['struck', 'void']).optional() })
 const MOTION_ACT = z.strictObject({
   act: z.enum(['sign', 'open', 'close', 'cancel']),
   number: z.int().positive(),
@@ -147,7 +148,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
         return (await fetchVoterChanges(session, checkId(id), registers)).changes.map(voterChangeJson)
       }),
     planSuccessor: createSuccessorPlanner(officer),
-    planRelease: createRequestPlanner(officer, DISCLOSING, planNamedRelease),
+    planRelease: createRequestPlanner(officer, RELEASING, planNamedRelease),
     planDeclaration: createRequestPlanner(officer, DECLARING, planNamedDeclaration),
     planSignature: async (id, request, more = {}) =>
       offerRequest(

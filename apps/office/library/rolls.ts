@@ -15,6 +15,7 @@ import {
 import { electionName } from '../acts/requests/requests.ts'
 import { fetchSettledRolls, planSettledRolls } from '../acts/roll/earlier-paper.ts'
 import { describeSigned, ROLL } from '../acts/roll/view.ts'
+import { fetchRollExchanges } from '../acts/strike/strike-keys.ts'
 import { warn } from '../base/diagnostics/message.ts'
 import { usageError } from '../base/error.ts'
 import { readBytesAs } from '../base/files/read-write.ts'
@@ -33,6 +34,7 @@ import {
   readCredentials,
   registerIn,
 } from '../register/codes/credentials-file.ts'
+import { readRoll } from '../register/codes/roll.ts'
 import { wantedSpares } from '../register/codes/wanted-spares.ts'
 import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
@@ -54,6 +56,8 @@ const COPYING = MAKING.omit({ page: true }).extend({
 const ABSENT = z.undefined().optional()
 const REGISTERS = z.strictObject({ roll: TEXT, register: ABSENT, oldRegister: ABSENT })
 const FILES = REGISTERS.extend({ register: TEXT, oldRegister: OPTIONAL_TEXT })
+/** A roll that comes from an exchange has no register. */
+const ANY_FILES = FILES.partial({ register: true })
 const SIGNING = z.strictObject({
   acceptDisclosure: FLAG,
   earlierPaper: z.enum(['count', 'void']).optional(),
@@ -175,13 +179,18 @@ async function fetchObstacleToCodes(
   return hasExchanges ? 'needs tickets for an exchange; use psephos credentials tickets' : undefined
 }
 
+async function isExchangedRoll(client: Client, uuid: string, file: string): Promise<boolean> {
+  const { record } = await client.election(uuid)
+  return (await fetchRollExchanges(client, record, (await readRoll(file)).voters)).length > 0
+}
+
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function createRollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters, options = {}) => {
     const { earlierPaper, paperVoters, voters: ownList, ...accepting } = checkOptions(SIGNING, options)
     const { roll, register, oldRegister } = mayNamePapers(checkId(id))
       ? checkArgument('files', REGISTERS, files)
-      : checkArgument('files', FILES, files)
+      : checkArgument('files', ANY_FILES, files)
     const list = buildVoterList(voters)
 
     const sign: typeof ROLL.sign = async (plan, session) => {
@@ -197,7 +206,9 @@ export function createRollPlanner(officer: Officer, publishes: boolean): Registr
       { ...ROLL, sign },
       {
         plan: async (session) => {
-          const { key } = session
+          const { key, client } = session
+          if (register === undefined && !mayNamePapers(id) && !(await isExchangedRoll(client, id, roll)))
+            checkArgument('files', FILES, files)
           const input = {
             registrar: key.publicKey,
             signer: { key: officer.keyFile, signingKey: key },

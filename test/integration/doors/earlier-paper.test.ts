@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Plan } from '../../../apps/office/library/api.ts'
 import { enrolmentLine } from '../../../apps/office/register/codes/enrolments-file.ts'
-import { isoTime, toHex, unwrap } from '../../../core/base/index.ts'
+import { isoTime, present, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   createBallot,
   createCredential,
@@ -14,8 +14,10 @@ import {
   publicCredential,
 } from '../../../core/election/index.ts'
 import { groupOf } from '../../../core/election/internal.ts'
+import type { Provisions } from '../../../core/election/rules/index.ts'
 import {
   checkTransaction,
+  countFullySignedStrikes,
   type ElectionDraft,
   provisionsOf,
   undecidedStrikes,
@@ -62,7 +64,12 @@ interface Exchanged {
   readonly registers: readonly string[]
 }
 
-async function exchange(scene: PapersScene, uuid: string, people: readonly string[]): Promise<Exchanged> {
+async function exchange(
+  scene: PapersScene,
+  uuid: string,
+  people: readonly string[],
+  provisions?: Provisions,
+): Promise<Exchanged> {
   const { chain, folder } = scene
   const { time } = chain.state.head
   const opensAt = time + (uuid === COPY ? 180_000 : 20_000)
@@ -73,7 +80,8 @@ async function exchange(scene: PapersScene, uuid: string, people: readonly strin
     opensAt,
     closesAt: opensAt + 50_000,
   }
-  const draft = uuid === COPY ? aDraftWith({ corrects: ORIGINAL }, fields) : aDraft(fields)
+  const draft =
+    uuid === COPY ? aDraftWith(present({ corrects: ORIGINAL, provisions }), fields) : aDraft(fields)
   const first = { opensAt: time + 3000, closesAt: time + 6000 }
   const sizes = [{ weight: 1n, groups: 2 }]
   const exchanges = groupedExchanges(draft, { sizes, first })
@@ -145,12 +153,14 @@ interface Story {
   readonly showsCode?: boolean
   /** The registrars who sign her strike before the cancellation. */
   readonly signers?: readonly string[]
+  /** Whether the copy waits for its release, as it does if a front end drafts it. */
+  readonly waits?: boolean
 }
 
 /** Ada votes on paper. Then the election is cancelled, and people enrol for its copy. No draft announces paper. */
 function afterCorrection(
   use: (scene: CorrectedScene) => Promise<void>,
-  { before = PEOPLE, after = PEOPLE, showsCode, signers }: Story = {},
+  { before = PEOPLE, after = PEOPLE, showsCode, signers, waits }: Story = {},
 ): Promise<void> {
   return withPapers(async (scene) => {
     const { as, chain } = scene
@@ -164,7 +174,7 @@ function afterCorrection(
         extend(chain, [aStrike(chain, ORIGINAL, name, [numberOf(ORIGINAL, 'Ada')])])
     agreeOn(chain, ORIGINAL, CANCEL)
 
-    const copy = await exchange(scene, COPY, after)
+    const copy = await exchange(scene, COPY, after, waits ? { release: true } : undefined)
     await use({
       ...scene,
       original,
@@ -201,6 +211,39 @@ async function countOnline(scene: CorrectedScene, ...names: readonly string[]): 
 async function carry({ sign, as, files }: CorrectedScene, ...more: readonly string[]): Promise<void> {
   for (const one of [1, 2] as const) succeeded(await sign(one, '--earlier-paper', 'count', ...files, ...more))
   succeeded(await as('registrar 1', 'roll', 'carry', COPY, ...files, ...more, '--yes'))
+}
+
+/** Asserts that no general yes releases a copy's count, by command or by program. `code` names the reason. */
+async function assertBarred(
+  scene: Parameters<typeof withFrontEnds>[0] & Pick<PapersScene, 'as'>,
+  copy: string,
+  code = 'copy-unchecked',
+): Promise<void> {
+  const { stderr } = await scene.as('registrar 2', 'election', 'release', copy, '--yes')
+  assert.match(stderr, /error: change-invalid.*before the correction.*roll carry/s)
+  await withFrontEnds(scene, async ({ registrar }) => {
+    const plan = await registrar.planRelease(copy)
+    const accept = plan.problems.map((problem) => problem.code)
+    assert.ok(accept.includes(code), accept.join())
+    await assert.rejects(plan.sign({ accept }), { code: 'change-invalid', message: /planCarry/ })
+  })
+}
+
+/** Both registrars release a copy's count. */
+async function release(
+  { as, chain }: Pick<PapersScene, 'as' | 'chain'>,
+  copy: string,
+  ...options: readonly string[]
+): Promise<void> {
+  for (const name of REGISTRARS) succeeded(await as(name, 'election', 'release', copy, ...options, '--yes'))
+  assert.ok(recordOf(chain, copy).ending?.release)
+}
+
+/** Closes the copy of an election with an exchange, after Cy has voted online. */
+function closeCopy({ chain, copy }: CorrectedScene): void {
+  extend(chain, [], copy.draft.opensAt)
+  extend(chain, [cast(aBallot(beleniosOf(chain, COPY), numberOf(COPY, 'Cy')))])
+  closeElection(chain, COPY)
 }
 
 describe('a paper voter of an election with an exchange', () => {
@@ -282,9 +325,7 @@ describe('a paper voter of an election with an exchange', () => {
     afterCorrection(
       async (scene) => {
         await carry(scene)
-        extend(scene.chain, [], scene.copy.draft.opensAt)
-        extend(scene.chain, [cast(aBallot(beleniosOf(scene.chain, COPY), numberOf(COPY, 'Cy')))])
-        closeElection(scene.chain, COPY)
+        closeCopy(scene)
         await withFrontEnds(scene, async ({ registrar }) => {
           assert.deepEqual((await registrar.planRelease(COPY)).problems, [])
           rmSync(join(dirname(scene.folder), 'registrar 2.key.carried'))
@@ -294,6 +335,88 @@ describe('a paper voter of an election with an exchange', () => {
       },
       { after: PEOPLE.slice(1) },
     ))
+
+  it('is not hidden by a newcomer on the list of names, if she showed a code', () =>
+    afterCorrection(
+      async (scene) => {
+        const { as, files, save } = scene
+        await carry(scene, '--paper-list', await save('some.csv', 'name\nHal\n'))
+        closeCopy(scene)
+        await assertBarred(scene, COPY)
+        const list = ['--paper-list', await save('all.csv', 'name\nAda\nHal\n')]
+        for (const name of REGISTRARS)
+          succeeded(await as(name, 'roll', 'carry', COPY, ...files, ...list, '--yes'))
+        await release(scene, COPY)
+        assert.equal(countFullySignedStrikes(recordOf(scene.chain, COPY)), 2)
+      },
+      { before: PEOPLE.slice(0, -1), showsCode: true, waits: true },
+    ))
+
+  it("holds up the desk's release if she showed a code, until the clerk has compared the names", () =>
+    afterCorrection(
+      async (scene) => {
+        const { as, copy, files, chain } = scene
+        const list = ['--paper-list', await scene.save('all.csv', 'name\nAda\n')]
+        succeeded(
+          await as(
+            'registrar 2',
+            'roll',
+            'publish',
+            COPY,
+            copy.roll,
+            '--earlier-paper',
+            'count',
+            ...files,
+            ...list,
+          ),
+        )
+        const browser = await scene.restart()
+        assert.match((await browser.open(`exchanged?election=${COPY}`)).text, /only if you have the names/)
+        await browser.send('exchanged', { election: COPY, carry: 'yes', passphrase })
+        closeCopy(scene)
+        await assertBarred(scene, COPY, 'strikes-uncarried')
+
+        const { text } = await (await scene.restart()).open(`release?election=${COPY}`)
+        assert.match(text, /name="earlierPaper" value="struck"/)
+        assert.doesNotMatch(text, /name="(despite|passphrase)"/)
+        await strikeOff(scene, copy, 'Ada')
+        await (await scene.restart()).send('release', { election: COPY, earlierPaper: 'struck', passphrase })
+        succeeded(await as('registrar 2', 'election', 'release', COPY, '--yes'))
+        assert.ok(recordOf(chain, COPY).ending?.release)
+      },
+      { showsCode: true, waits: true },
+    ))
+
+  it('is checked at the release by a registrar who signed the roll without registers', () =>
+    afterCorrection(
+      async (scene) => {
+        succeeded(await scene.sign(1, '--earlier-paper', 'count', ...scene.files))
+        succeeded(await scene.sign(2, '--earlier-paper', 'count'))
+        closeCopy(scene)
+        await assertBarred(scene, COPY)
+        await strikeOff(scene, scene.copy, 'Ada')
+        await withFrontEnds(scene, async ({ registrar }) => {
+          await (await registrar.planRelease(COPY, { earlierPaper: 'struck' })).sign()
+        })
+        succeeded(await scene.as('registrar 1', 'election', 'release', COPY, '--yes'))
+        assert.ok(recordOf(scene.chain, COPY).ending?.release)
+      },
+      { waits: true },
+    ))
+})
+
+describe('a roll that comes from an exchange', () => {
+  it('is signed by a program', () =>
+    withPapers(async (scene) => {
+      const { roll } = await exchange(scene, ORIGINAL, PEOPLE)
+      succeeded(await scene.as('registrar 1', 'roll', 'publish', ORIGINAL, roll))
+      await withFrontEnds(scene, async ({ registrar }) => {
+        const voters = PEOPLE.map((name) => ({ name }))
+        const plan = await registrar.planRollSignature(ORIGINAL, { roll }, voters)
+        await plan.sign({ accept: plan.problems.map(({ code }) => code) })
+      })
+      assert.equal(recordOf(scene.chain, ORIGINAL).roll?.voters, PEOPLE.length)
+    }))
 })
 
 /** Both registrars strike a voter off, with the register in a folder. */
@@ -338,27 +461,17 @@ async function signLetters(
   return files
 }
 
-/** Returns the codes of the problems of a copy's release. Before, one voter votes, and the copy closes. */
-async function findReleaseProblems(
-  scene: SparesScene,
-  copy: string,
-  folder: string,
-): Promise<readonly string[]> {
-  const { chain, path } = scene
+/** The first voter of a folder's codes votes online, and the copy closes. */
+function voteAndClose({ chain, path }: SparesScene, copy: string, folder: string): void {
   extend(chain, [], recordOf(chain, copy).draft.opensAt)
   const secret = credentialSecret(copy, codesIn(path(`${folder}/credentials.csv`))[0]!)
   extend(chain, [cast(unwrap(createBallot(beleniosOf(chain, copy), secret, [[1, 0]], seededRandom(copy))))])
   closeElection(chain, copy)
-  let codes: readonly string[] = []
-  await withFrontEnds(scene, async ({ registrar }) => {
-    codes = (await registrar.planRelease(copy)).problems.map(({ code }) => code)
-  })
-  return codes
 }
 
 describe('a paper voter of an election with letters', () => {
+  const ACCEPTING = ['--accept-disclosure', '--reason', 'Few ballots']
   const WITHOUT_ADA = LIST.replace('Ada,11,1\n', '')
-  const UNCHECKED = ['strikes-unfinished', 'copy-unchecked']
 
   it('stops the release if the copy has forgotten her, and she gets a spare code', () =>
     withSpares(
@@ -378,9 +491,11 @@ describe('a paper voter of an election with letters', () => {
           'Forgotten',
         ]
         for (const name of REGISTRARS) succeeded(await as(name, ...adding, '--yes'))
-        assert.deepEqual(await findReleaseProblems(scene, copy, 'copy'), UNCHECKED)
+        voteAndClose(scene, copy, 'copy')
+        await assertBarred(scene, copy)
         for (const name of REGISTRARS) succeeded(await as(name, 'roll', 'carry', copy, ...files, '--yes'))
         assert.equal(recordOf(chain, copy).paper?.struck, 1)
+        await release(scene, copy, ...ACCEPTING)
       },
       {},
       { protocolVersion: 6 },
@@ -388,13 +503,41 @@ describe('a paper voter of an election with letters', () => {
 
   it('stops the release if the copy has forgotten her, and the next copy has her again', () =>
     withSpares(async (scene) => {
-      const { chain } = scene
+      const { as, chain, path } = scene
       const first = await correctLetters(scene)
       await signLetters(scene, first, 'codes', 'first', WITHOUT_ADA)
+      await strikeIn(scene, first, 'first', 'Ben')
       const copy = await scene.correct({ opensAt: isoTime(Date.now() + 260_000) }, first)
       extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
       await signLetters(scene, copy, 'first', 'copy', LIST)
-      assert.deepEqual(await findReleaseProblems(scene, copy, 'copy'), UNCHECKED)
+      voteAndClose(scene, copy, 'copy')
+
+      // Each original needs its own comparison.
+      for (const [folder, code] of [
+        ['first', 'strikes-uncarried'],
+        ['codes', 'copy-unchecked'],
+      ] as const) {
+        await assertBarred(scene, copy, code)
+        const files = [
+          '--register',
+          path('copy/register.csv'),
+          '--old-register',
+          path(`${folder}/register.csv`),
+        ]
+        for (const name of REGISTRARS) succeeded(await as(name, 'roll', 'carry', copy, ...files, '--yes'))
+      }
+      assert.equal(recordOf(chain, copy).paper?.struck, 2)
+      await release(scene, copy, ...ACCEPTING)
+    }))
+
+  it('stops the release if release 0.10 has noted no voter, until the registrars call her ballot void', () =>
+    withSpares(async (scene) => {
+      const copy = await correctLetters(scene)
+      await signLetters(scene, copy, 'codes', 'copy', LIST)
+      for (const name of REGISTRARS) writeFileSync(scene.path(`${name}.key.carried`), `${copy}\n`)
+      voteAndClose(scene, copy, 'copy')
+      await assertBarred(scene, copy)
+      await release(scene, copy, '--earlier-paper', 'void', ...ACCEPTING)
     }))
 
   it("is struck off if the copy's register has a file for each voter", () =>

@@ -333,7 +333,12 @@ export class TownClerks {
     const records = this.#records(wards)
     const reads = await Promise.all(records.map((record) => readOriginals(client, record)))
     const originals = reads.flat().map(({ record }) => record)
-    return planRelease(records, key, { originals, acceptDisclosure: this.#accepted !== undefined })
+    // The clerks of a town carry over every strike that still holds, but keep no notes beside their keys.
+    return planRelease(records, key, {
+      originals,
+      earlierPaper: 'struck',
+      acceptDisclosure: this.#accepted !== undefined,
+    })
   }
 
   /** Looks at the plan of the release, and says whether it shows a problem. */

@@ -38,8 +38,8 @@ async function compareWithOriginal(
   desk: Desk,
   home: DeskElection,
   copy: ElectionRecord,
+  original: ElectionRecord | undefined = originalsIn(home, copy)[0],
 ): Promise<CarryComparison<KnownVoter> | undefined> {
-  const [original] = originalsIn(home, copy)
   if (original === undefined) return undefined
   const [register, ...others] = await findRegisters(desk, home, copy)
   const [oldRegister, ...oldOthers] = await findRegisters(desk, home, original)
@@ -88,10 +88,10 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
       const home = homes.find((candidate) => recordsOf(candidate).some(hasUuid(record.draft.uuid)))
       if (home === undefined) return undefined
       const client = await desk.network!.client()
-      return checkCarried(client, record, async (copy) => {
+      return checkCarried(client, record, async (copy, original) => {
         const { uuid } = copy.draft
         const file = await paperFileOf(home.papers ? home.folder : folderOf(desk, uuid)).read()
-        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy)
+        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy, original)
       })
     },
   }

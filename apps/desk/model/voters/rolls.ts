@@ -9,7 +9,7 @@ import {
   custodyProblems,
   planRolls,
   type RollInput,
-  requireSecrecy,
+  requireSignable,
   signRolls,
 } from '../../../office/acts/index.ts'
 import { includesBytes, OfficeError, warn } from '../../../office/base/index.ts'
@@ -41,7 +41,7 @@ export async function signOwnRolls(
       )
 
   // The clerk's page may have known only an estimate of the roll.
-  if (session.approved.disclosure?.reason === undefined) requireSecrecy(plan)
+  if (session.approved.disclosure?.reason === undefined) requireSignable(plan)
   const shown = [
     ...seen,
     'weights',

@@ -2,7 +2,7 @@
 
 import { waitLines } from '../../../../client/changes/index.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { groupBy, mapAsync } from '../../../../core/base/index.ts'
+import { groupBy, mapAsync, unique } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -48,8 +48,9 @@ import { taskLink } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, heading, list, type PageContent, paragraph, subheading } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { electionForm, hidden } from '../frame/fields.ts'
+import { electionForm, hiddenFields, postForm } from '../frame/fields.ts'
 import {
+  answerButtons,
   buttonLine,
   goToPage,
   linkLine,
@@ -58,7 +59,7 @@ import {
   paragraphs,
   submitRow,
 } from '../frame/patterns.ts'
-import { addConsequences, refuseStalePlan, signAct } from '../frame/signing.ts'
+import { type ActSigning, addConsequences, refuseStalePlan, signAct } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { linkParagraph, listIfAny } from '../parts.ts'
@@ -100,14 +101,18 @@ async function answerRelease(
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
 
+  const earlier = readEarlierPaper(form)
   if (!open && sealed.length > 0) {
     const named = sealed.filter(
       (record) => group.kind === 'poll' || record.draft.uuid === (request.query.paper ?? form?.text('paper')),
     )
     const chosen = named.length > 0 ? named : sealed
-    const opening = planRelease(chosen, { publicKey }, { group: all, acceptDisclosure: true, now })
+    const facts = chosen.every(hasCountBegun) ? { group: all } : await loadFacts(request, group)
+    if ('obstacle' in facts) return { title, body: facts.obstacle }
+    const opening = planRelease(chosen, { publicKey }, { ...facts, ...earlier, acceptDisclosure: true, now })
     const fields = { open: 'yes', paper: named[0]?.draft.uuid ?? '' }
-    return signAct(request, signingAt('release', election, opening, fields), form)
+    const bar = await showBar(request, title, signingAt('release', election, opening, fields), facts)
+    return bar ?? signAct(request, signingAt('release', election, opening, { ...fields, ...earlier }), form)
   }
 
   const prior = findPriorCancellation(group, { publicKey }, now)
@@ -121,17 +126,48 @@ async function answerRelease(
   const releaseFacts = await loadFacts(request, group)
   if ('obstacle' in releaseFacts) return { title, body: releaseFacts.obstacle }
   const plan = open
-    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...releaseFacts, now })
-    : planRelease(all, { publicKey }, { ...releaseFacts, now })
+    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...releaseFacts, ...earlier, now })
+    : planRelease(all, { publicKey }, { ...releaseFacts, ...earlier, now })
   if (plan.revocation) return showRevocation(request, election, 'release', plan, plan.revocation, form)
-  return showSigning(
-    request,
-    election,
-    await addConsequences(request, plan),
-    all,
-    [...releaseFacts.uncarried.values()].flat(),
-    form,
+  const bar = await showBar(request, title, signingAt('release', election, plan), releaseFacts)
+  return bar ?? showSigning(request, election, await addConsequences(request, plan), all, form)
+}
+
+/** Reads the answer to the question of {@link showBar}. The result fits a plan's options, and a form's fields. */
+function readEarlierPaper(form?: SubmittedForm): { readonly earlierPaper?: 'struck' | 'void' } {
+  const earlierPaper = form?.text('earlierPaper')
+  return earlierPaper === 'struck' || earlierPaper === 'void' ? { earlierPaper } : {}
+}
+
+/** Asks about the paper voters from before a correction, if they bar a release. */
+async function showBar(
+  request: DeskPageRequest,
+  title: string,
+  { plan, path, fields }: ActSigning<AnyPlan>,
+  { uncarried }: Partial<ReleaseFacts<KnownVoter>>,
+): Promise<PageResponse | undefined> {
+  const { texts } = request
+  const bars = plan.problems.filter(({ isBarring }) => isBarring)
+  if (bars.length === 0) return undefined
+
+  const copies = recordsIn(plan.requests).filter(({ draft }) =>
+    bars.some(({ field }) => field?.[0] === draft.uuid),
   )
+  const voters = copies.flatMap(({ draft }) => uncarried?.get(draft.uuid) ?? [])
+  const homes = unique(await mapAsync(copies, (copy) => fetchVotersHome(request, copy)))
+  const body = [
+    bars.map(({ code, message }) => drawMessage(texts, message, code)),
+    listIfAny(voters.map((voter) => drawCheckedName(texts, voter, false))),
+    list(homes.map((home) => taskLink(texts, 'paper', home))),
+    postForm(path, [
+      hiddenFields(fields),
+      answerButtons('earlierPaper', [
+        voters.length === 0 && [texts.ending.allStruck, 'struck'],
+        [texts.ending.allVoid, 'void'],
+      ]),
+    ]),
+  ]
+  return { title, body }
 }
 
 /** Cancels the ballot papers with too few ballots and releases the others, with one signature. */
@@ -155,9 +191,11 @@ async function answerForOthers(
   const newReason = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
   const reason =
     requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
-  const plan = planCountOfOthers(group, reason, { publicKey }, { ...releaseFacts, now })
+  const earlier = readEarlierPaper(form)
+  const plan = planCountOfOthers(group, reason, { publicKey }, { ...releaseFacts, ...earlier, now })
   if (plan.revocation) return showRevocation(request, election, 'count-others', plan, plan.revocation, form)
-  return signAct(request, { ...signingAt('count-others', election, plan), next }, form)
+  const bar = await showBar(request, title, signingAt('count-others', election, plan), releaseFacts)
+  return bar ?? signAct(request, { ...signingAt('count-others', election, plan, earlier), next }, form)
 }
 
 /** What the registrar signs just before a release, with the same click. */
@@ -228,7 +266,6 @@ async function showSigning(
   election: DeskElection,
   plan: AnyPlan,
   all: readonly ElectionRecord[],
-  uncarried: readonly KnownVoter[],
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
@@ -237,6 +274,7 @@ async function showSigning(
   const records = recordsIn(plan.requests)
   const hasPaper = election.snapshot.files.allowsPaper !== false
   const despite = hashOfPlan(plan)
+  const fields = { ...readEarlierPaper(form), despite }
   const doubtful = records.filter(({ draft }) =>
     plan.problems.some(({ code, field }) => code !== 'request-waits' && field?.[0] === draft.uuid),
   )
@@ -247,7 +285,6 @@ async function showSigning(
     const body = [
       await showPart(texts, listChecks(records, all)),
       mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
-      listIfAny(uncarried.map((voter) => drawCheckedName(texts, voter, false))),
       heading(t.canMend),
       [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, members]) => [
         new Set(homes).size > 1 && subheading(recordName(members[0]!)),
@@ -256,7 +293,7 @@ async function showSigning(
       lacksCopy && linkLine('election', election.uuid, texts.draft.toTasks),
       doubtful.length > 0 && paragraph(t.despiteStory),
       electionForm('release', election.uuid, [
-        hidden('despite', despite),
+        hiddenFields(fields),
         submitRow(t.despite, undefined, 'secondary'),
       ]),
     ]
@@ -266,7 +303,7 @@ async function showSigning(
   const more = hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!.record]))
   return signAct(
     request,
-    { ...signingAt('release', election, plan, { despite }), more, statesDeadline: true },
+    { ...signingAt('release', election, plan, fields), more, statesDeadline: true },
     form,
   )
 }

@@ -56,7 +56,7 @@ export async function showRollSigning(
   const carry = form?.text('carry') ?? ''
   const fields = { election: uuid, ...place.fields }
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no')
-    return askAboutEarlierPaper(request, { ...place, title, fields }, onPaper)
+    return askAboutEarlierPaper(request, { ...place, title, fields }, onPaper, exchanges.length > 0)
 
   const rolls = [...members, ...exchanges].flatMap((member) => singleMember(member).rolls)
   const hasSeen =

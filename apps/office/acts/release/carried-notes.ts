@@ -1,17 +1,19 @@
 /**
- * Remembers what a registrar has decided about the paper voters of a copy's original, so that a release can
- * check them by person without a register. `KEY.carried` has a line for each copy: its uuid, the public credentials
- * or tickets that must be struck off in it, and a dash for each voter who needs no strike. The strikes make these keys
- * public in any case. A line with only the uuid says that the earlier ballots are void.
+ * Remembers what a registrar has decided about the paper voters of a copy's originals, so that a release can
+ * check them by person without a register. `KEY.carried` has a line for each comparison of a copy with an original.
+ * It has the public credentials or tickets that must be struck off in the copy, and a dash for each voter who needs
+ * no strike. The strikes make these keys public in any case. A plus marks a voter who was not on the original's roll.
+ * The word `void` says that the earlier ballots do not count.
  */
 
 import { type Client, readOriginals, reconciliationOf } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { collect, fromHex, toHex } from '../../../../core/base/index.ts'
 import {
   currentCredential,
   type ElectionRecord,
   firstCredential,
   hasEndedWithoutResult,
+  provisionsOf,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { changeFile } from '../../base/files/change-file.ts'
@@ -23,13 +25,11 @@ import { hasAdditions } from '../../register/codes/changes/added.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import { fetchRollExchanges } from '../strike/strike-keys.ts'
-import { earlierPaperVoters } from './release.ts'
-
-/** Ends the line of a copy in which the earlier ballots count. Releases up to 0.10 did not write it. */
-export const COUNTS = 'count'
 
 interface Carried {
   readonly credential: Uint8Array
+  /** Set if the voter was not on the original's roll, and so accounts for none of its strikes. */
+  readonly isNewcomer?: boolean
 }
 
 /** The endings of the files beside a key. Each has one line of words for an election, which begins with its id. */
@@ -67,15 +67,46 @@ export async function saveNote(
   })
 }
 
+/** Returns the id of a comparison's line. That with the direct original has the copy's uuid alone. */
+function nameComparison(uuid: string, { draft, course }: ElectionRecord): string {
+  return (course?.successor ?? uuid) === uuid ? uuid : `${uuid}/${draft.uuid}`
+}
+
 /** Notes the voters whose paper ballots count in a copy. */
 export async function noteCarried(
   session: SigningSession,
   uuid: string,
-  earlier: { readonly voters: readonly Carried[]; readonly settled: number } | 'void',
+  earlier:
+    | { readonly original: ElectionRecord; readonly voters: readonly Carried[]; readonly settled: number }
+    | 'void',
 ): Promise<void> {
-  if (earlier === 'void') return saveNote(session, 'carried', [uuid])
-  const keys = earlier.voters.map(({ credential }) => toHex(credential))
-  await saveNote(session, 'carried', [uuid, ...keys, ...Array<string>(earlier.settled).fill('-'), COUNTS])
+  if (earlier === 'void') return saveNote(session, 'carried', [uuid, earlier])
+  const { original, voters, settled } = earlier
+  const keys = voters.map(({ credential, isNewcomer }) => `${isNewcomer ? '+' : ''}${toHex(credential)}`)
+  await saveNote(session, 'carried', [
+    nameComparison(uuid, original),
+    ...keys,
+    ...Array<string>(settled).fill('-'),
+  ])
+}
+
+/** Compares a copy with an original by the note of {@link noteCarried}. */
+export async function compareByNote(
+  session: SigningSession,
+  copy: ElectionRecord,
+  original: ElectionRecord,
+): Promise<CarryComparison<Carried> | 'void'> {
+  const words = (await loadNote(session, 'carried', nameComparison(copy.draft.uuid, original))) ?? []
+  if (words.includes('void')) return 'void'
+
+  const voters = collect(words, (word) => fromHex(word.replace('+', ''))).map((credential) => ({
+    credential,
+  }))
+  const settled = mayHaveRejoined(copy) ? [] : words.filter((word) => word === '-')
+  return {
+    found: collect(words, fromHex).length + settled.length,
+    uncarried: await fetchUncarried(session.client, copy, voters),
+  }
 }
 
 /** Whether a voter who is missing from a copy's roll may now have a spare, or a code for the next copy. */
@@ -100,28 +131,37 @@ export async function fetchUncarried<V extends Carried>(
   )
 }
 
-/** How many paper voters of its direct original were found in a copy, and which of them lack their strike. */
+/** How many paper voters of an original were found in a copy, and which of them lack their strike. */
 export interface CarryComparison<V> {
   readonly found: number
   readonly uncarried: readonly V[]
 }
 
 /**
- * Returns the voters who lack their strike in a copy. Returns undefined instead of none if the comparison can
- * have missed a voter: one with a half-signed strike, with another name, or from an earlier original.
+ * Returns the voters who lack their strike in a copy. Returns undefined instead of none if the comparisons can
+ * have missed a voter: one with a half-signed or nameless strike, with another name, or from an earlier original.
  */
 export async function checkCarried<V>(
   client: Client,
-  copy: ElectionRecord,
-  compare: (copy: ElectionRecord) => Promise<CarryComparison<V> | 'void' | undefined>,
+  record: ElectionRecord,
+  compare: (
+    copy: ElectionRecord,
+    original: ElectionRecord,
+  ) => Promise<CarryComparison<V> | 'void' | undefined>,
 ): Promise<readonly V[] | undefined> {
-  const compared = await compare(copy)
-  if (compared === 'void') return []
-  if (compared === undefined || compared.uncarried.length > 0) return compared?.uncarried
+  const check = async (
+    copy: ElectionRecord,
+    [original, ...earlier]: readonly ElectionRecord[],
+  ): Promise<readonly V[] | undefined> => {
+    if (original === undefined || provisionsOf(copy).paper === false) return []
+    const compared = await compare(copy, original)
+    if (compared === 'void') return []
 
-  const originals = recordsIn(await readOriginals(client, copy))
-  const original = originals.at(-1)!
-  if (compared.found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
-  if (earlierPaperVoters(original, originals, true) === 0) return []
-  return (await checkCarried(client, original, compare))?.length === 0 ? [] : undefined
+    const { found = 0, uncarried = [] } = compared ?? {}
+    if (uncarried.length > 0) return uncarried
+    if (found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
+    // If the original has the strikes of the earlier elections, this comparison has covered them.
+    return (await check(original, earlier))?.length === 0 ? [] : check(copy, earlier)
+  }
+  return check(record, recordsIn(await readOriginals(client, record)).reverse())
 }

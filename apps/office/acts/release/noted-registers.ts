@@ -4,7 +4,7 @@
  */
 
 import type { ElectionGroup } from '../../../../client/index.ts'
-import { collect, fromHex, unique, without } from '../../../../core/base/index.ts'
+import { unique } from '../../../../core/base/index.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { hasStableCode } from '../../../../node/system/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
@@ -14,7 +14,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
 import { checkRegisters } from '../strike/registers.ts'
-import { COUNTS, checkCarried, fetchUncarried, loadNote, mayHaveRejoined } from './carried-notes.ts'
+import { checkCarried, compareByNote, loadNote } from './carried-notes.ts'
 import type { Registers } from './release.ts'
 
 /** Returns the registers that are noted beside the key. `files` replace the noted paths, and must fit. */
@@ -26,16 +26,7 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
       return files ? loadVoters(session, group, files, warn) : loadNotedVoters(session, group, warn)
     },
     findUncarried: (record) =>
-      checkCarried(client, record, async (copy) => {
-        const keys = await loadNote(session, 'carried', copy.draft.uuid)
-        if (keys === undefined) return undefined
-        if (keys.length === 0) return 'void'
-        const voters = collect(keys, fromHex).map((credential) => ({ credential }))
-        return {
-          found: (mayHaveRejoined(copy) ? voters : without(keys, [COUNTS])).length,
-          uncarried: await fetchUncarried(client, copy, voters),
-        }
-      }),
+      checkCarried(client, record, (copy, original) => compareByNote(session, copy, original)),
   }
 }
 

@@ -24,6 +24,7 @@ import {
   isRoster,
   lacksRequiredPaperTotals,
   provisionsOf,
+  registrarSeatOf,
   releaseFigures,
   statusOf,
   undecidedStrikes,
@@ -81,7 +82,13 @@ export interface ReleaseFacts<Voter = unknown> {
   readonly mayHaveMissed: boolean
 }
 
-export interface ReleaseOptions extends Partial<ReleaseFacts> {
+/** What a registrar states about the paper voters from before a correction, if the registers cannot show it. */
+export interface EarlierPaperOptions {
+  /** `struck`: the registrar has compared their names with the strikes. `void`: their ballots do not count. */
+  readonly earlierPaper?: 'struck' | 'void' | undefined
+}
+
+export interface ReleaseOptions extends Partial<ReleaseFacts>, EarlierPaperOptions {
   /** Default: the reason of a waiting request, or else none. */
   readonly reason?: string | undefined
   /** Whether the release also names the elections whose ballots are sealed, or too few for a count. */
@@ -177,7 +184,7 @@ export function planRelease(
   const possible = wishes.filter(({ record }) => !recordsIn(leftOut).includes(record))
   const isHopeless = leftOut.length === members.length
   const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
-  return withLeftOut(checkRelease(changePlan(requests), options), leftOut)
+  return withLeftOut(checkRelease(changePlan(requests), signer, options), leftOut)
 }
 
 /** Plans to repeat a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
@@ -229,14 +236,17 @@ export function earlierPaperVoters(
 }
 
 /** Gives a plan of requests the problems, warnings and view of a release. */
-export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePlan {
+export function checkRelease(plan: AnyPlan, signer: RequestSigner, options: ReleaseOptions): ReleasePlan {
   const { group = [], mayHaveMissed, unremovable = [], registerWarnings = [] } = options
   const records = recordsIn(plan.requests)
   if (records.length === 0) return plan
   if (records.every(hasCountBegun)) return { ...plan, view: viewOpening }
 
   const problems = [
-    ...records.flatMap((record) => [...findUnfinishedWork(record, options), ...findDifference(record)]),
+    ...records.flatMap((record) => [
+      ...findUnfinishedWork(record, signer, options),
+      ...findDifference(record),
+    ]),
     ...findUncorrected(group),
     ...group.filter(awaitsTotals).map(missingTotalsProblem),
     ...unremovable.map(countingBallotProblem),
@@ -306,14 +316,18 @@ function findUncorrected(group: readonly ElectionRecord[]): readonly Problem[] {
 
 function findUnfinishedWork(
   record: ElectionRecord,
-  { originals = [], uncarried, now = Date.now() }: ReleaseOptions,
+  signer: RequestSigner,
+  { originals = [], uncarried, earlierPaper, now = Date.now() }: ReleaseOptions,
 ): readonly Problem[] {
   const { uuid } = record.draft
   const name = oneLine(record.draft.name)
-  const missing = uncarried?.get(uuid)?.length ?? 0
-  const count = uncarried?.has(uuid)
-    ? undecidedStrikes(record)
-    : countUnfinishedVoterStrikes(record, (id) => originals.find(({ draft }) => draft.uuid === id))
+  const missing = earlierPaper === 'void' ? 0 : uncarried?.get(uuid)?.length
+  const count =
+    missing !== undefined
+      ? undecidedStrikes(record)
+      : countUnfinishedVoterStrikes(record, (id) => originals.find(({ draft }) => draft.uuid === id))
+  // The registrars of another electorate settle its paper voters.
+  const isBarring = registrarSeatOf(record, signer.publicKey) >= 0
   const isCutOff = waitingActs([record], now).some(
     ({ request }) => !['release', 'totals', 'succeed'].includes(request.change.kind),
   )
@@ -324,16 +338,21 @@ function findUnfinishedWork(
       field: [uuid, count],
       message: say.ending.strikes({ name, count }),
     },
-    !uncarried?.has(uuid) &&
+    missing === undefined &&
+      earlierPaper !== 'struck' &&
       earlierPaperVoters(record, originals, true) > 0 && {
         code: 'copy-unchecked',
         field: [uuid],
         message: say.ending.uncompared({ name }),
+        remedy: 'compare-paper',
+        isBarring,
       },
-    missing > 0 && {
+    !!missing && {
       code: 'strikes-uncarried',
       field: [uuid, missing],
       message: say.ending.uncarried({ name, count: missing }),
+      remedy: 'carry-paper',
+      isBarring,
     },
     isCutOff && { code: 'request-waits', field: [uuid], message: say.ending.request({ name }) },
   ])

@@ -103,12 +103,18 @@ export async function planSettledRolls(
   const answer = typeof earlierPaper === 'function' ? await earlierPaper(fact) : earlierPaper
   if (answer === undefined) throw new Refusal('usage', `nothing was signed. ${fact}`, 'settle-paper')
   if (answer === 'void') return { ...plan, earlier: 'void' }
-  if (oldRegister === undefined || (isExchanged && input.register === undefined))
-    throw new Refusal(
-      'usage',
-      'nothing was signed, because only registers show these voters.',
-      'give-both-registers',
-    )
+  if (oldRegister === undefined || (isExchanged && input.register === undefined)) {
+    const message = 'nothing was signed, because only registers show these voters.'
+    if (input.publishes) throw new Refusal('usage', message, 'give-both-registers')
+
+    // The publisher has found the voters. This registrar gets no note, so the release asks for them.
+    const warning: Problem = {
+      code: 'copy-unchecked',
+      message: () => `${fact} Without registers, you sign none of their strikes.`,
+      remedy: 'compare-paper',
+    }
+    return { ...plan, warnings: [warning], earlier: undefined }
+  }
 
   const otherRegisters = [...more, ...(input.otherRegisters ?? [])]
   const carried = await fetchAllCarried(client, copy, {

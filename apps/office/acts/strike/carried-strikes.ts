@@ -38,6 +38,8 @@ import { fetchRollExchanges, loadStrikeKeys, type StrikeKeys } from './strike-ke
 export interface CarriedVoter extends PaperVoter {
   /** The voter's line in the copy, with any former names. */
   readonly person: TracedPerson
+  /** Set if only the list of paper voters has the voter, and the original's roll does not. */
+  readonly isNewcomer?: boolean
 }
 
 export interface CarriedStrikes {
@@ -50,7 +52,7 @@ export interface CarriedStrikes {
   readonly settled: number
   /** The voters who have enrolled only for the copy, unless a list says who of them voted on paper. */
   readonly newcomers: readonly RegisterEntry[]
-  /** How many voters showed a code from an exchange, which names nobody, unless a list has the names. */
+  /** How many voters showed a code from an exchange, which has no name. It is 0 if a list has the names. */
   readonly nameless: number
   /** The registers that were read. */
   readonly registers: readonly RegisteredPaper[]
@@ -183,7 +185,7 @@ export async function fetchCarriedStrikes(
 
     const earlier = former.find(person)
     if (earlier && (takenBack.has(earlier) || decided.has(toHex(earlier.credentialOf())))) continue
-    voters.push({ name: labelOf(person), credential, person })
+    voters.push({ name: labelOf(person), credential, person, isNewcomer: !earlier })
   }
 
   // A seal says that a register has all voters. Only that of a copy's codes also says who was renamed.

@@ -1,6 +1,6 @@
 /**
  * Says by which key a registrar strikes off each person of one election: by a credential or, if the roll comes
- * from exchanges, by a ticket. The registers of tickets link nobody to a credential.
+ * from exchanges, by a ticket. The registers of tickets do not show a voter's credential.
  */
 
 import { dirname, join, resolve } from 'node:path'

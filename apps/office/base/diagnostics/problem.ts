@@ -16,6 +16,8 @@ export interface Problem {
   readonly advice?: string
   /** Whether a program gets the problem as a warning, because released programs do not accept its code. */
   readonly isAdvisory?: boolean
+  /** Whether the plan cannot be signed with this problem, whatever the officer accepts. */
+  readonly isBarring?: boolean
   /** The name of the ballot paper, and the message for several papers that have a problem with this code. */
   readonly shared?: { readonly name: string; readonly message: (names: string) => TranslatableMessage }
 }

@@ -89,6 +89,8 @@ export type Remedy =
   | 'give-own-list'
   | 'give-paper-list'
   | 'settle-paper'
+  | 'carry-paper'
+  | 'compare-paper'
   | 'give-both-registers'
   | 'name-paper-voters'
   | 'name-station'

@@ -196,7 +196,7 @@ describe('a plain register of release 0.8', () => {
 })
 
 describe('the release of a copy', () => {
-  it('warns of a paper voter whose strike an earlier copy never got', () =>
+  it('stops at a paper voter whose strike an earlier copy never got', () =>
     withAdaStruck(async (scene) => {
       const first = await aCopy(scene)
       await byCommands(scene, 'strike', first, 'Ben')
@@ -204,18 +204,20 @@ describe('the release of a copy', () => {
       await carryAtDesk(scene, second)
       await byCommands(scene, 'strike', second, 'Ben', [2])
       const [told, page] = await releasing(scene, second, 1)
-      for (const text of [told, page.text]) assert.match(text, /before the correction/)
+      assert.match(told, /error: change-invalid.*before the correction/)
+      assert.deepEqual(problemCodes(page), ['strikes-uncarried'])
+      assert.match(page.text, /Ada/)
     }))
 
-  it('warns of a paper voter whose strike lacked a signature in the original', () =>
+  it('stops at a paper voter whose strike lacked a signature in the original', () =>
     withAdaStruck(async (scene) => {
       await byCommands(scene, 'strike', scene.uuid, 'Ben', [2])
       const copy = await aCopy(scene)
       await carryAtDesk(scene, copy)
       await byCommands(scene, 'strike', copy, 'Ada', [2])
       const [told, page] = await releasing(scene, copy, 1)
-      assert.match(told, /warning/)
-      assert.ok(problemCodes(page).includes('strikes-unfinished'))
+      assert.match(told, /error: change-invalid.*before the correction/)
+      assert.deepEqual(problemCodes(page), ['copy-unchecked'])
     }))
 
   it('of a ward needs no answer from the clerks of another ward', () =>

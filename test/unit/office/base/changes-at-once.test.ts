@@ -15,6 +15,7 @@ import { tableOf } from '../../../../apps/office/register/codes/credentials.ts'
 import { fixRegisters } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import { noteHolders, type TicketHolders } from '../../../../apps/office/register/rolls/exchange/groups.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import {
   aChain,
@@ -69,14 +70,14 @@ describe('changes that are made at once', () => {
       const session = { keyFile: join(directory, 'key') } as SigningSession
       await Promise.all(
         WARDS.map((ward) =>
-          noteCarried(session, ward, { voters: [{ credential: Uint8Array.of(7) }], settled: 1 }),
+          noteCarried(session, ward, {
+            original: { draft: {} } as ElectionRecord,
+            voters: [{ credential: Uint8Array.of(7) }],
+            settled: 1,
+          }),
         ),
       )
-      assert.deepEqual(linesOf(`${session.keyFile}.carried`), [
-        'East 07 - count',
-        'North 07 - count',
-        'South 07 - count',
-      ])
+      assert.deepEqual(linesOf(`${session.keyFile}.carried`), ['East 07 -', 'North 07 -', 'South 07 -'])
     }))
 
   it('keep each comparison of exchanges', () =>

@@ -148,11 +148,7 @@ async function isHarmless({ chain, state: honest }: Scene, image: Image): Promis
 }
 
 /** Says that each edit of this kind of entry is harmless. */
-function editsAreHarmless(
-  scenes: readonly Scene[],
-  kind: string,
-  edit: string,
-): fc.Property<[Choices]> {
+function editsAreHarmless(scenes: readonly Scene[], kind: string, edit: string): fc.Property<[Choices]> {
   const entriesOf = ({ image }: Scene): Entry[] => [...image.values()].filter((one) => kindOf(one) === kind)
   const sources = scenes.filter((scene) => entriesOf(scene).length > 0)
   assert.ok(sources.length > 0, `no scene has an entry ${kind}`)

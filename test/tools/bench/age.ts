@@ -91,7 +91,7 @@ export function runBackups(report: BenchReporter, { scale }: BenchOptions): Prom
   })
 }
 
-function halfYearsOf(scale: number): number {
+export function halfYearsOf(scale: number): number {
   return Math.ceil((HALF_YEARS * scale) / 100)
 }
 

@@ -8,14 +8,26 @@
 import { assert } from '../../../core/base/index.ts'
 import { ballotId, createUuid } from '../../../core/election/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
-import type { Chain } from '../../../node/chain/chain.ts'
-import { systemRandom } from '../../../node/index.ts'
+import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
+import { Chain } from '../../../node/chain/chain.ts'
+import { dataPaths } from '../../../node/home/home.ts'
+import { systemClock, systemRandom } from '../../../node/index.ts'
+import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
+import { aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import * as build from '../../support/ledger/ledger-builders.ts'
 import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
 import { RELEASED_VERSION } from '../../support/releases/released.ts'
 import { withKeptNetwork } from './kept-network.ts'
-import { type Certify, fillingCredentials, type MadeNetwork, withNetwork, YES_OR_NO } from './made-network.ts'
+import {
+  type Certify,
+  certifier,
+  fillingCredentials,
+  type MadeNetwork,
+  withNetwork,
+  YES_OR_NO,
+} from './made-network.ts'
 import { progress } from './report.ts'
 
 const DAY_MS = 86_400_000
@@ -63,9 +75,38 @@ async function make(directory: string, halfYears: number): Promise<AgedNetwork> 
     spare: SPARE_BALLOTS,
     directory,
     protocolVersion: RELEASED_VERSION,
+    parameters: { noticeBlocks: 2 },
     history: { ms: halfYears * HALF_YEAR_MS, write },
   }
   return withNetwork(plan, async (made) => ({ ...made, old }))
+}
+
+/** Upgrades the chain of the first home to the newest protocol version, and lets `use` add blocks. */
+export async function extendAgedChain(
+  { trust, nodes }: AgedNetwork,
+  use: (chain: Chain, extend: Extend) => Promise<void>,
+): Promise<void> {
+  const { networkId } = trust
+  const store = await openChainStore(await openChainDatabase(dataPaths(nodes[0]!.home).database), networkId)
+  try {
+    const verifier = createInlineVerifier({ clock: systemClock })
+    const chain = await Chain.open(trust, {
+      store,
+      verifier,
+      ballots: createBallotArchive(store),
+      clock: systemClock,
+    })
+    const extend = extender(chain, certifier(networkId, nodes))
+
+    const from = chain.height() + 1 + ledger.noticeBlocks(trust.genesis)
+    const upgrade = { kind: 'upgrade', version: ledger.NEWEST_VERSION, from } as const
+    const motion = aMotionFor({ networkId, state: chain.state() }, nodes[0]!.name, upgrade)
+    await extend([motion, ...nodes.slice(1, -1).map(({ name }) => anApproval(trust, name, motion))])
+    while (chain.height() < from) await extend([])
+    await use(chain, extend)
+  } finally {
+    await store.close()
+  }
 }
 
 /** Adds as many blocks as the transactions need, and at least one. */

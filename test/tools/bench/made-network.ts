@@ -292,7 +292,7 @@ async function makeChain(
 export type Certify = (block: WholeBlock) => Certificate
 
 /** Returns a function that signs a block with the keys of all validators. */
-function certifier(networkId: Uint8Array, nodes: Homes['nodes']): Certify {
+export function certifier(networkId: Uint8Array, nodes: Homes['nodes']): Certify {
   const signers = nodes.map(({ name }) => createSigner(privateKeyOf(name)))
   return ({ header: { height }, id: blockId }) => {
     const signed = statementBytes(networkId, { kind: 'commit', height, round: 0, blockId })

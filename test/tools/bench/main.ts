@@ -103,6 +103,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { scale: 100 },
     load: async () => ({ run: (await import('./age.ts')).runBackups }),
   },
+  'age-disposal': {
+    what: 'the disk after disposing of all elections of ten years, beside the disk before',
+    options: { scale: 100 },
+    load: () => import('./age-disposal.ts'),
+  },
   exports: {
     what: "a daemon's memory during two exports at once, beside its memory before",
     options: { ballots: 12_500, rounds: 3 },

@@ -42,7 +42,10 @@ function holdElections(chain: build.TestChain) {
       return [`document ${file}`, utf8(`%PDF-1.4\n${content}`)] as const
     })
     const questions = documents.map((document) => ({ ...build.QUESTIONS[0], question: document, document }))
-    const draft = aCouncilDraft({ fields: { questions }, files: new Map(files) }, { uuid: `${name}Uuid234567` })
+    const draft = aCouncilDraft(
+      { fields: { questions }, files: new Map(files) },
+      { uuid: `${name}Uuid234567` },
+    )
     const voters = [0, 1, 2].map((voter) => 3 * number + voter)
     const roll = voters.map((voter) => ({ credential: publicCredential(build.secretOf(voter)), weight: 1n }))
     return { uuid: draft.uuid, voters, ...build.aPreparation(chain.networkId, build.aDraft(draft), roll) }
@@ -59,7 +62,9 @@ function holdElections(chain: build.TestChain) {
   build.extend(chain, [], build.recordOf(chain, gone).draft.opensAt)
   build.extend(
     chain,
-    elections.flatMap(({ uuid, voters }) => voters.map((voter) => build.cast(build.aBallot(build.beleniosOf(chain, uuid), voter)))),
+    elections.flatMap(({ uuid, voters }) =>
+      voters.map((voter) => build.cast(build.aBallot(build.beleniosOf(chain, uuid), voter))),
+    ),
   )
   const ballotHeight = chain.state.head.height
   build.closeElection(chain, gone)
@@ -76,10 +81,13 @@ const model = memoize(
   () => {
     const chain = build.aChain(aNetwork().genesis)
     const { gone, kept, ballotHeight } = holdElections(chain)
-    const all = chain.blocks.flatMap(({ transactions }) => transactions.map((bytes) => unwrap(ledger.decodeTransaction(bytes))))
+    const all = chain.blocks.flatMap(({ transactions }) =>
+      transactions.map((bytes) => unwrap(ledger.decodeTransaction(bytes))),
+    )
     const of = (uuid: string) =>
       all.filter((one) => (one.kind === 'ballot' ? one.ballot.uuid : 'uuid' in one && one.uuid) === uuid)
-    const isPiece = (index: number) => (one: ledger.Transaction) => one.kind === 'filePiece' && one.index === index
+    const isPiece = (index: number) => (one: ledger.Transaction) =>
+      one.kind === 'filePiece' && one.index === index
     const traces = {
       gone: listTraces(of(gone).filter((one) => !isPiece(1)(one))),
       common: listTraces(of(gone).filter(isPiece(1))),
@@ -113,7 +121,9 @@ async function storeUpTo(database: ChainDatabase, height: number): Promise<Chain
   return database
 }
 
-const contentAt = memoize(String, async (height: number) => readChainContent(await storeUpTo(aChainDatabase(), height)))
+const contentAt = memoize(String, async (height: number) =>
+  readChainContent(await storeUpTo(aChainDatabase(), height)),
+)
 
 /** Starts an observer whose clock shows the time of this height, plus `offsetMs`. */
 function startAt(network: NodeNetwork, height: number, ports: Partial<TestPorts>, index = 0, offsetMs = 0) {
@@ -132,7 +142,11 @@ async function listFound(find: (traces: Traces) => Promise<readonly string[]>): 
   for (const [group, traces] of Object.entries(model().traces)) {
     const found = await find(traces)
     if (found.length === 0) continue
-    assert.deepEqual([...traces.keys()].filter((name) => !found.some((line) => line.endsWith(name))), [], `${found}`)
+    assert.deepEqual(
+      [...traces.keys()].filter((name) => !found.some((line) => line.endsWith(name))),
+      [],
+      `${found}`,
+    )
     groups.push(group)
   }
   return groups
@@ -234,7 +248,8 @@ describe('a node whose chain has disposed of an election', () => {
     const { heights, ballotHeight } = model()
     const network = aNetwork()
     const [damaged, sound] = [aDisk().database, aDisk().database]
-    for (const database of [damaged, sound]) await writeChainContent(await contentAt(heights.disposed), database)
+    for (const database of [damaged, sound])
+      await writeChainContent(await contentAt(heights.disposed), database)
     await changeRecord(damaged, ballotHeight, (record) => void record.fill(9, record.length - 50))
 
     await startAt(network, heights.disposed, { database: damaged })
@@ -255,16 +270,28 @@ describe('a node whose chain has disposed of an election', () => {
         `${name}.set-aside-${isoTime(time - agoMs).replaceAll(/[:.]/g, '-')}`
       const old = [setAside('chain', SET_ASIDE_MS + DAY_MS), setAside('journal', SET_ASIDE_MS + DAY_MS)]
       const going = [...old, 'chain/lost', 'chain.trial', 'chain.preview', 'backup-1']
-      const staying = [setAside('chain', SET_ASIDE_MS - DAY_MS), setAside('last-signed', 99 * DAY_MS), 'backup-2', 'chain']
+      const staying = [
+        setAside('chain', SET_ASIDE_MS - DAY_MS),
+        setAside('last-signed', 99 * DAY_MS),
+        'backup-2',
+        'chain',
+      ]
       const pathOf = (name: string): string => join(dataPaths(home).data, name)
       for (const name of [...going, ...staying]) mkdirSync(pathOf(name), { recursive: true })
-      for (const days of [0, 2]) utimesSync(pathOf(`backup-${2 - days / 2}`), 0, (time - days * DAY_MS) / 1000)
+      for (const days of [0, 2])
+        utimesSync(pathOf(`backup-${2 - days / 2}`), 0, (time - days * DAY_MS) / 1000)
 
       const network = aNetwork()
       const database = await writeChainContent(await contentAt(heights.disposed), aDisk().database)
-      await startAt(network, heights.disposed, { database, removeLeftovers: createLeftoverRemover(home, network.clock) })
+      await startAt(network, heights.disposed, {
+        database,
+        removeLeftovers: createLeftoverRemover(home, network.clock),
+      })
       await untilErased(network, database, 1)
       await network.stopAll()
-      assert.deepEqual([...going, ...staying].filter((name) => existsSync(pathOf(name))), staying)
+      assert.deepEqual(
+        [...going, ...staying].filter((name) => existsSync(pathOf(name))),
+        staying,
+      )
     }))
 })

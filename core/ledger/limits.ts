@@ -402,6 +402,8 @@ export const MAX_BLOCK_DISPOSALS = 128
 export const MAX_HOLDS_PER_HOLDER = 8
 /** Maximum number of holds that a record lists. It has room for all present and former officers, and all validators. */
 export const MAX_HOLDS = 4096
+/** Maximum number of pieces that one measure removes, so that their hashes fit beside its reason. */
+export const MAX_REMOVED_PIECES = 16
 
 // ---- boards -----------------------------------------------------------------------------------------------
 
@@ -527,6 +529,10 @@ assert(
 assert(
   (1 + MAX_REGISTRARS + MAX_SUCCESSIONS + MAX_VALIDATORS) * MAX_HOLDS_PER_HOLDER <= MAX_HOLDS,
   'no holder uses up the room of the others',
+)
+assert(
+  32 * MAX_REMOVED_PIECES + MAX_CHANGE_REASON_BYTES + MAX_UUID_LENGTH + 64 <= MAX_MEASURE_BYTES,
+  'every removal fits a measure',
 )
 assert(3 * MAX_VOTERS <= MAX_ARCHIVE_BALLOTS, 'every voter of the largest roll can vote three times')
 assert(MAX_ARCHIVE_BALLOTS <= MAX_BALLOTS, 'the largest archive fits a board')

@@ -19,7 +19,7 @@
  *       was true at the act is true when it takes effect.
  *   D9  When it takes effect, the record loses all ciphertexts that were not decrypted, and the state loses
  *       the election's lists.
- *   D10 The validators can remove pieces of a file at any time. A draft that names them opens without them
+ *   D10 The validators can remove pieces at any time, from all files that have them. A draft opens without them
  *       (record/removals.ts).
  *   D11 A piece stays while an election that is not disposed of needs it for a file (subjects.ts).
  *

@@ -31,10 +31,10 @@ function findRemovalError(state: State, record: ElectionRecord, measure: FileRem
   )
   if (file === undefined) return `election ${uuid} names no file ${toHex(measure.file)}`
 
-  const { length } = file.pieces
-  if (pieces.length === 0 || pieces.some((index, i) => index >= length || index <= (pieces[i - 1] ?? -1)))
-    return `the file has ${length} pieces; name one or more of them, ascending from 0`
+  const indexes = pieces.map((hash) => file.pieces.indexOf(toHex(hash)))
+  if (indexes.length === 0 || indexes.includes(-1) || new Set(indexes).size < indexes.length)
+    return 'name one or more different pieces of this file'
   const decided = removalsAt(state.inside.amendments, measure.from)
-  const isRepeat = pieces.every((index) => findFileRemoval(decided, file, index))
+  const isRepeat = indexes.every((index) => findFileRemoval(decided, file, index))
   return isRepeat ? 'the removal of these pieces is decided already' : undefined
 }

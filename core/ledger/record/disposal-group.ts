@@ -2,7 +2,7 @@
  * Finds the elections that are held and disposed of together (rule D2 of disposal/disposal.ts). It reads only
  * records, so clients use it too. Every election of a group gives the same group.
  */
-import { equalBytes, memoize } from '../../base/index.ts'
+import { equalBytes } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -22,7 +22,7 @@ export type Grouped = Pick<
 >
 type Find<T> = (uuid: string) => T | undefined
 
-const cachedExchangeIn = memoize(exchangeIn)
+const servedUuidOf = memoizeByDraft(({ draft }) => exchangeIn(draft.questions)?.election)
 
 /** Returns the elections that a request to dispose of this one must name, ascending by uuid. */
 export function listDisposalMembers<T extends Grouped>(record: T, find: Find<T>): readonly T[] {
@@ -58,7 +58,7 @@ export function listDependants<T extends Grouped>(member: T, find: Find<T>): rea
 
 /** Returns the election that an exchange serves. An exchange whose election was never drafted stands alone. */
 function findServedElection<T extends Grouped>(record: T, find: Find<T>): T | undefined {
-  const uuid = cachedExchangeIn(record.draft.questions)?.election
+  const uuid = servedUuidOf(record)
   const election = uuid === undefined ? undefined : find(uuid)
   const isListed = ({ draft }: T): boolean => draft.uuid === record.draft.uuid
   return election && listExchanges(election, find).some(isListed) ? election : undefined
@@ -67,12 +67,12 @@ function findServedElection<T extends Grouped>(record: T, find: Find<T>): T | un
 /** Includes each exchange that can count for an election in any protocol version. */
 function listExchanges<T extends Grouped>(election: T, find: Find<T>): readonly T[] {
   const { draft, administrator } = election
-  if (cachedExchangeIn(draft.questions) !== undefined) return []
+  if (servedUuidOf(election) !== undefined) return []
   return [...exchangeUuidsWhile(draft.uuid, (uuid) => find(uuid) !== undefined)]
     .flatMap((uuid) => find(uuid) ?? [])
     .filter(
       (exchange) =>
-        cachedExchangeIn(exchange.draft.questions)?.election === draft.uuid &&
+        servedUuidOf(exchange) === draft.uuid &&
         equalBytes(exchange.administrator, administrator) &&
         !isDraftedAfter(exchange, election),
     )
@@ -98,7 +98,7 @@ function findLatestCopy<T extends Grouped>(record: T, find: Find<T>): T {
 /** Yields the drafted members of an election's series or poll, or the election alone. */
 function* iterateSiblings<T extends Grouped>(origin: T, find: Find<T>): Generator<T> {
   const isOrigin = (record: T): boolean =>
-    listReplacedElections(record, find).length === 0 && cachedExchangeIn(record.draft.questions) === undefined
+    listReplacedElections(record, find).length === 0 && servedUuidOf(record) === undefined
   const isSibling = (other: T): boolean =>
     membershipOf(origin) === undefined
       ? hasElectorateIdentity(other.draft) &&

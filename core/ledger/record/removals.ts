@@ -1,10 +1,9 @@
 /**
- * Says which pieces of files the validators have removed (rule D10 of disposal/disposal.ts).
- * A removal is an amendment, so the proof of the
- * governance shows it to clients. It holds in every election that names the same file. A booklet has all
- * portraits of an election, so a measure can remove some of a file's pieces.
+ * Says which pieces of files the validators have removed (rule D10 of disposal/disposal.ts). A removal is an
+ * amendment, so the proof of the governance shows it to clients. It names pieces by their hashes, and holds in
+ * every file of every election, because elections share pieces.
  */
-import { concat, equalBytes, fromHex, memoize, toBigEndian, utf8 } from '../../base/index.ts'
+import { concat, fromHex, memoize, toBigEndian, toHex, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
 import type { Amendment } from '../state/amendments.ts'
@@ -38,11 +37,11 @@ export function findFileRemoval(
   file: FileReference,
   index?: number,
 ): FileRemoval | undefined {
-  return removals.find(
-    (removal) =>
-      equalBytes(removal.file, fileId(file)) && (index === undefined || removal.pieces.includes(index)),
-  )
+  const wanted = index === undefined ? file.pieces : file.pieces.slice(index, index + 1)
+  return removals.find((removal) => wanted.some((hash) => removedHashesOf(removal).has(hash)))
 }
+
+const removedHashesOf = /* @__PURE__ */ memoize(({ pieces }: FileRemoval) => new Set(pieces.map(toHex)))
 
 /** Returns the names of the pieces of an election's files that are not removed. */
 export function listKeptPieces(

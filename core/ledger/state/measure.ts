@@ -7,7 +7,6 @@
  */
 import { concat, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { MAX_PIECES } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { PARAMETER_NAMES } from '../parameters.ts'
 import { CHANGE_REASON } from '../record/changes-ssz.ts'
@@ -45,8 +44,8 @@ export interface FileRemoval {
   readonly uuid: string
   /** Its `fileId`. */
   readonly file: Uint8Array
-  /** The indexes of pieces within the file, ascending. */
-  readonly pieces: readonly number[]
+  /** The SHA-256 of each piece to remove, at most `MAX_REMOVED_PIECES`. */
+  readonly pieces: readonly Uint8Array[]
   readonly reason: string
   readonly from: number
 }
@@ -143,7 +142,7 @@ const BODIES: { readonly [K in Measure['kind']]: ssz.SszCodec<Body<K>> } = {
   removeFile: createMeasureBodyCodec({
     uuid: UUID,
     file: ssz.BYTES32,
-    pieces: ssz.listOf(ssz.UINT8, MAX_PIECES),
+    pieces: ssz.listOf(ssz.BYTES32, limits.MAX_REMOVED_PIECES),
     reason: CHANGE_REASON,
     from: ssz.SAFE_UINT64,
   }),

@@ -1,6 +1,6 @@
 /** Builds disposals, holds and removals of files. They need protocol version 7. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
+import { fromHex, unwrap } from '../../../core/base/index.ts'
 import { filesOf } from '../../../core/election/rules/index.ts'
 import {
   companionOf,
@@ -124,14 +124,14 @@ export function aHoldLifting(chain: TestChain, uuid: string, name: string): Meas
   return { kind: 'liftHold', uuid, holder, number, reason: 'Its holder has left', from: firstHeightOf(chain) }
 }
 
-/** Returns the measure that removes one of an election's `filesOf`. By default it names all pieces. */
+/** Returns the measure that removes one of an election's `filesOf`. `pieces` are indexes, by default all. */
 export function aFileRemoval(chain: TestChain, uuid: string, index = 0, pieces?: readonly number[]): Measure {
   const file = filesOf(companionOf(recordOf(chain, uuid)).appearance)[index] ?? assert.fail('no such file')
   return {
     kind: 'removeFile',
     uuid,
     file: fileId(file),
-    pieces: pieces ?? [...file.pieces.keys()],
+    pieces: (pieces ?? [...file.pieces.keys()]).map((place) => fromHex(file.pieces[place]!)!),
     reason: 'A court has ordered it',
     from: firstHeightOf(chain),
   }

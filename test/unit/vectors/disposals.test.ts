@@ -59,6 +59,11 @@ describe('the elections of recorded chains', () => {
       const statuses = new Set<string>()
       for (const recorded of loadChains(`version-${version}`)) {
         const [chain, evicted] = [upgrade(recorded, true), upgrade(recorded, false)]
+        const isFinished = ledger
+          .elections(chain.state)
+          .every(
+            (record) => ledger.hasEnded(record) && (!record.ending || ledger.statusOf(record) !== 'tallied'),
+          )
         for (const record of disposeOfAll(chain)) {
           const after = recordOf(chain, record.draft.uuid)
           assert.ok(ledger.isDisposed(after), `${recorded.name}: ${record.draft.uuid}`)
@@ -68,11 +73,7 @@ describe('the elections of recorded chains', () => {
           )
           statuses.add(ledger.statusOf(after))
         }
-        const kept = ledger.elections(chain.state).filter((record) => !ledger.isDisposed(record))
-        const hasUnfinished = kept.some(
-          (record) => !ledger.hasEnded(record) || (record.ending && ledger.statusOf(record) === 'tallied'),
-        )
-        assert.ok(kept.length === 0 || hasUnfinished, recorded.name)
+        assert.ok(!isFinished || ledger.elections(chain.state).every(ledger.isDisposed), recorded.name)
 
         disposeOfAll(evicted)
         assert.equal(toHex(evicted.state.head.id), toHex(chain.state.head.id), recorded.name)

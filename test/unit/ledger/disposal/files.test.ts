@@ -27,9 +27,12 @@ const OTHER = 'Second1Bridge2'
 const LATER = { uuid: OTHER, opensAt: opensAt + 90 * 86_400_000, closesAt: opensAt + 91 * 86_400_000 }
 
 /** Returns a draft whose only file has two pieces. */
-function aDraftWithPieces(changes: Partial<ledger.ElectionDraft> = {}): ledger.AccompaniedDraft {
+function aDraftWithPieces(
+  changes: Partial<ledger.ElectionDraft> = {},
+  bytes = 66_000,
+): ledger.AccompaniedDraft {
   const fields = { questions: [{ ...QUESTIONS[0], document: 'Notice.pdf' }] }
-  return aCouncilDraft({ fields, files: new Map([['document Notice.pdf', aDocument(66_000)]]) }, changes)
+  return aCouncilDraft({ fields, files: new Map([['document Notice.pdf', aDocument(bytes)]]) }, changes)
 }
 
 const idsOf = (chain: TestChain, election: string) =>
@@ -71,6 +74,16 @@ describe('the removal of a file', () => {
     assert.deepEqual(goneIds(chain), [toHex(ledger.transactionId(first!))])
   })
 
+  it('also takes a piece out of another file that has it', () => {
+    const chain = aChainOfVersion(7)
+    aFrozenElection(chain, { draft: aDraftWithPieces() })
+    extend(chain, [draftBy(chain, aDraftWithPieces(LATER, 67_000))])
+    const [shared, own] = idsOf(chain, OTHER)
+    assert.deepEqual([shared, own], [idsOf(chain, uuid)[0], undefined])
+    enact(chain, aFileRemoval(chain, uuid, 0, [0]))
+    assert.deepEqual(goneIds(chain), [shared])
+  })
+
   it('needs a file of the election, its pieces, a reason and protocol version 7', () => {
     const chain = aChainOfVersion(7)
     aFrozenElection(chain, { draft: aDraftWithPieces() })
@@ -79,7 +92,8 @@ describe('the removal of a file', () => {
       { uuid: OTHER },
       { file: new Uint8Array(32) },
       { reason: '' },
-      ...[[], [0], [2], [1, 1]].map((pieces) => ({ pieces })),
+      { pieces: [new Uint8Array(32)] },
+      ...[[], [0], [1, 1]].map((pieces) => aFileRemoval(chain, uuid, 0, pieces)),
     ]
     for (const fault of faults)
       assertRefused(

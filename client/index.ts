@@ -59,6 +59,7 @@ export {
   decodeSignedHead,
   encodeSignedHead,
   type TrustedHead,
+  toTrustedHead,
 } from './light/light-block.ts'
 export * from './light/limits.ts'
 export type { ClientOptions } from './light/options.ts'
@@ -71,6 +72,7 @@ export {
   memoryLightStore,
   openLightStore,
 } from './light/trusted-store.ts'
+export { decodeLightTrace, headOfTrace, verifySkipping } from './light/verify-skipping.ts'
 export * from './limits.ts'
 export { recordBehind } from './queries/api-election.ts'
 export { toApiQuestion } from './queries/api-question.ts'

@@ -46,6 +46,8 @@ export interface DaemonOptions {
   readonly peers?: readonly string[]
   /** The name of this release, such as `0.6.0`. */
   readonly releaseName?: string
+  /** Whether the node executes every block instead of fetching a state. */
+  readonly isReplaying?: boolean | undefined
   /** The file that gave the passphrase. The web server must be unable to open it. */
   readonly passphraseFile?: string | undefined
   readonly logger: RootLogger
@@ -88,7 +90,7 @@ interface Running {
 }
 
 async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omit<Daemon, keyof Service>> {
-  const { home, logger, releaseName } = options
+  const { home, logger, releaseName, isReplaying } = options
   const { settings } = home
   let node: RunningNode | undefined
   let web: RunningWeb | undefined
@@ -117,7 +119,7 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
   const readFaults = createDaemonFaultReader(shares.pages < 1, { clock, logger, opener, web: () => web })
   const machine = { ...ports.machine, readings: () => ({ ...ports.machine.readings(), ...readFaults() }) }
   node = await startNode(
-    { ...home, ...settings, releaseName, pin: checkpoints.createBlockConstraint() },
+    { ...home, ...settings, releaseName, isReplaying, pin: checkpoints.createBlockConstraint() },
     { ...ports, machine, releases: new PeerReleases(ports) },
     stack,
   )
@@ -236,10 +238,11 @@ function followChain(
   }
   const followValidators = (state: State): void => {
     const next = genesisAt(state, state.head.height + 1)
-    if (next === peers.genesis) return
+    const hasChanged = next !== peers.genesis
     peers.genesis = next
-    peers.update(node.chain.height(), ports)
-    checkpoints.appendValidatorChanges(node).then(tellPages, stack.fail)
+    if (hasChanged) peers.update(node.chain.height(), ports)
+    if (hasChanged || checkpoints.isIncomplete)
+      checkpoints.appendValidatorChanges(node).then(tellPages, stack.fail)
   }
 
   followValidators(node.chain.state())

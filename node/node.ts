@@ -60,6 +60,7 @@ import type { HomeGuards } from './safety/restored-home.ts'
 import { Safety } from './safety/safety.ts'
 import { createMemoryDecryptionRecords, type DecryptionRecords } from './safety/trustee-decryptions.ts'
 import { Witnesses } from './safety/witnesses.ts'
+import { StateSync } from './state-sync/state-sync.ts'
 import { NodeError, type NodeErrorCode } from './system/error.ts'
 import { type ScratchSpace, withMemoryScratch } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
@@ -69,6 +70,7 @@ import { type Clock, sleep } from './system/time/clock.ts'
 import type { MachineTime } from './system/time/machine-time.ts'
 import { createLocalTrusteeBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
+import { createLocalRecount } from './trustee/recount.ts'
 import { Trustees } from './trustee/trustees.ts'
 
 export interface NodeOptions {
@@ -83,6 +85,8 @@ export interface NodeOptions {
   readonly releaseName?: string | undefined
   /** The checkpoint that the chain must pass. By default, the node follows any certified chain. */
   readonly pin?: CheckpointPin
+  /** Whether the node executes every block, as an auditor may want. By default, it fetches a state if it is far behind. */
+  readonly isReplaying?: boolean | undefined
   /** If a validator has published this address as its own, an observer is its sentry (`rpc/relay.ts`). */
   readonly pages?: { readonly address?: string | undefined }
 }
@@ -221,6 +225,10 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
 
   const sync = new BlockSync(network, { ...common, blocks })
+  const stateSync = new StateSync(
+    { ...network, isReplaying: options.isReplaying === true },
+    { ...common, sync, staging: store.staging },
+  )
   const rest = new RestScheduler(network, { ...common, wal, keyHolder, publish, sync })
   const consensus = new ConsensusReactor(network, {
     ...common,
@@ -303,6 +311,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     publish,
     ownTransactions,
     sync,
+    stateSync,
     rest,
     consensus,
     witnesses,
@@ -360,6 +369,7 @@ async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger)
   const soundBlocks = {
     height: () => chain.height(),
     loadBlock: (height: number) => catchDamagedBlock(blocks.loadBlock(height)),
+    missingHistory: () => store.missingHistory(),
   }
   return { store: store as Omit<RewritableChainStore, 'loadBlock'>, ballots, chain, blocks, soundBlocks }
 }
@@ -388,6 +398,7 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   parts.heights.afterCommit(committed)
   parts.consensus.afterCommit(committed)
   parts.sync.afterCommit()
+  parts.stateSync.afterCommit()
   parts.recheck.startIfBlocksUnverified()
   parts.reviewer.advanceReviews()
   parts.trustees.refreshDuties()
@@ -413,6 +424,7 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
   await stack.own('the safety checks', safety).start()
 
   // Consensus replays its WAL before the transport starts, and can finalise a block that wakes these parts.
+  await stack.own('the state sync', parts.stateSync).start()
   stack.own('the block sync', sync)
   stack.ownKeyUser('the reviewer of counts', parts.reviewer)
   stack.ownKeyUser('the trustee', trustees)
@@ -436,6 +448,7 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
   })
 
   sync.start({
+    shortcut: parts.stateSync,
     // Tell `safety` and `recheck` as soon as the node may vote. Do not wait until the node is considered
     // caught up, because a faulty validator could delay that moment.
     onMayVote: (mayVote) => {
@@ -499,7 +512,7 @@ function listQueueFillLevels({
 /** Creates the parts that count elections. */
 function createReviewerAndTrustees(
   { networkId, trusteeMinVoters: minVoters = 0 }: NodeOptions,
-  { keyHolder, openTrustees, random, mixer, sealer, scratch = withMemoryScratch }: NodePorts,
+  { keyHolder, openTrustees, random, verifier, mixer, sealer, scratch = withMemoryScratch }: NodePorts,
   dependencies: CommonDependencies & {
     readonly validatorSets: ValidatorSets
     readonly mempool: Mempool
@@ -515,7 +528,8 @@ function createReviewerAndTrustees(
     scratch,
     onChange: () => trustees.refreshDuties(),
   })
-  const board = createLocalTrusteeBoard({ ...dependencies, reviewer })
+  const recount = createLocalRecount({ ...dependencies, verifier, mixer: mixer ?? runMixThread })
+  const board = createLocalTrusteeBoard({ ...dependencies, reviewer, recount })
   const holders = openTrustees(
     { networkId, minVoters },
     { ...dependencies, random, board, mixer, sealer },

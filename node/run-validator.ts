@@ -40,14 +40,14 @@ export async function startValidator(
 ): Promise<RunningValidator> {
   const keys = decodeUnlockedKeys(request.keys)
   const stored = await readHome(request.home)
-  const { pagesListen: listen, logLevel, peers = [], passphraseFile } = request
+  const { pagesListen: listen, logLevel, peers = [], passphraseFile, isReplaying } = request
   const settings = listen === undefined ? stored.settings : { ...stored.settings, pages: { listen } }
   const home = { ...stored, settings, keys, peerId: keys.peerId }
 
   const nameOf = (peer: string): string => peerName(home.genesis.validators, peer)
   const stream = log ?? (await openDaemonLog(applyDefaultSettings(settings).logFormat, nameOf))
   const logger = createLogger(logLevel ?? settings.logLevel, stream)
-  const daemon = await startDaemon({ ...options, home, logger, peers, passphraseFile })
+  const daemon = await startDaemon({ ...options, home, logger, peers, passphraseFile, isReplaying })
 
   const report = {
     name: settings.name,

@@ -7,7 +7,7 @@ import { asHomeOwner, findOtherOwner } from './operating/owner.ts'
 import { startUnit } from './setup/systemd.ts'
 
 /** With one of these options, `start` does something else than the unit. */
-const OWN_RUN = ['observe', 'logLevel', 'stopWithStdin', 'peer', 'genesis']
+const OWN_RUN = ['observe', 'replay', 'logLevel', 'stopWithStdin', 'peer', 'genesis']
 
 /** Runs a daemon, or another command that writes into a home. */
 export async function runInHome(

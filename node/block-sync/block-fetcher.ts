@@ -8,15 +8,18 @@
  * - A peer that sends a wrong block is disconnected.
  * - If a peer sends nothing, or fewer blocks than it claims to have, the node lowers its record of that
  *   peer's height.
+ * - A peer that has cut or lacks a block is not at fault. If no other peer has it, state sync takes over.
  * - If a peer is so slow that another peer delivers the range first, the slow peer is not asked for a while.
  *
  * The node stops reading a response after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot hold on to a range.
  */
 import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
-import type { PeerName } from '../../network/index.ts'
+import { decodeBlock, isCutBlock, matchesCutRoot } from '../../core/ledger/index.ts'
+import type { CertifiedBlock, PeerName } from '../../network/index.ts'
 import {
   decodeCertifiedBlock,
   encodeBlocksRequest,
+  LACKING_HISTORY,
   MAX_BLOCK_BYTES,
   NetworkError,
 } from '../../network/index.ts'
@@ -26,6 +29,7 @@ import {
   commitProvenBlock,
   type ProvenBlock,
   verifyCertifiedBlock,
+  verifyCertifiedHeader,
 } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { SYNC_PROGRESS_MS } from '../chain/limits.ts'
@@ -48,6 +52,8 @@ export interface BlockFetcherDependencies extends Omit<CommonDependencies, 'onFa
   readonly peerHeights: PeerHeights
   /** Called when `isBehindByCertificates` may have changed. */
   readonly onChange: () => void
+  /** Ends `run` if it returns true. */
+  readonly mustPause?: () => boolean
 }
 
 interface RangeRequest extends FetchRange {
@@ -76,6 +82,8 @@ export class BlockFetcher {
    * requested, because their certificates cannot be checked.
    */
   #unknownFrom = Number.POSITIVE_INFINITY
+  /** The next height when a peer could not send that block whole, and the time of the first such answer. */
+  #blocked: { readonly height: number; readonly since: number } | undefined
   /** Aborted to wake the loop in `run`. */
   #wakeUp = new AbortController()
   #failure: { readonly error: unknown } | undefined
@@ -119,6 +127,10 @@ export class BlockFetcher {
     return this.#isBehind
   }
 
+  get blockedSince(): number | undefined {
+    return this.#blocked?.height === this.#dependencies.chain.height() + 1 ? this.#blocked.since : undefined
+  }
+
   /**
    * Fetches and imports blocks until the signal is aborted, or until no available peer claims to have a later
    * block. Rejects with a `NodeError` if the node must stop. Only one call may run at a time.
@@ -129,7 +141,7 @@ export class BlockFetcher {
     const tasks = new Set<Promise<void>>()
 
     try {
-      while (!signal.aborted) {
+      while (!signal.aborted && this.#dependencies.mustPause?.() !== true) {
         this.#wakeUp = new AbortController()
         if (this.#failure !== undefined) throw this.#failure.error
 
@@ -277,6 +289,7 @@ export class BlockFetcher {
           return
         }
 
+        if (!proven.ok && proven.error.code === 'cut') return this.#noteUnavailable(range)
         if (!proven.ok) {
           const { code, detail } = proven.error
           logger.warn('a peer sent a wrong block', { peer, height: range.from, code, detail })
@@ -293,6 +306,7 @@ export class BlockFetcher {
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       logger.debug('a peer sent no blocks', { peer, code: error.code })
+      if (error.message.includes(LACKING_HISTORY)) return this.#noteUnavailable(range)
     } finally {
       timer.cancel()
       requestEnd.letGo()
@@ -311,8 +325,26 @@ export class BlockFetcher {
     const certified = decodeCertifiedBlock(chunk)
     if (!certified.ok) return certified
     const proven = verifyCertifiedBlock(certified.value, this.#options)
-    if (!proven.ok || proven.value.height === height) return proven
+    if (!proven.ok)
+      return this.#isCutCopy(certified.value, height) ? refuse('cut', 'the block is cut') : proven
+    if (proven.value.height === height) return proven
     return refuse('wrong-range', `height ${proven.value.height} instead of ${height}`)
+  }
+
+  #isCutCopy({ block: bytes, certificate }: CertifiedBlock, height: number): boolean {
+    const block = decodeBlock(bytes)
+    if (!block.ok || block.value.header.height !== height || !isCutBlock(block.value)) return false
+    return (
+      verifyCertifiedHeader(block.value.header, certificate, this.#options).ok && matchesCutRoot(block.value)
+    )
+  }
+
+  /** Notes that a peer does not have the next block of its range whole. */
+  #noteUnavailable({ peer, from: height }: RangeRequest): void {
+    const { chain, clock, peerHeights } = this.#dependencies
+    peerHeights.avoidPeerFor(peer, SYNC_PATIENCE_MS)
+    if (height === chain.height() + 1 && this.#blocked?.height !== height)
+      this.#blocked = { height, since: clock.monotonic() }
   }
 
   #bufferBlock(block: ProvenBlock): void {

@@ -53,8 +53,18 @@ export interface PeerHead {
   readonly blockId: Uint8Array
 }
 
+/** A way to skip blocks (`../state-sync/`). */
+export interface Shortcut {
+  /** Is called before blocks are requested. */
+  startIfDue(): void
+  readonly pausesBlocks: boolean
+  /** Whether it has verified a later head. */
+  readonly isProvenBehind: boolean
+}
+
 /** The callbacks through which sync controls the other parts of the node. */
 export interface BlockSyncListener {
+  readonly shortcut?: Shortcut
   readonly onMayVote: (mayVote: boolean) => void
   /** Whether the node rests. It then asks each peer less often. */
   readonly isResting: () => boolean
@@ -117,6 +127,10 @@ export class BlockSync {
       ...dependencies,
       peerHeights: this.#peerHeights,
       onChange: () => this.#updateCaughtUp(),
+      mustPause: () => {
+        this.#listener?.shortcut?.startIfDue()
+        return this.#listener?.shortcut?.pausesBlocks === true
+      },
     })
   }
 
@@ -151,6 +165,17 @@ export class BlockSync {
     this.#updateCaughtUp()
   }
 
+  /** Call it when the shortcut has changed its answers. After a jump, the node catches up as after a start. */
+  afterShortcut(hasJumped: boolean): void {
+    if (hasJumped) {
+      this.#stage = 'fetching-missed'
+      this.#startedAt = this.#dependencies.clock.monotonic()
+      this.#fetcher.start()
+    }
+    this.#updateCaughtUp()
+    this.#wakeFetcher()
+  }
+
   async stop(): Promise<void> {
     this.#stopping.abort()
     this.#graceTimer?.cancel()
@@ -169,8 +194,18 @@ export class BlockSync {
    */
   get isProvenBehind(): boolean {
     const { chain } = this.#dependencies
-    if (this.#fetcher.isBehindByCertificates || chain.isBelowCheckpoint()) return true
+    if (this.#isBehindByProof) return true
     return this.#fetcher.wasJustBehind && this.#peerHeights.listPeersAbove(chain.height() + 1).length > 0
+  }
+
+  get #isBehindByProof(): boolean {
+    const isSkipping = this.#listener?.shortcut?.isProvenBehind === true
+    return isSkipping || this.#fetcher.isBehindByCertificates || this.#dependencies.chain.isBelowCheckpoint()
+  }
+
+  /** When a peer first served the next block cut, or refused it as lacking, on the monotonic clock. */
+  get blockedSince(): number | undefined {
+    return this.#fetcher.blockedSince
   }
 
   /** Whether a peer is a node rather than a client. Only nodes answer status requests. */
@@ -260,6 +295,7 @@ export class BlockSync {
     const { signal } = this.#stopping
     while (!signal.aborted) {
       this.#waking = new AbortController()
+      this.#listener?.shortcut?.startIfDue()
       if (this.#isAnyPeerAhead()) await this.#fetcher.run(signal)
       await sleep(this.#dependencies.clock, STATUS_INTERVAL_MS, this.#waking.signal, signal)
     }
@@ -292,7 +328,7 @@ export class BlockSync {
       if (!mayMissBlocks) this.#stage = 'following'
     }
 
-    const isBehind = this.#fetcher.isBehindByCertificates || this.#dependencies.chain.isBelowCheckpoint()
+    const isBehind = this.#isBehindByProof
     const isCaughtUp = this.#stage === 'following' && !isBehind
     const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
     const mayVote = isCaughtUp || (this.#stage === 'fetching-missed' && hasWaited && !isBehind)

@@ -25,6 +25,7 @@ import {
   type BlockHeader,
   type BlockRejection,
   buildWholeBlock,
+  type Change,
   checkArrangement,
   checkHeader,
   type Decoded,
@@ -33,6 +34,7 @@ import {
   type Execution,
   evictEndedElectionLists,
   executeWholeBlock,
+  findElectionEntry,
   type Genesis,
   listWrappedBallotIds,
   loadLiveState,
@@ -55,6 +57,7 @@ import type { BallotArchive } from './ballot-archive.ts'
 import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
 import { createCheckpointConflictError, createForkError } from './divergence.ts'
 import { markHistory } from './history.ts'
+import { installFetchedState } from './install-state.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
 import { requireSupportedProtocol } from './protocol-upgrade.ts'
@@ -104,6 +107,8 @@ export interface CommittedBlock {
   readonly certificate: Uint8Array
   readonly round: number
   readonly state: State
+  /** Set if the chain has jumped to this block (`Chain.installState`). `block` then lists no transactions. */
+  readonly isInstalled?: true
 }
 
 /** What a checkpoint demands of the chain (`./checkpoint-updater.ts`). */
@@ -367,7 +372,7 @@ export class Chain {
 
   /**
    * Returns the height up to which this node has verified all ballots' proofs. Higher blocks may have ballots
-   * that were accepted only because the block is certified.
+   * that were accepted only because the block is certified. It covers only {@link hasExecutedElection}.
    */
   proofsVerifiedTo(): number {
     return this.#dependencies.store.proofsVerifiedTo()
@@ -408,6 +413,60 @@ export class Chain {
   /** Like `commit`, for consecutive blocks. Stores all in one write, then makes each the head in turn. */
   commitAll(blocks: readonly FinalBlock[]): Promise<boolean> {
     return this.#commits.runExclusive(() => this.#storeAndAdvance(blocks))
+  }
+
+  /**
+   * Jumps to a later block without executing it. The caller has verified the block, and loaded its state from
+   * `image`. Returns false if the chain has reached that height meanwhile.
+   */
+  installState(
+    state: State,
+    image: readonly Change[],
+    head: Pick<WholeBlock, 'header' | 'id' | 'bytes'> & { readonly certificate: Certificate },
+  ): Promise<boolean> {
+    const { header, id, bytes } = head
+    assert(toHex(state.head.id) === id, 'a state is installed under its own block')
+    assert(equalBytes(stateRoot(state), header.stateRoot), 'an installed state has the certified root')
+
+    return this.#commits.runExclusive(async () => {
+      const { height } = header
+      if (this.#isStopped || height <= this.height()) return false
+
+      const certificate = encodeCertificate(head.certificate)
+      await installFetchedState(this.#dependencies.store, this.#state, {
+        state,
+        image,
+        head: { block: bytes, certificate },
+      })
+      const block = {
+        header,
+        id,
+        bytes,
+        transactions: [],
+        execution: { state, changes: [] },
+        areProofsDeferred: false,
+      }
+      this.#advanceHead({
+        height,
+        block,
+        certificate,
+        round: head.certificate.round,
+        state,
+        isInstalled: true,
+      })
+      return true
+    })
+  }
+
+  /** Returns the height of the last installed state, or 0 if this node has executed every block. */
+  installedHeight(): number {
+    return this.#dependencies.store.installed().height
+  }
+
+  /** Whether this node has executed all blocks of an election. False for one that came with an installed state. */
+  hasExecutedElection(uuid: string): boolean {
+    const entry = findElectionEntry(this.#state, uuid)
+    return entry !== undefined && entry.index >= this.#dependencies.store.installed().elections
   }
 
   /** Waits for the running commit to end, and refuses further commits. */

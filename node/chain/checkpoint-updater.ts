@@ -32,6 +32,7 @@ export class CheckpointUpdater {
   readonly #mutex = new Mutex()
   #checkpoint: Checkpoint
   #isStopped = false
+  #isIncomplete = false
   /** The changes in the node's own chain that have been read so far. */
   readonly #chainChanges: LightBlock[] = []
 
@@ -101,6 +102,8 @@ export class CheckpointUpdater {
         this.#chainChanges.push(change)
       }
 
+      this.#isIncomplete = this.#chainChanges.length < heights.length
+
       const fromChain = this.#buildCheckpointFromChanges(state)
       const relation = classifyCheckpointRelation(fromChain, this.#checkpoint)
       const missingChange = this.#checkpoint.changes[fromChain.changes.length]
@@ -110,6 +113,11 @@ export class CheckpointUpdater {
 
       if (relation !== 'older' && fromChain.changes.length > 0) await this.#replaceCheckpoint(fromChain)
     })
+  }
+
+  /** Whether the node lacks the block of a change, as after a state sync. A later update may find it. */
+  get isIncomplete(): boolean {
+    return this.#isIncomplete
   }
 
   /** Waits for the running update, and ignores further ones. */

@@ -17,8 +17,8 @@ const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as const
 
 export function logChainChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
   let before = chain.state()
-  chain.onCommit(({ height, state }) => {
-    logElectionStatusChanges(before, state, logger)
+  chain.onCommit(({ height, state, isInstalled }) => {
+    if (!isInstalled) logElectionStatusChanges(before, state, logger)
     logMembershipChanges(genesisAt(before, height), genesisAt(state, height + 1), height, logger)
     before = state
   })

@@ -117,11 +117,11 @@ async function receiveGossipedBlock(
  * block: the proposer of the round in which the block became final.
  */
 export function announceBlockIfProposer(
-  { height, round, block, certificate }: CommittedBlock,
+  { height, round, block, certificate, isInstalled }: CommittedBlock,
   { validatorSets }: ConsensusOptions,
   publish: Publish,
 ): void {
   const { keys } = validatorSets.at(height)
-  if (validatorSets.ownSeatAt(height)?.index !== proposerOf(height, round, keys.length)) return
+  if (isInstalled || validatorSets.ownSeatAt(height)?.index !== proposerOf(height, round, keys.length)) return
   publish('blocks', encodeCertifiedBlock({ block: encodeReferring(block), certificate }))
 }

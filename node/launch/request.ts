@@ -25,6 +25,7 @@ export interface StartRequest {
   /** Multiaddrs of further peers for this run. */
   readonly peers?: readonly string[] | undefined
   readonly logLevel?: LogLevel | undefined
+  readonly isReplaying?: boolean | undefined
   /** Replaces the setting `pages` by one with this address. */
   readonly pagesListen?: string
   /** The absolute path of the file that gave the passphrase. The web server must be unable to open it. */

@@ -214,11 +214,21 @@ export class MempoolStore {
     }
   }
 
+  /** Removes the transactions that skipped blocks have made final or invalid. */
+  #recheckAll(): void {
+    for (const held of [...this.#held.values()]) {
+      const { code } = this.recheckAdmission(held)
+      if (code !== 'accepted' && !MAY_BECOME_VALID.has(code)) this.#remove(held)
+    }
+  }
+
   /**
    * Removes the transactions that the block made final or invalid. If a voter has now reached the per-minute
    * limit on ballots, defers that voter's waiting ballots.
    */
-  afterCommit({ block: { transactions }, state }: CommittedBlock): void {
+  afterCommit({ block: { transactions }, state, isInstalled }: CommittedBlock): void {
+    if (isInstalled) this.#recheckAll()
+
     const { shares, slots } = this.space
     const held = transactions.map(({ id }) => this.#held.get(id))
     const { blockShares, otherIds, voters } = this.#findSharesAndVoters(transactions, held, state)

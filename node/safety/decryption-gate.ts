@@ -255,7 +255,7 @@ export class DecryptionGate {
       election.record.mixing === undefined ? [] : this.checks.pollVerifiedCiphertexts(election)
     if (shuffledRows === undefined) return undefined
     // A daemon's check is short, and ends while the record is read. So the task needs no second pass.
-    if (board.isExecuted) this.checks.pollVerifiedCiphertexts(election)
+    if (board.isExecuted?.(election.record.draft.uuid)) this.checks.pollVerifiedCiphertexts(election)
 
     const { record } = election
     const request = this.#buildRequest(
@@ -321,7 +321,8 @@ export class DecryptionGate {
     const { closesAt, uuid } = exchange.record.draft
     const mark = await this.#loadRestoreMark()
     const isBeforeMark = mark !== undefined && closesAt <= mark.at
-    const successions = board.isExecuted ? [] : listRegistrarSuccessions(election)
+    const isExecuted = board.isExecuted?.(election.draft.uuid) && board.isExecuted(uuid)
+    const successions = isExecuted ? [] : listRegistrarSuccessions(election)
     const successors = successions.map(({ name, joining }) => ({ name, publicKey: toHex(joining) }))
 
     // The hash does not name the batch, so that one permission covers all batches until the next mark.

@@ -29,10 +29,10 @@ export interface GateBoard {
   /** Returns the trustee's unfinished elections, and possibly others. */
   live?(): readonly ElectionRecord[]
   /**
-   * Whether this machine has executed the chain's blocks itself. If so, a faulty quorum cannot forge the
-   * state.
+   * Whether this machine has executed all of an election's blocks itself. If so, a faulty quorum cannot forge
+   * its record.
    */
-  readonly isExecuted?: boolean
+  isExecuted?(uuid: string): boolean
   /**
    * Checks on this machine that the certified tally of a closed election matches the election's valid
    * ballots, and that each shuffle is a valid shuffle of the previous one's output.

@@ -16,7 +16,7 @@ import { equalBytes, fromJson, toHex, unwrap } from '../../core/base/index.ts'
 import { blockId, decodeHeaderOf, type Genesis, type State } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import { type ChainStore, findGap } from '../../storage/index.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
@@ -54,7 +54,7 @@ export interface LiveCopy extends Readonly<Pick<Witness, 'peer' | 'height' | 'ha
 }
 
 interface Dependencies extends Pick<CommonDependencies, 'clock' | 'chain' | 'transport'> {
-  readonly store: Pick<ChainStore, 'loadBlock'>
+  readonly store: Pick<ChainStore, 'loadBlock' | 'missingHistory'>
   /** Returns the peers of the settings, which can change while the node runs. */
   readonly peers: () => readonly string[]
   /** The record of the last shutdown, if no block came after it. */
@@ -187,6 +187,8 @@ export class Witnesses {
     for (const witness of this.#known.values()) {
       const { claim } = witness
       if (claim === undefined || claim.height > this.#dependencies.chain.height()) continue
+      // A block that a state sync has skipped can be compared only after the backfill.
+      if (findGap(this.#dependencies.store.missingHistory(), claim.height) !== undefined) continue
 
       witness.claim = undefined
       witness.hasOtherChain = !(await this.#isKnownHead(claim))

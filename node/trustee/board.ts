@@ -41,19 +41,23 @@ export interface TrusteeBoard extends DutyBoard {
 /**
  * Creates the `TrusteeBoard` for a trustee that runs inside a daemon. The daemon computes each tally itself,
  * so the tally is known to be correct as soon as the proofs of all ballots are verified. If blocks do not
- * verify the shuffles, the trustee also waits for the daemon's reviewer.
+ * verify the shuffles, the trustee also waits for the daemon's reviewer. An election that came with a fetched
+ * state is recounted instead.
  */
 export function createLocalTrusteeBoard({
   chain,
   mempool,
   ballots,
   reviewer,
+  recount,
 }: {
   readonly chain: Chain
   readonly mempool: Mempool
   readonly ballots: BallotArchive
   /** Without it, the trustee takes no part in a count that validators review. */
   readonly reviewer?: Pick<CountReviewer, 'findVerifiedCiphertexts'>
+  /** Without it, the trustee takes no part in the count of an election that came with a fetched state. */
+  readonly recount?: DutyBoard['checkTally']
 }): TrusteeBoard {
   const areProofsVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
   const listByStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
@@ -62,7 +66,7 @@ export function createLocalTrusteeBoard({
       .map(({ record, ceremony }) => ({ record, ceremony }))
 
   return {
-    isExecuted: true,
+    isExecuted: (uuid) => chain.hasExecutedElection(uuid),
     chainTime: () => chain.state().head.time,
     elections: async () =>
       listByStatus(areProofsVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
@@ -94,7 +98,8 @@ export function createLocalTrusteeBoard({
         }),
       )
     },
-    checkTally: async ({ record }) => {
+    checkTally: async (election, options) => {
+      const { record } = election
       if (!areProofsVerified()) return refuse('later', 'not all proofs of ballots are verified yet')
 
       const { uuid } = record.draft
@@ -102,6 +107,8 @@ export function createLocalTrusteeBoard({
       if (electionRecord(state, uuid)?.mixing?.shuffles.length !== record.mixing?.shuffles.length)
         return refuse('later', 'the ballots were shuffled again')
       if (hasEnded(electionRecord(state, uuid))) return refuse('later', 'the count has ended')
+      if (!chain.hasExecutedElection(uuid))
+        return recount?.(election, options) ?? refuse('later', 'this node has not counted the ballots')
 
       const rows = record.review
         ? reviewer?.findVerifiedCiphertexts(record)

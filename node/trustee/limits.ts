@@ -64,3 +64,5 @@ export const MAX_LATEST_REQUESTS = 144
  */
 export const MAX_OLDER_REQUESTS = 64
 export const MAX_OLDER_HOST_REQUESTS = 4
+/** Maximum bytes of a board that a recount reads at once. */
+export const RECOUNT_CHUNK_BYTES = 65_536

@@ -1,13 +1,15 @@
 /** Says what each program of a node must not contain. The build fails if one does. */
 import type { NodeProgram } from '../../node/system/installation.ts'
 
-/** The validator's share of the client: it verifies headers, to keep its checkpoint. */
+/** The validator's share of the client: it verifies headers, for its checkpoint and for state sync. */
 const CLIENT_FILES: readonly string[] = [
   'client/light/checkpoint-file.ts',
   'client/light/checkpoint.ts',
   'client/light/light-block.ts',
   'client/light/limits.ts',
   'client/light/verify-header.ts',
+  'client/light/verify-skipping.ts',
+  'client/limits.ts',
 ]
 
 const NOT_BESIDE_KEYS = /^(?:apps|client|node\/(?:offline|web))\/|node_modules\/(?:fastify|acme-client)\//

@@ -10,6 +10,7 @@ export function defineNode(program: Command): void {
     )
     .home()
     .option('--observe', 'run without a vote, even if the home has keys')
+    .option('--replay', 'execute every missing block, instead of fetching a certified state')
     .option('--genesis <file>', 'with --observe: the genesis file, for the first start')
     .checkpoint()
     .option('--peer <multiaddr...>', 'with --observe: addresses of any nodes of the network')
@@ -26,7 +27,7 @@ or --passphrase-file, or asks at the terminal. If the daemon stops by itself wit
 again may help (ops/systemd does so). After exit code 1 it would fail in the same way until a person acts.
 If systemd runs this home, root's command starts that service, and ends when it is ready.
 
-Anybody may run a node: with --observe it follows the chain, verifies all of it, and serves it to voters and
+Anybody may run a node: with --observe it follows the chain, verifies each new block, and serves it to voters and
 auditors. The first start makes the home DIR from the genesis file, with its own network key, settings, and a
 free port on all interfaces, unless --listen says otherwise. Later starts only need --home, and --peer adds
 peers for that run. In a validator's home, --observe reads neither the validator's key nor the trustee's, and

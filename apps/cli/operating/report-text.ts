@@ -217,11 +217,12 @@ export function healthLine({ checks }: StatusReport, { state }: Story): string {
   return state === 'warn' || state === 'fail' ? 'ready, but needs attention' : 'ready'
 }
 
-function proofsLine({ proofsVerifiedTo, height }: StatusReport): string {
+function proofsLine({ proofsVerifiedTo, height, installedHeight }: StatusReport): string {
   const left = height - proofsVerifiedTo
+  const since = installedHeight === undefined ? '' : ` after the certified state of height ${installedHeight}`
   return left <= 0
-    ? 'all, by this node'
-    : `up to height ${proofsVerifiedTo}; those of ${left} more certified blocks are being verified`
+    ? `all${since}, by this node`
+    : `up to height ${proofsVerifiedTo}${since && `,${since}`}; those of ${left} more certified blocks are being verified`
 }
 
 export function electionsLine({ statuses }: StatusReport): string {

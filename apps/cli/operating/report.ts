@@ -51,6 +51,7 @@ const REPORT = z.looseObject({
   ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
   release: TEXT,
   isResting: FLAG,
+  installedHeight: NUMBER.optional(),
   role: z.enum(['validator', 'observer']),
   addresses: listOf(TEXT),
   blockTime: TIME,

@@ -35,6 +35,7 @@ export interface DaemonOptions extends PromptOptions {
 
 export interface StartCommandOptions extends DaemonOptions, ObserveOptions {
   readonly observe?: boolean
+  readonly replay?: boolean
 }
 
 /** Runs the validator, and resolves when it has stopped gracefully, unless it takes the place of this process. */
@@ -53,6 +54,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
     keys: encodeUnlockedKeys(home.keys),
     peers: options.peer,
     logLevel: options.logLevel,
+    isReplaying: options.replay,
     passphraseFile: file === undefined || file === '-' || descriptor >= 0 ? undefined : resolve(file),
     command: {
       isJson: context.isJson,

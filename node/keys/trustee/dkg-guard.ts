@@ -123,7 +123,8 @@ export class DkgGuard {
   ): Promise<Result<CeremonyRecord, DutyRejection>> {
     const { board, decryptions, gate } = this.#dependencies
     if ((await decryptions.loadDecryption({ ...next, kind: 'tally' })) !== undefined) return ENDED
-    const isOwnChain = board.isExecuted === true && (await decryptions.loadRestoredAt()) === undefined
+    const isOwnChain =
+      board.isExecuted?.(record.draft.uuid) && (await decryptions.loadRestoredAt()) === undefined
     return isOwnChain || (await gate.mayUseLegacySecrets(record, view)) ? ok(next) : WAITS
   }
 

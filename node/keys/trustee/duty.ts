@@ -28,7 +28,7 @@ export interface DutyBoard extends GateBoard {
   elections(): Promise<readonly ElectionWithCeremony[]>
   /**
    * Returns the trustee's elections whose key ceremony had ended when `elections` was last called. The
-   * trustee uses them to record their drafts. This method is not needed if `isExecuted` is true.
+   * trustee uses them to record their drafts. This method is not needed in a daemon.
    */
   resting?(): readonly ElectionRecord[]
   /**

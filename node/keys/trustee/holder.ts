@@ -165,7 +165,7 @@ export class LocalTrusteeHolder implements TrusteeKeyHolder {
       // A faulty quorum can certify an impossible state for one election. The resulting error must not stop
       // the trustee's work in other elections.
       const isImpossible = error instanceof AssertionFailure || error instanceof TypeError
-      if (!isImpossible || this.#dependencies.board.isExecuted) throw error
+      if (!isImpossible || this.#dependencies.board.isExecuted?.(task.due.fields.election)) throw error
       return refuse('refused', `the certified election contradicts itself: ${error.message}`)
     }
   }

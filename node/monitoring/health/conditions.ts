@@ -139,9 +139,20 @@ function describeCutOff({
 }
 
 function describeCatchingUp({
-  vitals: { isCatchingUp, height, othersHeight = 0 },
+  vitals: { isCatchingUp, height, othersHeight = 0, stateSync, isReplayBlocked },
 }: ConditionInputs): string | undefined {
+  if (isReplayBlocked)
+    return (
+      `The replay has stopped at height ${height}, because no peer has the next block whole. Records in it were ` +
+      'disposed of, or the peers still fetch their history. To go on from a certified state, start without ' +
+      '--replay. psephos verify then checks each election that is kept.'
+    )
   if (!isCatchingUp) return undefined
+  if (stateSync !== undefined)
+    return (
+      `This node fetches the state of height ${stateSync.height}. It has ${stateSync.pieces} of the ` +
+      `${stateSync.known} pieces that it knows of so far.`
+    )
   return othersHeight > height
     ? `This node is at height ${height}, and fetches the blocks up to ${othersHeight}.`
     : 'This node asks its peers whether it lacks blocks.'

@@ -155,6 +155,8 @@ export interface Diagnostics {
    * the validators' certificates until it has verified their ballots, too.
    */
   readonly proofsVerifiedTo: number
+  /** The height of the last state that this node has fetched. It has not executed all blocks up to there. */
+  readonly installedHeight?: number
   /** The state of consensus on the next block. Absent while the node catches up. */
   readonly consensus?: HeightReport
   /** How consensus on the last block went. */
@@ -284,6 +286,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     isCatchingUp: !sync.isCaughtUp,
     isResting: vitals.isResting,
     proofsVerifiedTo: chain.proofsVerifiedTo(),
+    installedHeight: chain.installedHeight() || undefined,
     consensus: heightReport,
     lastHeight: heights.last(),
     checks: runHealthChecks(vitals),

@@ -20,6 +20,7 @@ import type { ConsensusReactor } from '../../consensus/reactor.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { ClockCheck } from '../../safety/clock-check.ts'
 import type { Safety } from '../../safety/safety.ts'
+import type { StateSync, StateSyncProgress } from '../../state-sync/state-sync.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import type { MachineMonitor, MachineReadings } from './machine.ts'
@@ -28,6 +29,10 @@ import type { Strain, StrainMeter } from './strain.ts'
 export interface Vitals extends MachineReadings, Strain {
   readonly isValidator: boolean
   readonly isCatchingUp: boolean
+  /** Set while the node fetches a state. */
+  readonly stateSync?: StateSyncProgress
+  /** Whether the node must execute every block, and no peer has the next one whole. */
+  readonly isReplayBlocked?: boolean
   readonly height: number
   /**
    * The highest height that at least one honest peer claims to have reached. Absent if no peer has reported a
@@ -98,6 +103,7 @@ export interface VitalsSources {
   > & {
     readonly isCaughtUp: boolean
   }
+  readonly stateSync?: Pick<StateSync, 'progress' | 'isReplayBlocked'>
   readonly chain: Pick<Chain, 'height' | 'lastCommittedAt' | 'state'>
   readonly mempool: Pick<Mempool, 'verifyingCount'>
   readonly strain?: Pick<StrainMeter, 'read'>
@@ -121,6 +127,8 @@ export function measureVitals(sources: VitalsSources): Vitals {
   return present({
     isValidator: self !== undefined,
     isCatchingUp: !sync.isCaughtUp,
+    stateSync: sources.stateSync?.progress,
+    isReplayBlocked: sources.stateSync?.isReplayBlocked || undefined,
     height: chain.height(),
     othersHeight: findHonestHeight(claims, maxFaulty(n)),
     progressAgeMs: clock.monotonic() - chain.lastCommittedAt(),

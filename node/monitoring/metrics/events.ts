@@ -85,9 +85,9 @@ export function registerBlockMetrics(chain: Chain, instruments: Instruments): vo
   const transactions = instruments.counter('consensus_transactions_total', 'Transactions in final blocks.')
 
   let { time } = chain.state().head
-  chain.onCommit(({ block, round }) => {
+  chain.onCommit(({ block, round, isInstalled }) => {
     // Skip the first block's interval, because weeks may pass between the genesis and the first block.
-    if (block.header.height > 1) intervals.observe((block.header.time - time) / MS_PER_SECOND)
+    if (block.header.height > 1 && !isInstalled) intervals.observe((block.header.time - time) / MS_PER_SECOND)
     time = block.header.time
     size.set(block.bytes.length)
     rounds.inc(round + 1)

@@ -40,9 +40,9 @@ import type { PartStack } from '../../system/process/part-stack.ts'
 import { systemRandom } from '../../system/random.ts'
 import { systemClock } from '../../system/time/clock.ts'
 import { LIGHT_SYNC_MS } from '../limits.ts'
+import { createShuffleVerifier } from '../shuffle-verifier.ts'
 import { Trustee } from '../trustee.ts'
 import { createClientBoard } from './client-board.ts'
-import { createShuffleVerifier } from './shuffle-verifier.ts'
 
 export interface StandaloneOptions {
   readonly home: UnlockedHome

@@ -38,8 +38,8 @@ import {
   createMemoryDecryptionRecords,
   type DecryptionRecords,
 } from '../../../node/safety/trustee-decryptions.ts'
+import { createShuffleVerifier } from '../../../node/trustee/shuffle-verifier.ts'
 import { createClientBoard } from '../../../node/trustee/standalone/client-board.ts'
-import { createShuffleVerifier } from '../../../node/trustee/standalone/shuffle-verifier.ts'
 import type { Trustee } from '../../../node/trustee/trustee.ts'
 import type { ManualClock } from '../basics/manual-clock.ts'
 import { createClient } from '../client/client.ts'

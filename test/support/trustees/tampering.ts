@@ -40,7 +40,7 @@ export function tampering(
   change: (transaction: Transaction) => Promise<Transaction | undefined>,
 ): TrusteeBoard {
   return {
-    isExecuted: board.isExecuted === true,
+    isExecuted: (uuid) => board.isExecuted?.(uuid) === true,
     chainTime: () => board.chainTime(),
     elections: () => board.elections(),
     batches: () => board.batches(),

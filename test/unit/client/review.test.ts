@@ -9,7 +9,7 @@ import {
   ReviewedShuffles,
   resultOf,
 } from '../../../core/ledger/index.ts'
-import { createShuffleVerifier } from '../../../node/trustee/standalone/shuffle-verifier.ts'
+import { createShuffleVerifier } from '../../../node/trustee/shuffle-verifier.ts'
 import { aHub, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'

@@ -182,7 +182,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
       startTrusteeOn(on, 'A', {
         adversary: ({ board }) => ({
           ...board,
-          isExecuted,
+          isExecuted: () => isExecuted,
           elections: () => {
             reads++
             return board.elections()

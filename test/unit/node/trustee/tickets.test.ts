@@ -190,7 +190,7 @@ describe('the trustees of an exchange', () => {
       decryptions: isExecuted ? createMemoryDecryptionRecords() : decryptions,
       adversary: ({ board }) => ({
         ...board,
-        isExecuted,
+        isExecuted: () => isExecuted,
         batches: async () => (await board.batches()).map(lying),
       }),
     })

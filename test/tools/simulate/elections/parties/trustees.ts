@@ -15,8 +15,8 @@ import type { TrusteeIdentity } from '../../../../../node/keys/trustee/transacti
 import { createMemoryDecryptionRecords } from '../../../../../node/safety/trustee-decryptions.ts'
 import { withMemoryScratch } from '../../../../../node/system/files/scratch.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
+import { createShuffleVerifier } from '../../../../../node/trustee/shuffle-verifier.ts'
 import { createClientBoard } from '../../../../../node/trustee/standalone/client-board.ts'
-import { createShuffleVerifier } from '../../../../../node/trustee/standalone/shuffle-verifier.ts'
 import type { Trustee } from '../../../../../node/trustee/trustee.ts'
 import { createMemoryLastSigned } from '../../../../../storage/index.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
@@ -74,7 +74,7 @@ function startTrustee(world: ElectionWorld, name: string, reviewer: CountReviewe
   const board: TrusteeBoard = {
     ...own,
     // A quorum can only mislead a trustee that does not execute the chain itself.
-    isExecuted: own.isExecuted === true && !world.plan.faulty.has('quorum'),
+    isExecuted: (uuid) => own.isExecuted?.(uuid) === true && !world.plan.faulty.has('quorum'),
     elections: async () => {
       shown = await present().elections()
       return shown

@@ -1,5 +1,5 @@
-import type { ShuffleVerifier } from '../../../core/ledger/index.ts'
-import type { Mixer } from '../../chain/verifier/verifier.ts'
+import type { ShuffleVerifier } from '../../core/ledger/index.ts'
+import type { Mixer } from '../chain/verifier/verifier.ts'
 
 /** Lets a recount verify its shuffles with a mixer. */
 export function createShuffleVerifier(mixer: Mixer): ShuffleVerifier {

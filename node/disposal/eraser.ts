@@ -13,6 +13,7 @@ import {
   decodeBlock,
   encodeBlock,
   isStub,
+  iteratePieceUses,
   type State,
 } from '../../core/ledger/index.ts'
 import {
@@ -49,6 +50,7 @@ export class Eraser {
   #wake = new AbortController()
   /** The `countDisposals` of the last state that is erased. */
   #erasedCount = 0
+  #restedAt = 0
   #staying: readonly string[] = []
 
   constructor(dependencies: EraserDependencies) {
@@ -143,18 +145,18 @@ export class Eraser {
       stateRanges: due.flatMap(({ index }) => (index === undefined ? [] : buildListRanges(index))),
     })
 
-    let [restedAt, loggedAt] = [clock.monotonic(), clock.monotonic()]
+    // Cutting the first piece of a file would otherwise decode all these records at once.
+    for (const _ of iteratePieceUses(state)) await this.#restIfDue()
+
+    let loggedAt = clock.monotonic()
     let next = await steps.next()
     for (; !next.done; next = await (signal.aborted ? steps.return([]) : steps.next())) {
-      const workedMs = clock.monotonic() - restedAt
-      const isWaiting = next.value.step === 'candidate'
-      if (isWaiting || workedMs >= limits.ERASURE_SLICE_MS) {
-        await sleep(clock, isWaiting ? limits.CANDIDATE_WAIT_MS : limits.ERASURE_SLICE_MS, signal)
-        restedAt = clock.monotonic()
-      }
-      if (restedAt - loggedAt < limits.ERASURE_PROGRESS_MS) continue
+      await (next.value.step === 'candidate'
+        ? sleep(clock, limits.CANDIDATE_WAIT_MS, signal)
+        : this.#restIfDue())
+      if (clock.monotonic() - loggedAt < limits.ERASURE_PROGRESS_MS) continue
       logger.info('still erasing disposed records', next.value)
-      loggedAt = restedAt
+      loggedAt = clock.monotonic()
     }
 
     const [height] = next.value
@@ -163,6 +165,13 @@ export class Eraser {
         height,
       })
     return height === undefined && !signal.aborted
+  }
+
+  async #restIfDue(): Promise<void> {
+    const { clock } = this.#dependencies
+    if (clock.monotonic() - this.#restedAt < limits.ERASURE_SLICE_MS) return
+    await sleep(clock, limits.ERASURE_SLICE_MS, this.#stopping.signal)
+    this.#restedAt = clock.monotonic()
   }
 
   /** A copy that was set aside may have the only sound blocks, so it stays while this chain lacks any. */

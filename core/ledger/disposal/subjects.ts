@@ -48,14 +48,22 @@ export function listRemovedFiles({ inside, head }: State): readonly FileRemoval[
  * the records of all elections with files, so it belongs in no block.
  */
 export const listDisposedPieces: (state: State) => ReadonlySet<string> = /* @__PURE__ */ memoize((state) => {
-  const records = [...iterateElements(state.inside.elections)].flatMap((entry) =>
-    summariseElection(entry).hasFiles ? entry.record : [],
-  )
-  const removals = listRemovedFiles(state)
-  const published = records.flatMap(({ pieces }) => pieces?.ids.filter((id) => id !== undefined) ?? [])
-  const kept = records.flatMap((record) => [...listSharablePieces(record, removals).values()])
+  const uses = [...iteratePieceUses(state)]
+  const [published, kept] = [uses.flatMap((use) => use.published), uses.flatMap((use) => use.kept)]
   return new Set(published.map(toHex)).difference(new Set([REMOVED_PIECE, ...kept].map(toHex)))
 })
+
+/** Yields the ids of the pieces that each election has, and still needs. Only the first walk decodes records. */
+export function* iteratePieceUses(
+  state: State,
+): Generator<Record<'published' | 'kept', readonly Uint8Array[]>> {
+  const removals = listRemovedFiles(state)
+  for (const entry of iterateElements(state.inside.elections)) {
+    if (!summariseElection(entry).hasFiles) continue
+    const published = entry.record.pieces?.ids.filter((id) => id !== undefined) ?? []
+    yield { published, kept: [...listSharablePieces(entry.record, removals).values()] }
+  }
+}
 
 /**
  * Whether a node must not store this transaction. These go: ballots, rolls, shuffles, and the pieces of files and

@@ -431,6 +431,21 @@ function answerDecoders(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'cut block',
+        covers: 'core/ledger/blocks/cut-block.ts cutTransactionsRoot',
+        samples: chain.blocks.map((block) =>
+          ledger.encodeBlock(ledger.cutBlock(block, (_, index) => index !== 2)),
+        ),
+      },
+      (bytes) => {
+        const block = ledger.decodeBlock(bytes)
+        return block.ok && ledger.matchesCutRoot(block.value)
+          ? ledger.cutBlock(block.value, () => true)
+          : undefined
+      },
+    ),
+    ofBytes(
+      {
         name: 'proof of a transaction',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeTransactionProof',
         samples: [ledger.encodeTransactionProof(ledger.proveTransaction([ballotId, credential], 1))],

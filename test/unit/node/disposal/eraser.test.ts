@@ -252,9 +252,11 @@ describe('a node whose chain has disposed of an election', () => {
       await writeChainContent(await contentAt(heights.disposed), database)
     await changeRecord(damaged, ballotHeight, (record) => void record.fill(9, record.length - 50))
 
-    await startAt(network, heights.disposed, { database: damaged })
-    await network.run(20_000)
-    assert.equal((await loadErasedSubjects(damaged)).size, 0)
+    let purges = 0
+    await startAt(network, heights.disposed, { database: { ...damaged, purge: async () => void purges++ } })
+    await network.run(40_000)
+    // Each attempt waits twice as long as the last.
+    assert.deepEqual([purges, (await loadErasedSubjects(damaged)).size], [4, 0])
 
     await startAt(network, heights.disposed, { database: sound }, 1)
     await untilErased(network, damaged, 1)

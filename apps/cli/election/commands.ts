@@ -152,7 +152,8 @@ network stood still. Otherwise it begins at the closing, and this command is not
 The command shows the ballots that count, the voters who are struck off, and the paper ballots. Compare them
 with your own lists. The count begins when as many registrars as must sign the roll have given the command, or
 else at the deadline. With "reconcile" there is no deadline, and the paper totals come first. If a voter is
-struck off or anything changes in between, all must sign again.
+struck off or anything changes in between, all must sign again. A corrected copy is not released until its earlier
+paper voters are struck off; see \`psephos roll carry\`.
 
 Ballots stay sealed if their count would show how under ten voters voted. --accept-disclosure counts them. It also
 opens them after the count, until the result is declared.`

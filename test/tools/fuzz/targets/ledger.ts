@@ -433,7 +433,7 @@ function answerDecoders(): readonly FuzzTarget[] {
       {
         name: 'cut block',
         covers: 'core/ledger/blocks/cut-block.ts cutTransactionsRoot',
-        samples: chain.blocks.map((block) =>
+        samples: tallied.chain.blocks.map((block) =>
           ledger.encodeBlock(ledger.cutBlock(block, (_, index) => index !== 2)),
         ),
       },

@@ -4,6 +4,7 @@ import {
   closingOf,
   type ElectionRecord,
   isCancelledAfterCount,
+  isDisposed,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import type { ElectionRunOutcome, ElectionRunPlan, SimulatedContest } from './types.ts'
@@ -42,6 +43,8 @@ const ENDINGS: Readonly<Record<string, Occurs>> = {
   'sealed ballots': ({ reconciliation }) => reconciliation?.sealed !== undefined,
   'accepted differences': ({ reconciliation }) => reconciliation?.isAccepted === true,
   'voided results': isCancelledAfterCount,
+  disposals: isDisposed,
+  'stopped disposals': ({ disposal }) => disposal?.holds.some(({ stopped }) => stopped) ?? false,
 }
 
 /** The names under the heading `endings`. */

@@ -20,10 +20,11 @@ import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
 import { createDice } from '../dice.ts'
 import { processClock, VirtualClock } from '../world/clock.ts'
 import type { WriteLine } from '../world/trace.ts'
-import { CHECKERS, SECRECY_CHECKERS } from './checkers/index.ts'
+import { CHECKERS, DISPOSAL_CHECKERS, SECRECY_CHECKERS } from './checkers/index.ts'
 import { occurredIn } from './occurred.ts'
 import { heldContests, startAdministrator } from './parties/administrator.ts'
 import { startChanges } from './parties/changes.ts'
+import { playDisposal } from './parties/disposal.ts'
 import { startEnding, struckIn } from './parties/ending.ts'
 import { startOperator } from './parties/operator.ts'
 import { startRegistrars } from './parties/registrars.ts'
@@ -64,6 +65,9 @@ const QUIET_MS = 120_000
 const LAST_JUMP_MS = 20_000
 /** How long after its latest closing a run waits for an election that is closed. */
 const MAX_CLOSED_MS = 1_800_000
+
+/** One in so many seeds ends with a disposal, which takes about 70 more blocks. */
+const DISPOSAL_EVERY = 5
 
 export interface ElectionRunOptions {
   readonly seed: number
@@ -109,16 +113,26 @@ export function runElection({
       const scene = { world, party, dice: dice.fork(`${name} ${role}`), tried: () => void tried.add(name) }
       world.addPlay(party, TRICKS[name]!.play(scene))
     }
-    await hold(world, time).catch((error: unknown) => world.crash(error))
+    const checkers = checkersOf(world)
+    await hold(world, time, [...checkers.values()]).catch((error: unknown) => world.crash(error))
     if (world.violation === undefined) await inspect?.(world)
+    if (world.violation === undefined && seed % DISPOSAL_EVERY === 0 && !plan.faulty.has('quorum'))
+      await dispose(
+        world,
+        time,
+        DISPOSAL_CHECKERS.map((name) => checkers.get(name)!),
+      ).catch((error: unknown) => world.crash(error))
     const occurred = occurredIn(world, [...tried])
     return { seed, hash: world.traceHash(), violation: world.violation, blocks: world.height, occurred }
   })
 }
 
-async function hold(world: ElectionWorld, time: VirtualClock): Promise<void> {
+async function hold(
+  world: ElectionWorld,
+  time: VirtualClock,
+  checkers: readonly ElectionChecker[],
+): Promise<void> {
   const dice = createDice(`election ${world.plan.seed}, parties`)
-  const checkers = checkersOf(world)
   world.onAct = (act) => {
     for (const checker of checkers) checker.act?.(act)
   }
@@ -148,10 +162,31 @@ async function hold(world: ElectionWorld, time: VirtualClock): Promise<void> {
   if (world.violation === undefined) for (const checker of checkers) await checker.end?.(last)
 }
 
-function checkersOf(world: ElectionWorld): readonly ElectionChecker[] {
+/** Goes on after the end. The faulty parties have stopped their tricks, and the other checkers have judged. */
+async function dispose(
+  world: ElectionWorld,
+  time: VirtualClock,
+  checkers: readonly ElectionChecker[],
+): Promise<void> {
+  world.endElections()
+  for await (const waitMs of playDisposal(world, createDice(`election ${world.plan.seed}, disposal`))) {
+    await time.run(time.now() + waitMs)
+    const last = await finalise(world)
+    for (const checker of checkers) await checker.block?.(last)
+    if (world.violation !== undefined) return
+    world.wake()
+  }
+  // Loading compares the state root.
+  await world.site.load()
+}
+
+function checkersOf(world: ElectionWorld): ReadonlyMap<string, ElectionChecker> {
   const names = world.plan.faulty.has('quorum') ? SECRECY_CHECKERS : Object.keys(CHECKERS)
-  return names.map((name) =>
-    CHECKERS[name]!({ truth: world, ask: world.site.ask, fail: (detail) => world.fail(name, detail) }),
+  return new Map(
+    names.map((name) => [
+      name,
+      CHECKERS[name]!({ truth: world, ask: world.site.ask, fail: (detail) => world.fail(name, detail) }),
+    ]),
   )
 }
 

@@ -6,6 +6,7 @@ import { closing } from './closing.ts'
 import { consent } from './consent.ts'
 import { declaration } from './declaration.ts'
 import { digits } from './digits.ts'
+import { disposal } from './disposal.ts'
 import { eligible } from './eligible.ts'
 import { ending } from './ending.ts'
 import { inclusion } from './inclusion.ts'
@@ -38,7 +39,11 @@ export const CHECKERS: Readonly<Record<string, CreateElectionChecker>> = {
   inclusion,
   result,
   ending,
+  disposal,
 }
 
 /** The checkers that also hold against a quorum of the validators. */
 export const SECRECY_CHECKERS: readonly string[] = ['secrecy']
+
+/** The checkers that go on after the end, while the elections are disposed of. */
+export const DISPOSAL_CHECKERS: readonly string[] = ['once', 'disposal']

@@ -34,7 +34,7 @@ export function startValidators(world: ElectionWorld, dice: Dice): undefined {
   })
 }
 
-async function decide(world: ElectionWorld, measureFrom: (height: number) => Measure): Promise<void> {
+export async function decide(world: ElectionWorld, measureFrom: (height: number) => Measure): Promise<void> {
   const { decisions } = governance(world.state)
   while (governance(world.state).decisions === decisions)
     await move(world, measureFrom(world.height + LEAD_BLOCKS), VALIDATORS)

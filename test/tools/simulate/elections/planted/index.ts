@@ -4,6 +4,7 @@
  */
 import type { PlantedBug } from '../../planted/types.ts'
 import { CHANGES } from './changes.ts'
+import { DISPOSALS } from './disposals.ts'
 import { ENDINGS } from './endings.ts'
 import { LIMITS } from './limits.ts'
 import { PROOFS } from './proofs.ts'
@@ -19,4 +20,5 @@ export const PLANTED_IN_ELECTIONS: readonly PlantedBug[] = [
   ...CHANGES,
   ...ENDINGS,
   ...RETURN_CODES,
+  ...DISPOSALS,
 ]

@@ -202,6 +202,13 @@ export class ElectionWorld implements Truth {
     while (!isThere()) await this.nextBlock()
   }
 
+  /** Ends the tricks, and the work of all parties that wait for a block. */
+  endElections(): void {
+    this.#plays.length = 0
+    this.#sleepers = []
+    this.onAct = this.onAnswer = this.onGlance = () => undefined
+  }
+
   /** Wakes the parties that wait for a block. */
   wake(): void {
     const sleepers = this.#sleepers

@@ -16,6 +16,7 @@ import {
   type RewritableChainStore,
   type WriteAheadLog,
 } from '../storage/index.ts'
+import { Backfill } from './backfill/backfill.ts'
 import { BlockSync } from './block-sync/block-sync.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
 import { BallotRecheck } from './chain/ballot-recheck.ts'
@@ -23,6 +24,7 @@ import { Chain, type CheckpointPin, type CommittedBlock, type CommonDependencies
 import { CountReviewer } from './chain/count-reviewer.ts'
 import { catchDamagedBlock } from './chain/damaged-block.ts'
 import { logChainChanges } from './chain/election-log.ts'
+import { withFetching } from './chain/fetching-archive.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { createMigrationLog, openMigratedStore } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
@@ -203,7 +205,12 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   const logger = ports.logger.child({ node: name })
   const strain = new StrainMeter(clock)
   const timedPorts = { ...ports, database: strain.timeWrites(ports.database) }
-  const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, timedPorts, logger)
+  const { store, ballots, chain, blocks, soundBlocks } = await openChain(
+    options,
+    timedPorts,
+    logger,
+    () => backfill,
+  )
   stack.own('the chain', chain)
   const validatorSets = new ValidatorSets(chain, keyHolder)
   const network = { networkId, validatorSets, pin }
@@ -229,6 +236,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     { ...network, isReplaying: options.isReplaying === true },
     { ...common, sync, staging: store.staging },
   )
+  const backfill: Backfill = new Backfill(network, { ...common, store, blocks, ballots, sync })
   const rest = new RestScheduler(network, { ...common, wal, keyHolder, publish, sync })
   const consensus = new ConsensusReactor(network, {
     ...common,
@@ -248,7 +256,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   const { reviewer, holders, trustees } = createReviewerAndTrustees(options, ports, {
     ...common,
     validatorSets,
-    ballots,
+    ballots: withFetching(ballots, (ids) => backfill.fetchTransactions(ids)),
     decryptions,
     decideCount: (subject, count) => safety.decideCount(subject, count),
   })
@@ -312,6 +320,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     ownTransactions,
     sync,
     stateSync,
+    backfill,
     rest,
     consensus,
     witnesses,
@@ -330,11 +339,13 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
 }
 
 /** Opens the chain and its readers. The store that it returns has no `block`, so all parts use `blocks`. */
-async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger) {
+async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger, backfill: () => Backfill) {
   const { networkId, pin } = options
   const { clock, verifier, startCache } = ports
   const store = await openMigratedStore(ports.database, networkId, createMigrationLog(clock, logger))
-  const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) })
+  const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) }, () =>
+    backfill().noteMissingTransaction(),
+  )
   const awaitMend = (height: number): Promise<boolean> => blocks.waitForBlockRefetch(height)
 
   const onDamage = (damage: ListDamage): void => {
@@ -354,6 +365,7 @@ async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger)
     pin,
     onDamage,
     awaitMend,
+    fetchLacking: (ids) => backfill().fetchTransactions(ids),
     startCache,
   })
 
@@ -399,6 +411,7 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   parts.consensus.afterCommit(committed)
   parts.sync.afterCommit()
   parts.stateSync.afterCommit()
+  parts.backfill.afterCommit()
   parts.recheck.startIfBlocksUnverified()
   parts.reviewer.advanceReviews()
   parts.trustees.refreshDuties()
@@ -434,9 +447,11 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
   stack.ownKeyUser('consensus', consensus)
   // Consensus may be waiting for a damaged block, so those waits end first.
   stack.own('the waits for damaged blocks', parts.blocks)
+  stack.own('the backfill', parts.backfill)
   await consensus.start(parts.soundBlocks)
   await transport.start()
   rest.start()
+  parts.backfill.start()
 
   parts.logger.info('started', {
     release: parts.releaseName,

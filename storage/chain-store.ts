@@ -59,8 +59,10 @@ import type {
   Database,
   FinalisedHeight,
   IndexedBlock,
+  IndexedId,
   InstalledState,
   MissingHistory,
+  Replacement,
   Staging,
   StateChange,
   StateRange,
@@ -427,20 +429,34 @@ class DatabaseChainStore implements RewritableChainStore {
     }
   }
 
-  async replaceBlock(
-    height: number,
-    stored: Pick<IndexedBlock, 'block' | 'certificate' | 'otherIds'>,
-  ): Promise<void> {
+  async replaceBlock(height: number, stored: Replacement): Promise<void> {
     assert(
       height >= 1 && height <= this.#height && !findGap(this.#missing, height),
       'only a stored block is replaced',
     )
-    const parts = {
-      records: [toRecord({ ...stored, height })],
-      entries: encodeEntries(height, [], stored.otherIds),
-      replaced: [buildLocationKey(height)],
-    }
-    await this.#writes.runExclusive(() => this.#write(new HistoryBatch(), parts))
+    const { otherIds = [], subjects = [] } = stored
+    const replaced = [
+      buildLocationKey(height),
+      ...subjects.map((subject) => buildSubjectKey(subject, height)),
+    ]
+
+    await this.#writes.runExclusive(async () => {
+      const newIds: IndexedId[] = []
+      for (const [index, id] of otherIds) {
+        await this.#index.loadRecent()
+        const found = await this.#index.find(id.subarray(0, INDEXED_BYTES))
+        if (!found.some((one) => one.height === height && one.index === index)) newIds.push([index, id])
+      }
+      const [batch, block] = [
+        new HistoryBatch(),
+        { ...stored, height, transactionIds: [], otherIds: newIds, subjects },
+      ]
+      await this.#write(batch, {
+        records: [toRecord(block)],
+        entries: addToIndexes(batch, [block]),
+        replaced,
+      })
+    })
   }
 
   async findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
@@ -465,7 +481,7 @@ class DatabaseChainStore implements RewritableChainStore {
   async findHeightsBySubject(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
     if (subject.length !== ID_BYTES) return []
     const range = {
-      from: buildBucketKey(BUCKET.subject, subject, encodeUint64(from)),
+      from: buildSubjectKey(subject, from),
       to: buildBucketKey(BUCKET.subject, subject, AFTER_ALL_HEIGHTS),
       limit,
     }
@@ -504,12 +520,16 @@ function toRecord({
   return { height, packed: compressBlock(block), certificate }
 }
 
+function buildSubjectKey(subject: Uint8Array, height: number): Uint8Array {
+  return buildBucketKey(BUCKET.subject, subject, encodeUint64(height))
+}
+
 /** Adds the blocks' subjects to a batch, and returns their entries for the index of transactions. */
 function addToIndexes(batch: HistoryBatch, blocks: readonly IndexedBlock[]): Uint8Array {
   for (const { height, subjects } of blocks)
     for (const subject of subjects) {
       assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
-      batch.add(buildBucketKey(BUCKET.subject, subject, encodeUint64(height)), NO_VALUE)
+      batch.add(buildSubjectKey(subject, height), NO_VALUE)
     }
   return concatAll(blocks.map((one) => encodeEntries(one.height, one.transactionIds, one.otherIds)))
 }

@@ -135,6 +135,10 @@ export interface IndexedBlock {
   readonly subjects: readonly Uint8Array[]
 }
 
+/** A block in place of a stored one. */
+export type Replacement = Pick<IndexedBlock, 'block' | 'certificate' | 'otherIds'> &
+  Partial<Pick<IndexedBlock, 'subjects'>>
+
 /** All the data stored for one finalised height. It is stored atomically and durably. */
 export interface FinalisedHeight extends IndexedBlock {
   readonly changes: readonly StateChange[]
@@ -241,11 +245,8 @@ export interface ChainStore {
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
   /** Yields each height outside the gaps in order, and whether it still has the record that was written, by its CRC. */
   scanBlocks(): AsyncIterable<{ readonly height: number; readonly isSound: boolean }>
-  /** Replaces a stored block and its certificate durably, to mend damage. Adds `otherIds` to the index. */
-  replaceBlock(
-    height: number,
-    stored: Pick<IndexedBlock, 'block' | 'certificate' | 'otherIds'>,
-  ): Promise<void>
+  /** Replaces a stored block and its certificate durably, to mend it. Adds the entries that the indexes lack. */
+  replaceBlock(height: number, stored: Replacement): Promise<void>
   /**
    * Returns the positions in the chain where the transaction with this id might be. There is rarely more than
    * one. The caller must check the full id of the transaction at each position, because the index stores only

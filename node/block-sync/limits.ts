@@ -95,6 +95,11 @@ export const SYNC_PATIENCE_MS = 2000
 export const MEND_RETRY_MS = 5000
 /** Maximum number of peers that are asked for a damaged block in one attempt. */
 export const MAX_MEND_PEERS = 16
+/**
+ * How long the node waits for f + 1 validators' copies of a cut block before it makes do with its other peers.
+ * It is enough for a start, and for a validator's restart.
+ */
+export const CUT_PATIENCE_MS = 60_000
 /** Maximum number of peers whose heights are remembered. */
 export const MAX_KNOWN_PEERS = 1024
 

@@ -5,6 +5,9 @@
  * An id covers all bytes of its transaction, so a transaction that has its id is sound, even if the rest of
  * its block is not. Only if the indexed place has something else, the whole block is checked
  * (`stored-blocks.ts`). Each read can then reject with a `DamagedBlockError`.
+ *
+ * While the chain has a gap, a transaction that is not found may lie in it. A read then rejects with a
+ * `LackingHistoryError`, and never says that it is absent.
  */
 import { assert, equalBytes, LruMap, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
@@ -22,6 +25,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../system/error.ts'
+import { LackingHistoryError } from './damaged-block.ts'
 import { MAX_CACHED_BLOCKS } from './limits.ts'
 
 export interface BallotArchive {
@@ -59,10 +63,17 @@ interface FoundTransaction {
   readonly transaction: Transaction
 }
 
-/** `checkedStore` reads the blocks of `store`, and rejects if one is damaged. */
+/**
+ * `checkedStore` reads the blocks of `store`, and rejects if one is damaged. `mayBeCut` is asked if a transaction that
+ * must exist is not found, and says whether a cut block can explain that.
+ */
 export function createBallotArchive(
-  store: Pick<ChainStore, 'loadBlock' | 'findTransactionLocations' | 'findHeightsBySubject'>,
+  store: Pick<
+    ChainStore,
+    'loadBlock' | 'findTransactionLocations' | 'findHeightsBySubject' | 'missingHistory'
+  >,
   checkedStore: Pick<ChainStore, 'loadBlock'> = store,
+  mayBeCut: () => boolean = () => false,
 ): BoardArchive {
   const cachedBlocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
   /** The cached blocks that have passed the check, so that wrong ids do not cause further reads. */
@@ -85,6 +96,7 @@ export function createBallotArchive(
     })
 
   const findTransaction = async (id: Uint8Array): Promise<FoundTransaction | undefined> => {
+    const hasGap = store.missingHistory().gaps.length > 0
     for (const { height, index } of await store.findTransactionLocations(id)) {
       const block = cachedBlocks.get(String(height)) ?? (await loadUncheckedBlock(height))
       const isSound = block !== undefined && soundBlocks.has(block)
@@ -93,20 +105,25 @@ export function createBallotArchive(
         found = findMatchingTransaction(await loadAndCacheBlock(height, checkedStore), index, id)
       if (found !== undefined) return found
     }
+    if (hasGap) throw new LackingHistoryError(`blocks that may have the transaction ${toHex(id)}`)
     return undefined
   }
 
+  const createMissingError = (what: string): Error =>
+    mayBeCut()
+      ? new LackingHistoryError(what)
+      : new NodeError('storage-damaged', `${what} is not in the database`)
+
   const findBallot = async (id: Uint8Array): Promise<TransactionOf<'ballot'>> => {
     const found = await findTransaction(id)
-    if (found === undefined) {
-      throw new NodeError('storage-damaged', `ballot ${toHex(id)} is on the board and not in the database`)
-    }
+    if (found === undefined) throw createMissingError(`ballot ${toHex(id)} of a board`)
     assert(found.transaction.kind === 'ballot', 'an id on the board is that of a ballot')
     return found.transaction
   }
 
   const loadReleaseReason = async (uuid: string): Promise<string | undefined> => {
-    const heights = await store.findHeightsBySubject(subjectOf(uuid), 0, Number.MAX_SAFE_INTEGER)
+    const gap = store.missingHistory().gaps.at(-1)
+    const heights = await store.findHeightsBySubject(subjectOf(uuid), gap?.to ?? 0, Number.MAX_SAFE_INTEGER)
     for (const height of heights.toReversed()) {
       const { transactions = [] } = (await loadAndCacheBlock(height, checkedStore)) ?? {}
       for (const bytes of transactions.toReversed()) {
@@ -116,6 +133,7 @@ export function createBallotArchive(
         if (parts.some((part) => part.uuid === uuid && part.act.kind === 'release')) return reason
       }
     }
+    if (gap !== undefined) throw new LackingHistoryError(`the blocks ${gap.from} to ${gap.to}`)
     return undefined
   }
 
@@ -127,7 +145,7 @@ export function createBallotArchive(
     loadPiece: async (id) => {
       const transaction = (await findTransaction(id))?.transaction
       if (transaction?.kind === 'mixingPiece') return transaction.content
-      throw new NodeError('storage-damaged', `piece ${toHex(id)} of a count is not in the database`)
+      throw createMissingError(`piece ${toHex(id)} of a count`)
     },
     createTextReader: (onLimitProof) => {
       // All blocks share one buffer. A block of its own would outlive V8's young generation, and then wait

@@ -16,6 +16,7 @@ import {
   decodeBlock,
   decodeLazilyWithId,
   type FindBelenios,
+  isStub,
 } from '../../core/ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../system/error.ts'
@@ -99,7 +100,8 @@ export class BallotRecheck {
     while (this.#mayWork() && height < store.height()) {
       const verifiedCount = await this.#verifyBallotsOfBlock(height + 1)
       if (verifiedCount === undefined) return
-      height++
+      // A state sync moves the mark past its gap.
+      height = Math.max(height + 1, store.proofsVerifiedTo())
 
       const isWorthSaving = verifiedCount > 0 || height - store.proofsVerifiedTo() >= RECHECK_BLOCKS
       if (isWorthSaving || height === store.height()) await store.markProofsVerified(height)
@@ -159,6 +161,7 @@ export class BallotRecheck {
     // state at the block's height.
     const findElection: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
     for (const encoded of block.value.transactions) {
+      if (isStub(encoded)) continue
       const decoded = decodeLazilyWithId(encoded, findElection)
       if (!decoded.ok) return undefined
       const { transaction, id } = decoded.value

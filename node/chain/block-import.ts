@@ -2,7 +2,13 @@
 
 import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
 import { assert, type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
-import type { BlockHeader, BlockRejection, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
+import type {
+  Block,
+  BlockHeader,
+  BlockRejection,
+  ReferringBlock,
+  WholeBlock,
+} from '../../core/ledger/index.ts'
 import {
   beleniosElection,
   blockId,
@@ -13,6 +19,7 @@ import {
   decodeWholeBlock,
   evictEndedElectionLists,
   executeWholeBlock,
+  matchesCutRoot,
   neededBallots,
   validatorsRoot,
 } from '../../core/ledger/index.ts'
@@ -25,6 +32,7 @@ import {
   matchesTransactionsRoot,
   type ProofsBy,
 } from './chain.ts'
+import { catchLackingHistory } from './damaged-block.ts'
 import { createCheckpointConflictError, createDivergenceError, createForkError } from './divergence.ts'
 import { MAX_BALLOTS_PER_IMPORT } from './limits.ts'
 import { supportsNextBlockProtocol } from './protocol-upgrade.ts'
@@ -62,6 +70,22 @@ export function verifyCertifiedBlock(
   certified: CertifiedBlock,
   options: BlockImportOptions,
 ): Result<ProvenBlock, BlockProofRejection> {
+  return verifyBlock(certified, options, matchesTransactionsRoot)
+}
+
+/** Like {@link verifyCertifiedBlock}, for a block that is not to be executed. It may be cut. */
+export function verifyOldBlock(
+  certified: CertifiedBlock,
+  options: BlockImportOptions,
+): Result<ProvenBlock, BlockProofRejection> {
+  return verifyBlock(certified, options, matchesCutRoot)
+}
+
+function verifyBlock(
+  certified: CertifiedBlock,
+  options: BlockImportOptions,
+  matchesHeader: (block: Block) => boolean,
+): Result<ProvenBlock, BlockProofRejection> {
   const header = decodeHeaderOf(certified.block)
   if (!header.ok) return header
   const certificate = verifyCertifiedHeader(header.value, certified.certificate, options)
@@ -69,8 +93,7 @@ export function verifyCertifiedBlock(
 
   const block = decodeBlock(certified.block)
   if (!block.ok) return block
-  if (!matchesTransactionsRoot(block.value))
-    return refuse('malformed', 'the transactions do not match the header')
+  if (!matchesHeader(block.value)) return refuse('malformed', 'the transactions do not match the header')
 
   const { height, blockId: id } = certificate.value
   const transactionCount = block.value.transactions.length
@@ -183,7 +206,9 @@ async function executeAndCommit(
   { chain, logger }: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<void> {
   const { height, blockId } = certificate
-  const executed = block.ok ? await chain.executeBlock(block.value, proofsBy) : block
+  const executed = block.ok ? await catchLackingHistory(chain.executeBlock(block.value, proofsBy)) : block
+  // Block sync tries again.
+  if (executed === undefined) return
   // Consensus may have committed this height while the block was being executed.
   if (chain.height() >= height) return
 

@@ -36,6 +36,7 @@ import {
   executeWholeBlock,
   findElectionEntry,
   type Genesis,
+  isElectionDisposed,
   listWrappedBallotIds,
   loadLiveState,
   neededBallots,
@@ -56,6 +57,7 @@ import type { Clock } from '../system/time/clock.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
 import { createCheckpointConflictError, createForkError } from './divergence.ts'
+import { type FetchTransactions, loadBallots } from './fetching-archive.ts'
 import { markHistory } from './history.ts'
 import { installFetchedState } from './install-state.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
@@ -118,7 +120,7 @@ export interface CheckpointPin {
   fits(block: Pick<WholeBlock, 'header' | 'id'>): boolean
 }
 
-export interface ChainDependencies extends ListLoaderDependencies {
+export interface ChainDependencies extends Omit<ListLoaderDependencies, 'isDisposed'> {
   readonly pin?: CheckpointPin | undefined
   readonly startCache?: StartCacheFile | undefined
   readonly store: ChainStore
@@ -126,6 +128,8 @@ export interface ChainDependencies extends ListLoaderDependencies {
   readonly ballots: BallotArchive
   /** Waits for a damaged block to be fetched again, and returns whether it was (`stored-blocks.ts`). */
   readonly awaitMend?: (height: number) => Promise<boolean>
+  /** Fetches the ballots that a block needs from a gap. */
+  readonly fetchLacking?: FetchTransactions
   readonly clock: Clock
 }
 
@@ -167,7 +171,10 @@ export class Chain {
     this.#state = state
     this.#head = head
     this.#dependencies = dependencies
-    this.#lists = new ListLoader(dependencies)
+    this.#lists = new ListLoader({
+      ...dependencies,
+      isDisposed: (uuid) => isElectionDisposed(this.#state, uuid),
+    })
     this.#committedAt = dependencies.clock.monotonic()
   }
 
@@ -293,15 +300,18 @@ export class Chain {
 
   /**
    * Whether a final block contains this transaction. The index stores just 8 bytes of each id, so a false
-   * match is possible. Only the transaction mempool may rely on the answer.
+   * match is possible. Only the transaction mempool may rely on the answer. Undefined if a gap may have it.
    */
-  async isTransactionFinal(id: Uint8Array): Promise<boolean> {
-    return (await this.#dependencies.store.findTransactionLocations(id)).length > 0
+  async isTransactionFinal(id: Uint8Array): Promise<boolean | undefined> {
+    const { store } = this.#dependencies
+    const hasGap = store.missingHistory().gaps.length > 0
+    if ((await store.findTransactionLocations(id)).length > 0) return true
+    return hasGap ? undefined : false
   }
 
   /**
    * Builds the next block from the candidate transactions. Also returns the candidates that the ledger
-   * rejected, with the reasons. A candidate that needs a damaged ballot is left for a later block.
+   * rejected, with the reasons. A candidate that needs a damaged or lacking ballot is left for a later block.
    */
   async buildBlock(
     candidates: readonly Decoded[],
@@ -336,6 +346,8 @@ export class Chain {
    *
    * If `proofsBy` is `certificate`, proofs that are not verified yet are left for later. In that case the
    * block is not cached as valid, and the caller must not use the result for anything but a commit.
+   *
+   * Rejects with a `LackingHistoryError` if the block needs a ballot in a gap, and no peer sends it now.
    */
   async executeBlock(
     block: WholeBlock,
@@ -559,7 +571,7 @@ export class Chain {
     return ok(undefined)
   }
 
-  /** Loads the inputs of all candidates, apart from those that need a damaged ballot. */
+  /** Loads the inputs of all candidates, apart from those that need a ballot which cannot be read. */
   async #loadInputsSkippingDamaged(
     state: State,
     candidates: readonly Decoded[],
@@ -567,9 +579,11 @@ export class Chain {
     const inputs = await catchDamagedBlock(this.#loadExecutionInputs(state, candidates))
     if (inputs !== undefined) return { usable: candidates, inputs }
 
+    const { ballots } = this.#dependencies
     const usable: Decoded[] = []
     for (const candidate of candidates)
-      if (await catchDamagedBlock(this.#loadExecutionInputs(state, [candidate]))) usable.push(candidate)
+      if (await catchDamagedBlock(loadBallots(neededBallots(state, [candidate.transaction]), ballots)))
+        usable.push(candidate)
     return this.#loadInputsSkippingDamaged(state, usable)
   }
 
@@ -596,11 +610,9 @@ export class Chain {
     transactions: readonly Decoded[],
     deferred: ReadonlySet<string> = new Set(),
   ): Promise<ExecutionInputs> {
-    const ballots = new Map<string, AnyBallot>()
+    const { ballots: archive, fetchLacking } = this.#dependencies
     const bodies = transactions.map(({ transaction }) => transaction)
-    for (const id of neededBallots(state, bodies)) {
-      ballots.set(toHex(id), await this.#dependencies.ballots.loadBallot(id))
-    }
+    const ballots = await loadBallots(neededBallots(state, bodies), archive, fetchLacking)
     return { isVerified: (id) => this.isTransactionVerified(id) || deferred.has(id), ballots }
   }
 }

@@ -25,3 +25,11 @@ export function catchDamagedBlock<T>(read: Promise<T>): Promise<T | undefined> {
     throw error
   })
 }
+
+/** Returns the value of a read, or undefined if it needs history that is not fetched yet. */
+export function catchLackingHistory<T>(read: Promise<T>): Promise<T | undefined> {
+  return read.catch((error: unknown) => {
+    if (error instanceof LackingHistoryError) return undefined
+    throw error
+  })
+}

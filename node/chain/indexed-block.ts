@@ -5,6 +5,7 @@ import {
   decodeLazilyWithId,
   type FindBelenios,
   findWrappedBallotId,
+  isStub,
   subjectsOf,
   type Transaction,
 } from '../../core/ledger/index.ts'
@@ -20,11 +21,11 @@ export function indexBlock(
   const ids: [index: number, id: Uint8Array][] = []
   const bodies: Transaction[] = []
   for (const [index, bytes] of transactions.entries()) {
-    const decoded = decodeLazilyWithId(bytes, findElection)
-    if (!decoded.ok) continue
-    bodies.push(decoded.value.transaction)
-    ids.push([index, decoded.value.hash])
-    const wrapped = findWrappedBallotId(decoded.value)
+    if (isStub(bytes)) continue
+    const decoded = unwrap(decodeLazilyWithId(bytes, findElection))
+    bodies.push(decoded.transaction)
+    ids.push([index, decoded.hash])
+    const wrapped = findWrappedBallotId(decoded)
     if (wrapped !== undefined) ids.push([index, wrapped])
   }
   const subjects = subjectsOf(bodies)

@@ -1,10 +1,13 @@
 /** Replaces the stored state by a later one that a state sync has fetched. */
+import { unwrap } from '../../core/base/index.ts'
 import {
   buildListRanges,
   buildNonListRanges,
   type Change,
   canEvictElectionLists,
+  decodeBlock,
   findElectionEntry,
+  listDisposedElections,
   listElectionBriefs,
   type State,
 } from '../../core/ledger/index.ts'
@@ -12,6 +15,7 @@ import type { CertifiedBlock } from '../../network/index.ts'
 import type { ChainStore, StateChange } from '../../storage/index.ts'
 import { markHistory, markRemoval } from './history.ts'
 import { indexBlock } from './indexed-block.ts'
+import { encodeKeptBlock } from './old-block.ts'
 
 export interface FetchedState {
   /** The state that `loadLiveState` has made of `image`. */
@@ -42,11 +46,10 @@ export async function installFetchedState(
     for await (const [key] of store.stateEntries(range)) changes.push(markRemoval(key))
   for (const change of image) changes.push(markHistory(change))
 
-  await store.installState(
-    { ...indexBlock(head), changes },
-    listElectionBriefs(state).length,
-    ended.difference(kept),
-  )
+  const disposed = new Set(listDisposedElections(state).map(({ index }) => index))
+  const missing = ended.difference(kept).difference(disposed)
+  const block = encodeKeptBlock(state, { ...head, block: unwrap(decodeBlock(head.block)) })
+  await store.installState({ ...indexBlock(block), changes }, listElectionBriefs(state).length, missing)
 }
 
 /** Returns the numbers of the elections whose lists no later block reads or changes. */

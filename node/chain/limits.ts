@@ -83,3 +83,6 @@ export const MIN_UNCACHED_ELECTIONS = 32
 /** How long the scrub of blocks works, and how long it then rests. It reads a gigabyte in about a minute. */
 export const SCRUB_SLICE_MS = 2
 export const SCRUB_PAUSE_MS = 100
+
+/** How long a validator waits before it executes a proposal again whose old ballots no peer has sent. */
+export const LACKING_RETRY_MS = 500

@@ -6,7 +6,8 @@
  * Clients' hosts take turns, and all requests for one election share its load. A request that waits too long
  * is refused as `busy`, but a load that has begun goes on, so the next request succeeds.
  *
- * Damaged lists are refused, so that the client asks another node. The node keeps running.
+ * Damaged lists, and those that a state sync has skipped, are refused, so that the client asks another node. The
+ * node keeps running.
  */
 import { assert, refuse } from '../../core/base/index.ts'
 import {
@@ -14,6 +15,7 @@ import {
   type ElectionState,
   electionRecord,
   estimateElectionListsMemory,
+  findElectionEntry,
   loadElectionLists,
   type State,
 } from '../../core/ledger/index.ts'
@@ -21,6 +23,7 @@ import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Clock } from '../system/time/clock.ts'
+import { LackingHistoryError } from './damaged-block.ts'
 import { LIST_WAIT_MS, MAX_LIST_WAITERS, SMALL_LIST_BYTES } from './limits.ts'
 import { ListCache } from './list-cache.ts'
 
@@ -32,8 +35,10 @@ export interface ListDamage {
 }
 
 export interface ListLoaderDependencies {
-  readonly store: Pick<ChainStore, 'stateEntries'>
+  readonly store: Pick<ChainStore, 'stateEntries' | 'missingHistory'>
   readonly clock: Clock
+  /** Whether the latest state has disposed of an election. Its lists may then be partly erased. */
+  readonly isDisposed: (uuid: string) => boolean
   /** Is called once for each damaged election. */
   readonly onDamage?: ((damage: ListDamage) => void) | undefined
 }
@@ -50,7 +55,6 @@ export class ListLoader {
   readonly #lanes = { small: new JobLanes(1), large: new JobLanes(1) }
   readonly #waiters = new Set<Waiter>()
   readonly #damaged = new Set<string>()
-  readonly #forgotten = new Set<string>()
   #isStopped = false
 
   constructor(dependencies: ListLoaderDependencies) {
@@ -60,9 +64,12 @@ export class ListLoader {
 
   /** Returns the lists of an election that `state` has evicted. Refuses with a `NetworkError`. */
   async loadEvictedElection(state: State, uuid: string, host: string): Promise<ElectionState> {
+    if (this.#dependencies.isDisposed(uuid)) throw createDisposedError(uuid)
     const cached = this.cache.get(uuid)
     if (cached !== undefined) return cached
     if (this.#damaged.has(uuid)) throw createDamagedElectionError()
+    if (this.#dependencies.store.missingHistory().lists.has(findElectionEntry(state, uuid)!.index))
+      throw new LackingHistoryError(`the roll and the board of ${uuid}`)
 
     // A host gets half as many slots as stay free, so that there is room for the next host.
     const hostWaiters = [...this.#waiters].filter((waiter) => waiter.host === host).length
@@ -88,9 +95,8 @@ export class ListLoader {
     })
   }
 
-  /** Drops an election's lists before they are erased. A load that is under way then shows no damage. */
+  /** Drops an election's lists before they are erased. */
   forget(uuid: string): void {
-    this.#forgotten.add(uuid)
     this.cache.delete(uuid)
   }
 
@@ -125,7 +131,7 @@ export class ListLoader {
         throw error
       },
     )
-    if (this.#forgotten.has(uuid)) throw new NetworkError('refused', 'the election is disposed of')
+    if (this.#dependencies.isDisposed(uuid)) throw createDisposedError(uuid)
     if (loaded.ok) {
       if (!this.#isStopped) this.cache.add(loaded.value)
       return loaded.value
@@ -145,6 +151,10 @@ function requireElectionRecord(state: State, uuid: string): ElectionRecord {
 
 function createBusyError(): NetworkError {
   return new NetworkError('refused', `${BUSY_LOADING} from its disk, try again later`)
+}
+
+function createDisposedError(uuid: string): NetworkError {
+  return new NetworkError('refused', `the registrars have disposed of the roll and the board of ${uuid}`)
 }
 
 function createDamagedElectionError(): NetworkError {

@@ -2,15 +2,16 @@
  * Reads final blocks from the disk for all parts of a running node, and checks each like a block from a peer:
  * its transactions must match its header, and a quorum must have signed it. A block that fails, is missing or
  * cannot be decoded is damaged. The node refuses it, tells the operator, and keeps running.
- * `../block-sync/block-mender.ts` fetches it again.
+ * `../block-sync/block-mender.ts` fetches it again. A cut block is sound, and a block in a gap is only refused.
  *
  * The newest blocks come from memory, so a commit and the peers that follow it pay nothing. A block that was
  * checked lately is only hashed, so that a crowd of light clients does not repeat the same signature checks.
  */
 import { createHash } from 'node:crypto'
-import { encodeCertificate } from '../../consensus/index.ts'
 import {
+  assert,
   type CodedError,
+  equalBytes,
   LruMap,
   ok,
   type Result,
@@ -19,11 +20,18 @@ import {
   toHex,
   unwrap,
 } from '../../core/base/index.ts'
-import { decodeHeaderOf } from '../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../network/index.ts'
+import {
+  decodeHeader,
+  decodeHeaderOf,
+  draftedAt,
+  encodeHeader,
+  findElectionEntry,
+  validatorsRoot,
+} from '../../core/ledger/index.ts'
+import { type CertifiedBlock, decodeLightBlock, type SentLightBlock } from '../../network/index.ts'
 import { type ChainStore, findGap, StorageError } from '../../storage/index.ts'
 import { sleep } from '../system/time/clock.ts'
-import { type ProvenBlock, verifyCertifiedBlock } from './block-import.ts'
+import { verifyCertifiedHeader, verifyOldBlock } from './block-import.ts'
 import type { CommonDependencies } from './chain.ts'
 import { catchDamagedBlock, DamagedBlockError, LackingHistoryError } from './damaged-block.ts'
 import {
@@ -34,13 +42,19 @@ import {
   SCRUB_PAUSE_MS,
   SCRUB_SLICE_MS,
 } from './limits.ts'
+import { encodeKeptBlock, type OldBlock } from './old-block.ts'
 import { ValidatorSets } from './validators/validator-sets.ts'
 
 export interface StoredBlocksDependencies extends Pick<CommonDependencies, 'chain' | 'clock' | 'logger'> {
-  readonly store: Pick<ChainStore, 'loadBlock' | 'replaceBlock' | 'scanBlocks' | 'missingHistory'>
+  readonly store: Pick<
+    ChainStore,
+    'loadBlock' | 'replaceBlock' | 'scanBlocks' | 'missingHistory' | 'installed' | 'loadHeader'
+  >
   /** Is called with the heights of all damaged blocks whenever they change. */
   readonly onChange?: ((heights: readonly number[]) => void) | undefined
 }
+
+type SignedHeader = Pick<SentLightBlock, 'header' | 'certificate'>
 
 /** Waits for a peer's share of the main thread (`Transport.takeTurn`). */
 export type TakeTurn = () => Promise<void> | undefined
@@ -139,6 +153,54 @@ export class StoredBlocks {
     throw new DamagedBlockError(height)
   }
 
+  /** Reads the encoded header of a final block. In a gap, only those at which the validators change can be there. */
+  async loadSignedHeader(height: number, takeTurn?: TakeTurn): Promise<SignedHeader> {
+    const { store } = this.#dependencies
+    const saved = findGap(store.missingHistory(), height) && (await store.loadHeader(height))
+    if (saved !== undefined) await takeTurn?.()
+    const signed = saved && this.decodeSetEnd(saved, height)
+    if (signed !== undefined) return signed
+
+    const found = await this.loadBlock(height, takeTurn)
+    assert(found !== undefined, 'a header is read at a height that the chain has reached')
+    return { header: encodeHeader(unwrap(decodeHeaderOf(found.block))), certificate: found.certificate }
+  }
+
+  /** Decodes a light block of this height. Undefined unless it is signed, and announces the state's next validators. */
+  decodeSetEnd(bytes: Uint8Array, height: number): SignedHeader | undefined {
+    const sent = decodeLightBlock(bytes)
+    const header = sent.ok ? decodeHeader(sent.value.header) : sent
+    if (!sent.ok || !header.ok || header.value.height !== height) return undefined
+
+    const options = {
+      networkId: this.#dependencies.chain.state().networkId,
+      validatorSets: this.#validatorSets,
+    }
+    const next = validatorsRoot(this.#validatorSets.at(height + 1).keys)
+    const isSigned = verifyCertifiedHeader(header.value, sent.value.certificate, options).ok
+    return isSigned && equalBytes(header.value.nextValidatorsRoot, next)
+      ? { header: sent.value.header, certificate: sent.value.certificate }
+      : undefined
+  }
+
+  /**
+   * Rejects with a {@link LackingHistoryError} if the indexes may lack a block from this height on. With a uuid, only
+   * the blocks about that election matter. Call it before the look-up, because a gap can close meanwhile.
+   */
+  async requireIndexed(from: number, uuid?: string): Promise<void> {
+    const { store, chain } = this.#dependencies
+    const gap = store.missingHistory().gaps.at(-1)
+    if (gap === undefined || gap.to < from) return
+
+    if (uuid !== undefined) {
+      const entry = findElectionEntry(chain.state(), uuid)
+      if (entry === undefined || entry.index >= store.installed().elections) return
+      const above = unwrap(decodeHeaderOf((await this.loadBlock(gap.to + 1))!.block))
+      if (above.time < draftedAt(entry.record)) return
+    }
+    throw new LackingHistoryError(`the blocks ${gap.from} to ${gap.to}`)
+  }
+
   /** Lists the heights of the blocks that are known to be damaged, in ascending order. */
   listDamagedHeights(): readonly number[] {
     return [...this.#damaged].sort((a, b) => a - b)
@@ -172,13 +234,13 @@ export class StoredBlocks {
    * Stores a block in place of a damaged one. It must have the id that {@link readExpectedBlockId} gives, because former
    * validators can certify another block for an old height.
    */
-  async replaceDamagedBlock({ height, bytes, certificate }: ProvenBlock): Promise<void> {
+  async replaceDamagedBlock(mended: OldBlock): Promise<void> {
     const { store, chain, logger } = this.#dependencies
-    const certified = { block: bytes, certificate: encodeCertificate(certificate) }
-    await store.replaceBlock(height, certified)
+    const { header } = mended.block
+    const { height } = header
+    await store.replaceBlock(height, encodeKeptBlock(chain.state(), mended))
 
-    if (height === chain.height())
-      chain.setCertifiedHeader({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
+    if (height === chain.height()) chain.setCertifiedHeader({ header, certificate: mended.certificate })
     this.#damaged.delete(height)
     this.#lastMended = height
     await catchDamagedBlock(this.loadBlock(height - 1))
@@ -204,7 +266,7 @@ export class StoredBlocks {
     if (isChecked()) return ok(stored)
 
     const { networkId } = chain.state()
-    const proven = verifyCertifiedBlock(stored, { networkId, validatorSets: this.#validatorSets })
+    const proven = verifyOldBlock(stored, { networkId, validatorSets: this.#validatorSets })
     if (!proven.ok) return proven
     if (proven.value.height !== height) return refuse('damaged', `it has height ${proven.value.height}`)
     this.#checked.set(String(height), hash)

@@ -46,7 +46,9 @@ import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '
 import type { WriteAheadLog } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
+import { catchLackingHistory } from '../chain/damaged-block.ts'
 import { createDivergenceError } from '../chain/divergence.ts'
+import { LACKING_RETRY_MS } from '../chain/limits.ts'
 import { blockIdOfInput } from '../chain/validators/consensus-message.ts'
 import type { OwnSeat } from '../chain/validators/validator-sets.ts'
 import { decodeWalRecord, encodeWalRecord, hasVotingBar, IN_STORE } from '../chain/validators/wal-record.ts'
@@ -54,6 +56,7 @@ import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { NodeError } from '../system/error.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'
 import type { Timer } from '../system/time/clock.ts'
+import { sleep } from '../system/time/clock.ts'
 import type { BlockTimes } from './block-times.ts'
 import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { type PendingEffect, PendingEffects } from './pending-effects.ts'
@@ -384,7 +387,11 @@ export class HeightRun {
     await times.waitForBlockTime(block, isExempt, this.#ended.signal)
     if (this.isOver || this.#isFinal()) return
 
-    const executed = await chain.executeBlock(block)
+    const executed = await catchLackingHistory(chain.executeBlock(block))
+    if (executed === undefined) {
+      await sleep(this.#dependencies.clock, LACKING_RETRY_MS, this.#ended.signal)
+      return this.#checkBlock(id)
+    }
     if (this.isOver || this.#isFinal()) return
     if (!executed.ok) {
       const { code, detail } = executed.error
@@ -400,7 +407,8 @@ export class HeightRun {
     let executed = chain.findExecutedBlock(certificate.blockId)
     if (executed === undefined) {
       if (block === undefined) return sync.requestMissingBlock(this.height)
-      const outcome = await chain.executeBlock(block)
+      const outcome = await catchLackingHistory(chain.executeBlock(block))
+      if (outcome === undefined) return sync.requestMissingBlock(this.height)
       if (!outcome.ok) {
         if (this.#isFinal()) return
         throw createDivergenceError(this.height, outcome.error.code)

@@ -63,6 +63,10 @@ export const UNREAD: MempoolOutcome = {
   code: 'busy',
   detail: 'not read, because many before it were malformed',
 }
+const BOARD_UNKNOWN: MempoolOutcome = {
+  code: 'busy',
+  detail: 'the election has ended, and this node has not fetched its board yet',
+}
 export const RATE_LIMITED: MempoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
 /** Waits until the offered transactions are verified, and returns their outcomes in order. */
@@ -77,8 +81,10 @@ export async function awaitMempoolOutcomes(
   const outcomes = prechecks.map(mempoolOutcomeOfPrecheck)
   for (let i = 0; i < outcomes.length; i++) {
     const { code, detail, unlessFinal } = outcomes[i]!
-    if (unlessFinal !== undefined)
-      outcomes[i] = (await chain.isTransactionFinal(unlessFinal)) ? ON_BOARD : { code, detail }
+    if (unlessFinal === undefined) continue
+    const isFinal = await chain.isTransactionFinal(unlessFinal)
+    if (isFinal === undefined) outcomes[i] = BOARD_UNKNOWN
+    else outcomes[i] = isFinal ? ON_BOARD : { code, detail }
   }
   return outcomes
 }

@@ -139,7 +139,7 @@ async function isReplay(
   // an old part through a node that runs an older release. The ledger then discards the trustee's parts, so
   // the trustee must send them again.
   if (kind === 'mixingPart' && from === undefined) return false
-  return chain.isTransactionFinal(hash)
+  return (await chain.isTransactionFinal(hash)) === true
 }
 
 async function verifyBallots(

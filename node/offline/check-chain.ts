@@ -1,6 +1,6 @@
 /**
  * Checks whether a database holds a complete finalised chain for this network:
- * - No height is missing, and each block refers to its parent.
+ * - No height is missing, apart from the gaps that a state sync has left, and each block refers to its parent.
  * - A quorum signed each block, and the indexes have its transactions.
  * - The stored state matches the last block's state root.
  *
@@ -17,31 +17,26 @@ import {
   beleniosElection,
   blockId,
   decodeBlock,
-  decodeLazilyWithId,
-  decodeWholeBlock,
   type Genesis,
   genesisAt,
   genesisState,
+  isCutBlock,
+  isElectionDisposed,
   listElectionBriefs,
-  listWrappedBallotIds,
   loadElectionLists,
   loadLiveState,
+  matchesCutRoot,
   type StartCacheItem,
   type State,
   setEnds,
   stateRoot,
-  subjectsOf,
   validatorKeysOf,
   validatorsRoot,
-  type WholeBlock,
 } from '../../core/ledger/index.ts'
-import type { ChainStore, FinalisedHeight, MigrationProgress } from '../../storage/index.ts'
-import {
-  type BlockImportOptions,
-  verifyCertifiedBlock,
-  verifyCertifiedHeader,
-} from '../chain/block-import.ts'
-import { matchesTransactionsRoot } from '../chain/chain.ts'
+import type { CertifiedBlock } from '../../network/index.ts'
+import { type ChainStore, findGap, type IndexedBlock, type MigrationProgress } from '../../storage/index.ts'
+import { type BlockImportOptions, verifyCertifiedHeader, verifyOldBlock } from '../chain/block-import.ts'
+import { indexBlock } from '../chain/indexed-block.ts'
 import { NodeError } from '../system/error.ts'
 import { MAX_REPORTED_ERRORS } from './limits.ts'
 import type { ComparedHistory } from './verified-history.ts'
@@ -117,17 +112,24 @@ export async function checkStoredChain(
   /** The id of the previous block, or undefined if that block was not read. */
   let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
   for (let current = from; current <= height; current++) {
-    const stored = await tryCheck(() => loadWholeBlock(store, current, loaded))
+    const gap = findGap(store.missingHistory(), current)
+    current = gap?.to ?? current
+    const stored = gap ? undefined : await tryCheck(() => loadIndexedBlock(store, current, loaded))
     if (stored !== undefined) {
       const { header } = stored.block
       if (header.height !== current || (parent !== undefined && !equalBytes(header.parent, parent)))
         report(`block ${current} does not follow block ${current - 1}`)
       // Without the validator sets there is no check of signatures. That fault is reported above.
-      if (sets !== undefined && !verifyCertifiedHeader(header, stored.certificate, sets.rules).ok)
+      if (sets !== undefined && !verifyCertifiedHeader(header, stored.indexed.certificate, sets.rules).ok)
         report(`no quorum signed block ${current} as it is stored`)
-      if (isIndexed?.({ height: current, ...listIndexedIds(stored.block) }) === false)
+      const indexed = { ...stored.indexed, height: current }
+      // A crash during an erasure leaves the entries of cut transactions in the index.
+      if (
+        isIndexed?.(indexed) === false &&
+        !(isCutBlock(stored.block) && (await tryCheck(() => hasAllIds(store, indexed))))
+      )
         report(`the index does not have the transactions of block ${current}`)
-      await checkSubjectIndex(store, stored.block, current, tryCheck, report)
+      await checkSubjectIndex(store, indexed, tryCheck, report)
     }
     parent = stored && blockId(stored.block.header)
     onHeight?.(current, height)
@@ -140,8 +142,9 @@ export async function checkStoredChain(
 
 /** Checks the lists of ended elections one after the other, so that only one is in memory. */
 async function checkEndedElectionLists(store: ChainStore, state: State, tryCheck: TryCheck): Promise<void> {
-  for (const { uuid } of listElectionBriefs(state)) {
-    if (!areElectionListsEvicted(state, uuid)) continue
+  for (const [index, { uuid }] of listElectionBriefs(state).entries()) {
+    if (!areElectionListsEvicted(state, uuid) || isElectionDisposed(state, uuid)) continue
+    if (store.missingHistory().lists.has(index)) continue
     await tryCheck(async () => {
       const lists = await loadElectionLists(state, uuid, (range) => store.stateEntries(range))
       if (!lists.ok) throw createDatabaseDamageError(`the stored state: ${lists.error.detail}`)
@@ -149,48 +152,43 @@ async function checkEndedElectionLists(store: ChainStore, state: State, tryCheck
   }
 }
 
-async function loadCheckedBlock(store: ChainStore, height: number): Promise<Block> {
+/** Loads a block whose transactions match its header. It may be cut. */
+async function loadCheckedBlock(
+  store: ChainStore,
+  height: number,
+): Promise<{ readonly block: Block; readonly stored: CertifiedBlock }> {
   const stored = await store.loadBlock(height)
   const block = stored && decodeBlock(stored.block)
-  if (!block?.ok || !matchesTransactionsRoot(block.value))
+  if (stored === undefined || !block?.ok || !matchesCutRoot(block.value))
     throw createDatabaseDamageError(`block ${height} cannot be read`)
-  return block.value
+  return { block: block.value, stored }
 }
 
-interface StoredBlock {
-  readonly block: WholeBlock
-  readonly certificate: Uint8Array
-}
-
-/** Loads a block whose transactions match its header. With a state, the ids of its ballots cost less. */
-async function loadWholeBlock(
+/** Loads a block, and the entries that the indexes must have. With a state, the ids of its ballots cost less. */
+async function loadIndexedBlock(
   store: ChainStore,
   height: number,
   state: State | undefined,
-): Promise<StoredBlock> {
-  const stored = await store.loadBlock(height)
-  const block =
-    stored &&
-    decodeWholeBlock(stored.block, (uuid) => state && beleniosElection(state, uuid), decodeLazilyWithId)
-  if (stored === undefined || !block?.ok) throw createDatabaseDamageError(`block ${height} cannot be read`)
-  return { block: block.value, certificate: stored.certificate }
+): Promise<{ readonly block: Block; readonly indexed: IndexedBlock }> {
+  const { block, stored } = await loadCheckedBlock(store, height)
+  return { block, indexed: indexBlock(stored, (uuid) => state && beleniosElection(state, uuid)) }
 }
 
-function listIndexedIds({ transactions }: WholeBlock): Pick<FinalisedHeight, 'transactionIds' | 'otherIds'> {
-  return {
-    transactionIds: transactions.map(({ hash }) => hash),
-    otherIds: listWrappedBallotIds(transactions),
+async function hasAllIds(store: ChainStore, { height, otherIds = [] }: IndexedBlock): Promise<boolean> {
+  for (const [index, id] of otherIds) {
+    const found = await store.findTransactionLocations(id)
+    if (!found.some((one) => one.height === height && one.index === index)) return false
   }
+  return true
 }
 
 async function checkSubjectIndex(
   store: ChainStore,
-  { transactions }: WholeBlock,
-  height: number,
+  { height, subjects }: IndexedBlock,
   tryCheck: TryCheck,
   report: ReportFault,
 ): Promise<void> {
-  for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
+  for (const subject of subjects)
     await tryCheck(async () => {
       if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
         report(`the index of elections does not have block ${height}`)
@@ -213,7 +211,7 @@ export async function loadCheckedState(
   if (!state.ok) throw createDatabaseDamageError(`the stored state: ${state.error.detail}`)
 
   const height = store.height()
-  const header = height === 0 ? undefined : (await loadCheckedBlock(store, height)).header
+  const header = height === 0 ? undefined : (await loadCheckedBlock(store, height)).block.header
   if (
     state.value.head.height !== height ||
     !equalBytes(state.value.head.id, header ? blockId(header) : networkId)
@@ -242,7 +240,7 @@ export interface StoredSets {
 /**
  * Loads the validator sets from the stored state. The state is not trusted, so the sets are checked against
  * the blocks: the last block that each set signed must have a valid certificate and must announce the next
- * set. Returns undefined if the check fails.
+ * set, unless that block lies in a gap. Returns undefined if the check fails.
  */
 async function loadVerifiedValidatorSets(
   store: ChainStore,
@@ -262,10 +260,10 @@ async function loadVerifiedValidatorSets(
   }
 
   for (const height of setEnds(amended, 1, store.height(), amendments.value.length)) {
+    if (findGap(store.missingHistory(), height) !== undefined) continue
     const stored = await store.loadBlock(height)
     const block = stored && decodeBlock(stored.block)
-    if (stored === undefined || block?.ok !== true || !verifyCertifiedBlock(stored, rules).ok)
-      return undefined
+    if (stored === undefined || block?.ok !== true || !verifyOldBlock(stored, rules).ok) return undefined
     const announced = validatorsRoot(validatorKeysOf(genesisOf(height + 1)))
     if (!equalBytes(block.value.header.nextValidatorsRoot, announced)) return undefined
   }

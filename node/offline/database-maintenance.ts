@@ -131,7 +131,7 @@ async function estimateDatabaseGrowth(
 
   // Find the first block within the last GROWTH_DAYS days. Binary search works because block times increase
   // with the height.
-  let [low, high] = [1, height]
+  let [low, high] = [(store.missingHistory().gaps.at(-1)?.to ?? 0) + 1, height]
   while (low < high) {
     const middle = Math.floor((low + high) / 2)
     if ((await loadBlockTime(store, middle)) < lastTime - GROWTH_DAYS * DAY_MS) low = middle + 1

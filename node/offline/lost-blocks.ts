@@ -4,14 +4,23 @@
  */
 import { mkdtempDisposable } from 'node:fs/promises'
 import { join } from 'node:path'
-import { assert, equalBytes } from '../../core/base/index.ts'
+import { assert, equalBytes, unwrap } from '../../core/base/index.ts'
+import {
+  blockId,
+  countDisposals,
+  decodeBlock,
+  decodeHeaderOf,
+  isCutBlock,
+  loadLiveState,
+} from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
-import { type ChainStore, openChainDatabase } from '../../storage/index.ts'
-import { verifyCertifiedBlock } from '../chain/block-import.ts'
+import { type ChainStore, findGap, openChainDatabase } from '../../storage/index.ts'
+import { verifyOldBlock } from '../chain/block-import.ts'
 import { openMigratedStore } from '../chain/migration.ts'
+import { encodeKeptBlock } from '../chain/old-block.ts'
 import { dataPaths } from '../home/home.ts'
 import { rethrowAsNodeError } from '../system/process/lifetime.ts'
-import { findDamageMessage, type OnHeight } from './check-chain.ts'
+import { describeDamageOrRethrow, findDamageMessage, type OnHeight } from './check-chain.ts'
 import type { CheckedDatabase } from './check-data.ts'
 import { checkHome } from './check-home.ts'
 import { loadBackupManifest } from './manifest.ts'
@@ -45,10 +54,17 @@ export async function restoreBlocksFromBackup({
   cleanup.defer(chain.close)
   if (trust === undefined || chain.store === undefined || chain.count === 0) return []
 
+  // The state says what must not come back. If it is damaged, the blocks alone do not help.
+  const homeStore = chain.store
+  const state = await loadLiveState(trust.genesis, trust.networkId, (range) =>
+    homeStore.stateEntries(range),
+  ).catch((error: unknown) => void describeDamageOrRethrow(error))
+  if (!state?.ok) return []
+
   const draft = cleanup.use(await mkdtempDisposable(join(dataPaths(home).data, 'unpacked-')))
   const { chain: saved } = await copyAndVerifyBackup(manifest, draft.path, { backup, onHeight })
   cleanup.defer(saved.close)
-  const heights = await findRestorableHeights(chain.store, saved)
+  const heights = await findRestorableHeights(homeStore, saved, countDisposals(state.value) > 0)
   if (heights.length === 0 || !(await agrees(heights))) return []
 
   // The checked store may be a copy.
@@ -56,7 +72,13 @@ export async function restoreBlocksFromBackup({
   const database = await openChainDatabase(dataPaths(home).database).catch(rethrowAsNodeError)
   cleanup.defer(database.close)
   const store = await openMigratedStore(database, trust.networkId, onHeight).catch(rethrowAsNodeError)
-  for (const height of heights) await store.replaceBlock(height, await loadBackupBlock(saved.store, height))
+  for (const height of heights) {
+    const { block, certificate } = await loadBackupBlock(saved.store, height)
+    await store.replaceBlock(
+      height,
+      encodeKeptBlock(state.value, { block: unwrap(decodeBlock(block)), certificate }),
+    )
+  }
   return heights
 }
 
@@ -64,28 +86,35 @@ export async function restoreBlocksFromBackup({
 async function findRestorableHeights(
   homeStore: ChainStore,
   { store, sets }: CheckedDatabase,
+  mayBeCut: boolean,
 ): Promise<readonly number[]> {
   if (store === undefined || sets === undefined) return []
 
   const lost: number[] = []
   let shared = 0
   for (let height = 1; height <= Math.min(homeStore.height(), store.height()); height++) {
+    if ([homeStore, store].some((one) => findGap(one.missingHistory(), height))) continue
     const saved = await loadBackupBlock(store, height)
     const stored = await loadBlockUnlessDamaged(homeStore, height)
-    const isSame = stored !== undefined && equalBytes(stored.block, saved.block)
+    // Two copies of a block can be cut differently.
+    const header = stored && decodeHeaderOf(stored.block)
+    const isSame =
+      header?.ok === true && equalBytes(blockId(header.value), blockId(unwrap(decodeHeaderOf(saved.block))))
     if (isSame) shared++
-    if (isSame && equalBytes(stored.certificate, saved.certificate)) continue
+    if (stored && equalBytes(stored.block, saved.block) && equalBytes(stored.certificate, saved.certificate))
+      continue
 
-    const proven = stored && verifyCertifiedBlock(stored, sets.rules)
-    if (!proven?.ok || proven.value.height !== height) lost.push(height)
-    else if (!isSame) return []
+    const proven = stored && verifyOldBlock(stored, sets.rules)
+    const isSound = proven?.ok === true && proven.value.height === height
+    if (isSound && !isSame) return []
+    if (!isSound && (mayBeCut || !isCutBlock(unwrap(decodeBlock(saved.block))))) lost.push(height)
   }
   return shared === 0 ? [] : lost
 }
 
 async function loadBackupBlock(store: ChainStore | undefined, height: number): Promise<CertifiedBlock> {
   const block = await store?.loadBlock(height)
-  assert(block !== undefined, 'a checked backup has every block')
+  assert(block !== undefined, 'a checked backup has every block outside its gaps')
   return block
 }
 

@@ -16,7 +16,7 @@ import {
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import { type ChainStore, findGap } from '../../storage/index.ts'
 import { QUERY_OTHERS_MS } from '../safety/limits.ts'
 
 /** A node that has shown a certified head. `validators` has the names of those of the next block. */
@@ -71,7 +71,7 @@ async function fetchAndCompareHead(
   { reader }: ClientConnection,
   address: string,
   store: ChainStore | undefined,
-): Promise<RespondingNode> {
+): Promise<OtherNode> {
   const { height, time, amendments } = await wrapReader(reader).governance()
   const validators = amendedAt(reader.trust.genesis, amendments, height + 1).validators.map(
     ({ name }) => name,
@@ -79,6 +79,8 @@ async function fetchAndCompareHead(
   const answer = { address, height, time, validators }
 
   const shared = Math.min(height, store?.height() ?? 0)
+  // A head that this home cannot compare says nothing.
+  if (store !== undefined && findGap(store.missingHistory(), shared)) return { address, is: 'silent' }
   const ownBlock = await store?.loadBlock(shared)
   if (ownBlock === undefined) return { ...answer, is: 'same-chain' }
 

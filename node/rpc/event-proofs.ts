@@ -31,7 +31,7 @@ import { encodeWithCertifiedHead, requireWellFormed } from './election-queries.t
 export interface EventProofSource {
   readonly chain: Pick<Chain, 'state' | 'head'> & { onCommit(listener: () => void): void }
   readonly store: Pick<ChainStore, 'findHeightsBySubject' | 'findTransactionLocations'>
-  readonly blocks: Pick<StoredBlocks, 'loadBlock'>
+  readonly blocks: Pick<StoredBlocks, 'loadBlock' | 'requireIndexed'>
 }
 
 export function serveEventProofs(
@@ -86,9 +86,10 @@ export function serveEventProofs(
 }
 
 /** Returns heights among which is that of an ended count's last transaction. */
-async function loadCountHeights({ chain, store }: EventProofSource, uuid: string): Promise<number[]> {
+async function loadCountHeights({ chain, store, blocks }: EventProofSource, uuid: string): Promise<number[]> {
   const record = electionRecord(chain.state(), uuid)
   if (!record?.decryptions.length || !hasEnded(record)) return []
+  await blocks.requireIndexed(1, uuid)
 
   const heights: number[] = []
   // A large count ends with a piece of its votes, which the index of acts lacks.

@@ -28,7 +28,7 @@ import type { BlockSync } from '../block-sync/block-sync.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from '../block-sync/limits.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { catchDamagedBlock } from '../chain/damaged-block.ts'
+import { catchDamagedBlock, catchLackingHistory, LackingHistoryError } from '../chain/damaged-block.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
@@ -111,7 +111,7 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
 
 /** Serves blocks and transactions, and accepts submitted transactions. */
 function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
-  const { transport, store, blocks, ballots, consensus } = dependencies
+  const { transport, blocks, ballots, consensus } = dependencies
 
   transport.handle('blocks', async function* (peer, request, signal) {
     const { from, count } = requireWellFormed(decodeBlocksRequest(request))
@@ -133,17 +133,26 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
   })
 
   transport.handle('transactions', async function* (_from, request, signal) {
+    // The refusal comes last, so that the peer gets all transactions that this node has.
+    let refusal: LackingHistoryError | undefined
+    const noteRefusal = (error: unknown): undefined => {
+      if (!(error instanceof LackingHistoryError)) throw error
+      refusal = error
+    }
     for (const id of iterateRequestedIds(request, signal)) {
-      const found = consensus.findPendingTransaction(toHex(id))?.bytes ?? (await ballots.loadTransaction(id))
+      const found =
+        consensus.findPendingTransaction(toHex(id))?.bytes ??
+        (await ballots.loadTransaction(id).catch(noteRefusal))
       if (found !== undefined) yield found
     }
+    if (refusal !== undefined) throw refusal
   })
 
   transport.handle('offered', async function* (_from, request, signal) {
     yield* streamTransactionBatches(iterateRequestedIds(request, signal), async (id) => {
       const waiting = consensus.findPendingTransaction(toHex(id))
       if (waiting !== undefined) return waiting
-      const bytes = await ballots.loadTransaction(id)
+      const bytes = await catchLackingHistory(ballots.loadTransaction(id))
       return bytes && { bytes }
     })
   })
@@ -169,7 +178,7 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
 
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = requireWellFormed(decodeActsRequest(request))
-    yield encodeHeights(await loadSubjectHeights(store, uuid, from))
+    yield encodeHeights(await loadSubjectHeights(dependencies, uuid, from))
   })
 }
 
@@ -178,11 +187,12 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
  * which may be an election, for example.
  */
 async function loadSubjectHeights(
-  store: RpcDependencies['store'],
+  { store, blocks }: RpcDependencies,
   subject: string,
   from: number,
 ): Promise<readonly number[]> {
   const idPrefix = parseIdPrefixQuery(subject)
+  await blocks.requireIndexed(from, idPrefix === undefined ? subject : undefined)
   if (idPrefix === undefined) return store.findHeightsBySubject(subjectOf(subject), from, MAX_ACT_HEIGHTS)
 
   const heights = await store.findHeightsByIdPrefix(idPrefix, MAX_ACT_HEIGHTS)

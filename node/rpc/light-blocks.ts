@@ -4,8 +4,7 @@
  * for comes last. The state records the height at which each set ends, so the node reads only the blocks that
  * it sends.
  */
-import { assert } from '../../core/base/index.ts'
-import { decodeHeaderOf, encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
+import { encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
 import type { LightRequest, SentLightBlock } from '../../network/index.ts'
 import { encodeLightBlock, MAX_LIGHT_BLOCKS, NetworkError } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -13,7 +12,7 @@ import type { StoredBlocks, TakeTurn } from '../chain/stored-blocks.ts'
 
 interface LightBlockSource {
   readonly chain: Pick<Chain, 'state' | 'head'>
-  readonly blocks: Pick<StoredBlocks, 'loadBlock'>
+  readonly blocks: Pick<StoredBlocks, 'loadSignedHeader'>
   readonly takeTurn?: TakeTurn
 }
 
@@ -42,21 +41,9 @@ export async function loadLightBlock(height: number, source: LightBlockSource): 
   const signed =
     height === head?.header.height
       ? { header: encodeHeader(head.header), certificate: head.certificate }
-      : await loadSignedHeader(height, source)
+      : await source.blocks.loadSignedHeader(height, source.takeTurn)
 
   const isLastOfSet = setEnds(state, height, height, 1).length > 0
   const nextValidators = isLastOfSet ? validatorsAt(state, height + 1) : []
   return { ...signed, validators: validatorsAt(state, height), nextValidators }
-}
-
-async function loadSignedHeader(
-  height: number,
-  { blocks, takeTurn }: LightBlockSource,
-): Promise<Pick<SentLightBlock, 'header' | 'certificate'>> {
-  const found = await blocks.loadBlock(height, takeTurn)
-  assert(found !== undefined, 'a chain has every block up to its head')
-
-  const header = decodeHeaderOf(found.block)
-  assert(header.ok, 'a stored block has a header')
-  return { header: encodeHeader(header.value), certificate: found.certificate }
 }

@@ -79,6 +79,7 @@ export function factRows(
     ['release', report.release],
     ['protocol', protocolText(report.protocol, wording)],
     wording.isForPerson ? ['proofs', `verified: ${proofs}`] : ['proofs verified', proofs],
+    ...(report.history ? [['history', historyLine(report.history)] as const] : []),
     ['peer id', report.peerId],
     ['addresses', wording.isForPerson ? withoutPeerIds(addresses) : addresses],
     ...(webServer ? [['web server', oneLine(describeConfinement(webServer))] as const] : []),
@@ -223,6 +224,17 @@ function proofsLine({ proofsVerifiedTo, height, installedHeight }: StatusReport)
   return left <= 0
     ? `all${since}, by this node`
     : `up to height ${proofsVerifiedTo}${since && `,${since}`}; those of ${left} more certified blocks are being verified`
+}
+
+function historyLine(history: NonNullable<StatusReport['history']>): string {
+  const { missingBlocks, missingTo, missingElections } = history
+  const missing = [
+    ...(missingBlocks > 0 ? [`${count(missingBlocks, 'block')} up to height ${missingTo}`] : []),
+    ...(missingElections > 0 ? [`the rolls and boards of ${count(missingElections, 'ended election')}`] : []),
+  ]
+  return missing.length === 0
+    ? 'complete'
+    : `cannot serve ${missing.join(' and ')} yet; keep older machines and backups until it is complete`
 }
 
 export function electionsLine({ statuses }: StatusReport): string {

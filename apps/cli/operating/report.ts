@@ -74,6 +74,15 @@ const REPORT = z.looseObject({
       contradiction: partOf({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }),
     }),
   ),
+  history: partOf(
+    fields<NonNullable<StatusReport['history']>>(
+      NUMBER,
+
+      'missingBlocks',
+      'missingTo',
+      'missingElections',
+    ),
+  ),
   quorum: NUMBER,
   tolerance: z.looseObject({
     text: TEXT,

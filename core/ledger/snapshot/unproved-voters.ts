@@ -25,3 +25,8 @@ export function* iterateUnprovedVoters(
       yield { id: copyListValueAt(ballots, position), credential: rollEntryAt(roll, rollIndex).credential }
   }
 }
+
+/** Yields the ids of all ballots on a board, in its order. */
+export function* iterateBoardIds({ ballots }: ElectionState): Generator<Uint8Array> {
+  for (let position = 0; position < ballots.length; position++) yield copyListValueAt(ballots, position)
+}

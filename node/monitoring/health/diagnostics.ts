@@ -29,6 +29,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { DialFailure, Peer, Transport } from '../../../network/index.ts'
 import type { WriteAheadLog } from '../../../storage/index.ts'
+import type { Backfill, HistoryReport } from '../../backfill/backfill.ts'
 import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { Chain } from '../../chain/chain.ts'
 import type { ProtocolStatus, UpgradeWatch } from '../../chain/protocol-upgrade.ts'
@@ -157,6 +158,8 @@ export interface Diagnostics {
   readonly proofsVerifiedTo: number
   /** The height of the last state that this node has fetched. It has not executed all blocks up to there. */
   readonly installedHeight?: number
+  /** Set if the node has joined by state sync: the history that it still lacks. */
+  readonly history?: HistoryReport
   /** The state of consensus on the next block. Absent while the node catches up. */
   readonly consensus?: HeightReport
   /** How consensus on the last block went. */
@@ -206,6 +209,7 @@ interface Sources extends VitalsSources {
   readonly consensus: ConsensusReactor
   readonly wal: Pick<WriteAheadLog, 'height'>
   readonly sync: BlockSync
+  readonly backfill: Pick<Backfill, 'report'>
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
   readonly heights: PastHeights
@@ -287,6 +291,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     isResting: vitals.isResting,
     proofsVerifiedTo: chain.proofsVerifiedTo(),
     installedHeight: chain.installedHeight() || undefined,
+    history: sources.backfill.report(),
     consensus: heightReport,
     lastHeight: heights.last(),
     checks: runHealthChecks(vitals),

@@ -218,6 +218,14 @@ const READINGS: Readonly<Record<string, Reading>> = {
       'height for long.',
     ({ report }) => report.proofsVerifiedTo,
   ),
+  sync_missing_blocks: defineUnlabelledGauge(
+    'Old blocks that a state sync has left to fetch. Bad: above 0 and not falling.',
+    ({ report }) => report.history?.missingBlocks ?? 0,
+  ),
+  sync_missing_elections: defineUnlabelledGauge(
+    'Ended elections whose rolls and boards are left to fetch.',
+    ({ report }) => report.history?.missingElections ?? 0,
+  ),
 
   health_check: {
     help:

@@ -382,7 +382,7 @@ function serveEvents(transport: Transport, view: () => PeerView, lies: PeerLies)
         onCommit = listener
       },
     },
-    blocks: { loadBlock: async (height) => view().certified[height - 1] },
+    blocks: { loadBlock: async (height) => view().certified[height - 1], requireIndexed: async () => {} },
     store: {
       // The handler looks through these blocks by itself.
       findHeightsBySubject: async (_, from, limit) =>

@@ -1,14 +1,11 @@
 /** The checked reads of stored blocks, at their limits. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
 import { encodeBlock } from '../../../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
-import { verifyCertifiedBlock } from '../../../../node/chain/block-import.ts'
 import type { Chain } from '../../../../node/chain/chain.ts'
 import { MAX_DAMAGED_BLOCKS } from '../../../../node/chain/limits.ts'
 import { StoredBlocks } from '../../../../node/chain/stored-blocks.ts'
-import { ValidatorSets } from '../../../../node/chain/validators/validator-sets.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { systemClock } from '../../../../node/system/index.ts'
 import { viewOf } from '../../../support/client/certified-peers.ts'
@@ -24,18 +21,19 @@ describe('the checked reads of stored blocks', () => {
     const store = {
       loadBlock: async (at: number) => disk.get(at),
       missingHistory: () => ({ gaps: [], lists: new Set<number>() }),
-    scanBlocks: async function* () {},
+      installed: () => ({ height: 0, elections: 0 }),
+      loadHeader: async () => undefined,
+      scanBlocks: async function* () {},
       replaceBlock: async (at: number, block: CertifiedBlock) => void disk.set(at, block),
     }
     const chain = { state: () => made.state, height: () => height, onCommit: () => {} } as unknown as Chain
     const blocks = new StoredBlocks({ store, chain, logger: SILENT, clock: systemClock })
-    const rules = { networkId: made.networkId, validatorSets: new ValidatorSets(chain) }
 
     await assert.rejects(blocks.loadBlock(1))
     for (let steps = 0; steps < 2 * height && blocks.listDamagedHeights().length > 0; steps++) {
       const top = blocks.listDamagedHeights().at(-1)!
       if ((await blocks.readExpectedBlockId(top)) !== undefined)
-        await blocks.replaceDamagedBlock(unwrap(verifyCertifiedBlock(sound[top - 1]!, rules)))
+        await blocks.replaceDamagedBlock({ ...sound[top - 1]!, block: made.blocks[top - 1]! })
     }
     assert.equal(disk.size, height)
   })
@@ -53,6 +51,7 @@ describe('the checked reads of stored blocks', () => {
         loadBlock,
         findTransactionLocations: async () => [{ height: 1, index: 0 }],
         findHeightsBySubject: async () => [],
+        missingHistory: () => ({ gaps: [], lists: new Set<number>() }),
       },
       { loadBlock },
     )

@@ -25,7 +25,7 @@ describe('the proof of the end of a count', () => {
       },
       {
         chain: { state: () => chain.state, head: () => undefined, onCommit: () => {} },
-        blocks: { loadBlock },
+        blocks: { loadBlock, requireIndexed: async () => {} },
         store: {
           findHeightsBySubject: async () => [certified.length],
           findTransactionLocations: async () => [],

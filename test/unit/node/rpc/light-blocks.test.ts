@@ -43,9 +43,9 @@ describe("a node's response to a light client", () => {
     const on = await aLongChain()
     const read: number[] = []
     const blocks = {
-      loadBlock: (height: number) => {
+      loadSignedHeader: (height: number) => {
         read.push(height)
-        return on.blocks.loadBlock(height)
+        return on.blocks.loadSignedHeader(height)
       },
     }
     const count = async (request: LightRequest): Promise<void> => {

@@ -109,7 +109,7 @@ export interface CertifiedGenesis extends api.ReadAt {
 
 /** A block that a quorum certified. */
 export interface FinalisedBlock extends api.ReadAt {
-  /** Encoded transactions. */
+  /** Encoded transactions. An entry for which `isStub` is true stands for one that the peers have erased. */
   readonly transactions: readonly Uint8Array[]
 }
 

@@ -104,7 +104,10 @@ export interface Head extends ReadAt {
 export interface FinalTransaction {
   /** The id of the transaction, in hexadecimal. */
   readonly id: string
-  /** The kind of the transaction, such as `ballot`. */
+  /**
+   * The kind of the transaction, such as `ballot`. `erased` stands for one that no peer that was asked has sent,
+   * as after a disposal. It has no id, and its bytes are a stub or empty.
+   */
   readonly kind: string
   /** The uuids of the elections that it names. */
   readonly elections: readonly string[]

@@ -5,6 +5,7 @@ import { ballotId, tracker } from '../../core/election/index.ts'
 import {
   computeWrappedTransactionId,
   decodeTransaction,
+  isStub,
   type Transaction,
   type TransactionKind,
   transactionId,
@@ -28,7 +29,9 @@ export async function readBlockTransactions(
 /** Describes a transaction of a verified block. */
 export function describeTransaction(
   bytes: Uint8Array,
-): FinalTransaction & { readonly kind: TransactionKind } {
+): FinalTransaction & { readonly kind: TransactionKind | 'erased' } {
+  if (isStub(bytes)) return { id: '', kind: 'erased', elections: [], bytes: toBase64(bytes) }
+
   const transaction = unwrap(decodeTransaction(bytes))
   const ballot = transaction.kind === 'ballot' ? ballotId(transaction.ballot) : undefined
   return {

@@ -2,9 +2,12 @@
  * Reads finalised blocks, for clients that follow the chain without keeping its state. The client cannot
  * verify that a peer has sent the newest block. It can verify a block's content: a quorum's certificate
  * covers the header, and the header contains the Merkle root of the transactions.
+ *
+ * After a disposal, peers send *cut* blocks (`core/ledger/blocks/cut-block.ts`). A peer can cut any transaction.
+ * So the client asks a further peer for a cut block, and keeps each transaction that one of them has.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
-import { decodeBlock, encodeHeader, transactionsRoot } from '../../core/ledger/index.ts'
+import { type CodedError, minOf, ok, type Result, refuse } from '../../core/base/index.ts'
+import { type Block, decodeBlock, encodeHeader, isCutBlock, matchesCutRoot, mergeCutBlocks } from '../../core/ledger/index.ts'
 import {
   type BlocksRequest,
   decodeCertifiedBlock,
@@ -12,10 +15,10 @@ import {
   MAX_BLOCKS_PER_REQUEST,
   type PeerName,
 } from '../../network/index.ts'
-import { RESPONSE_BYTES_MAX } from '../limits.ts'
+import { READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { FinalisedBlock, LightBlock, SignedHead } from '../types.ts'
-import { type ChainReader, queryFirst } from './certified-reads.ts'
+import { type ChainReader, credibleResponses, queryFirst } from './certified-reads.ts'
 
 /** A block with its signed header. */
 export interface VerifiedBlock extends FinalisedBlock {
@@ -23,7 +26,10 @@ export interface VerifiedBlock extends FinalisedBlock {
 }
 
 /** Which peers to ask last, and how long to wait for them. */
-type PeerChoice = Pick<PeerQuery<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs' | 'signal'>
+type PeerChoice = Pick<PeerQuery<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs' | 'signal'> & {
+  /** How many copies of a cut block to merge. Default: `READ_PEERS`. */
+  readonly copies?: number
+}
 
 /**
  * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many blocks as
@@ -45,9 +51,10 @@ export function readBlocks(
 export async function* readOldBlocks(
   reader: ChainReader,
   { from, count }: BlocksRequest,
+  choice?: PeerChoice,
 ): AsyncGenerator<VerifiedBlock> {
   for (let next = from; next < from + count;) {
-    const blocks = await readBlockBatch(reader, { from: next, count: from + count - next })
+    const blocks = await readBlockBatch(reader, { from: next, count: Math.min(from + count - next, MAX_BLOCKS_PER_REQUEST) }, choice)
     yield* blocks
     next += blocks.length
   }
@@ -76,10 +83,14 @@ async function queryBlocks(
   reader: ChainReader,
   request: BlocksRequest,
   min: number,
-  choice: PeerChoice = {},
+  { copies = READ_PEERS, ...choice }: PeerChoice = {},
 ): Promise<readonly VerifiedBlock[]> {
+  const areWhole = (blocks: readonly VerifiedBlock[]): boolean => !blocks.some(isCutBlock)
   const query: PeerQuery<readonly VerifiedBlock[]> = {
     ...choice,
+    suffices: areWhole,
+    // A quick peer must not decide alone what is erased.
+    settles: (responses) => responses.length >= copies || responses.some(areWhole),
     protocol: 'blocks',
     request: encodeBlocksRequest(request),
     chunksMax: request.count,
@@ -96,7 +107,19 @@ async function queryBlocks(
     },
   }
 
-  return queryFirst(reader, query)
+  return mergeResponses(credibleResponses(reader, await reader.peers.query(query, copies)))
+}
+
+/** Merges the copies of each block. Returns only those blocks that all peers with any block have sent. */
+function mergeResponses(responses: readonly (readonly VerifiedBlock[])[]): readonly VerifiedBlock[] {
+  const batches = responses.filter(({ length }) => length > 0)
+  if (batches.length < 2) return batches[0] ?? []
+
+  const shared = minOf(batches, ({ length }) => length)
+  return batches[0]!.slice(0, shared).map((block, i) => {
+    const copies = batches.map((batch) => ({ ...batch[i]!, header: block.head.header }))
+    return { ...block, transactions: copies.reduce<Block>(mergeCutBlocks, copies[0]!).transactions }
+  })
 }
 
 async function verifyBlock(
@@ -117,7 +140,7 @@ async function verifyBlock(
   const { certificate } = sent.value
   const head = await reader.light.verifyReceivedPastHead({ header: encodeHeader(header), certificate }, peer)
   if (!head.ok) return head
-  return equalBytes(header.transactionsRoot, transactionsRoot(transactions))
+  return matchesCutRoot(block.value)
     ? ok({ height, time: header.time, transactions, head: head.value })
     : refuse('bad-proof', `the transactions of block ${height} are not those of its header`)
 }

@@ -6,14 +6,17 @@
  *
  * The daily figures are not signed. The client works them out by searching certified blocks for the last
  * ballot before each midnight. That ballot's certified position on the board says how many ballots came
- * before it.
+ * before it. A peer could have cut that ballot from its block, so the first ballot after the midnight confirms a
+ * figure that rests on cut blocks.
  */
 import { ballotId } from '../../core/election/index.ts'
-import { closingOf, decodeTransaction, isEncodedBallot, openingOf } from '../../core/ledger/index.ts'
+import { closingOf, decodeTransaction, isDisposed, isEncodedBallot, isStub, openingOf } from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
-import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, QUIET_BLOCKS_MAX } from '../limits.ts'
-import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
+import { errorOf } from '../error.ts'
+import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, LIGHT_PEERS_MAX, QUIET_BLOCKS_MAX, READ_PEERS } from '../limits.ts'
+import { readOldBlocks } from '../queries/blocks.ts'
 import { type ChainReader, readBallot } from '../queries/certified-reads.ts'
+import type { CertifiedElection } from '../types.ts'
 import { firstBlockAt } from './proving-block.ts'
 import type { BallotDays, ElectionRecords } from './types.ts'
 
@@ -21,24 +24,24 @@ const DAY_MS = 86_400_000
 
 /**
  * Reads the number of ballots for each day. Returns no rows if there would be only one, because a single row
- * only repeats the total. `opening` is the height at which the voting began.
+ * only repeats the total, and none after a disposal. `opening` is the height at which the voting began.
  */
 export async function readDays(
   reader: ChainReader,
   { read, genesis }: Pick<ElectionRecords, 'read' | 'genesis'>,
   opening: number,
 ): Promise<readonly BallotDays[]> {
-  const { draft, ballots, course } = read.record
+  const { ballots, course } = read.record
   const end = Math.min(course?.cancelledAt ?? read.time, closingOf(read.record))
 
   const rows: BallotDays[] = []
   let from = openingOf(read.record)
   let listed = 0
   let before = { height: opening, ballots: 0 }
-  if (ballots >= 2 * DAY_BALLOTS_MIN)
+  if (ballots >= 2 * DAY_BALLOTS_MIN && !isDisposed(read.record))
     for (const to of listMidnights(from, end)) {
       const { height } = await firstBlockAt(reader, to, { above: before.height, upTo: read.height }, genesis)
-      const count = await fetchBallotsBefore(reader, draft.uuid, before, height)
+      const count = await fetchBallotsBefore(reader, read, before, height)
       // No ballot was found within `QUIET_BLOCKS_MAX` blocks before this midnight; merge this day into the
       // next row.
       if (count === undefined) continue
@@ -70,42 +73,96 @@ function listMidnights(from: number, to: number): readonly number[] {
   return times
 }
 
-/**
- * Counts the ballots below height `upTo`, by searching backwards for the last ballot. The search stops at
- * `before`, a lower height whose count is already known. Returns undefined if it finds no ballot within
- * `QUIET_BLOCKS_MAX` blocks.
- */
+/** A height, and the number of ballots below it. */
+interface Mark {
+  readonly height: number
+  readonly ballots: number
+}
+
+/** Counts the ballots below height `upTo`. Returns undefined if the blocks before it are quiet for too long. */
 async function fetchBallotsBefore(
   reader: ChainReader,
-  uuid: string,
-  before: { readonly height: number; readonly ballots: number },
+  read: CertifiedElection,
+  before: Mark,
   upTo: number,
 ): Promise<number | undefined> {
-  for (let end = upTo; end > before.height;) {
-    if (upTo - end >= QUIET_BLOCKS_MAX) return undefined
-    const from = Math.max(before.height, end - MAX_BLOCKS_PER_REQUEST)
-    let last: Uint8Array | undefined
-    for await (const block of readOldBlocks(reader, { from, count: end - from }))
-      last = findLastBallot(block, uuid) ?? last
-    if (last !== undefined) {
-      const { value } = await readBallot(reader, { uuid, ballotId: last })
-      return value?.onBoard && value.onBoard.position + 1
-    }
-    end = from
+  const { uuid } = read.record.draft
+  // Ask two peers for a cut block first. If the figures disagree, ask more peers.
+  for (const copies of [READ_PEERS, LIGHT_PEERS_MAX]) {
+    const { count, hasStubs } = await searchBackwards(reader, uuid, before, upTo, copies)
+    if (!hasStubs || count === undefined || count >= read.record.ballots) return count
+    if (count === (await searchForwards(reader, read, upTo, copies))) return count
   }
-  return before.ballots
+  throw errorOf({
+    code: 'records-incomplete',
+    detail: `the peers have cut ballots of ${uuid} from the blocks around height ${upTo}. Name other peers`,
+  })
 }
 
 /**
- * Returns the id of an election's last ballot in a block. A block lists its ballots after all other
- * transactions, in the same order as on the board.
+ * Counts by the last ballot below `upTo`. The search stops at `before`, or after `QUIET_BLOCKS_MAX` blocks.
+ * `hasStubs` says whether it has passed an erased transaction.
  */
-function findLastBallot({ transactions }: VerifiedBlock, uuid: string): Uint8Array | undefined {
-  for (const bytes of transactions.toReversed()) {
-    if (!isEncodedBallot(bytes)) return undefined
-    const decoded = decodeTransaction(bytes)
-    if (decoded.ok && decoded.value.kind === 'ballot' && decoded.value.ballot.uuid === uuid)
-      return ballotId(decoded.value.ballot)
+async function searchBackwards(
+  reader: ChainReader,
+  uuid: string,
+  before: Mark,
+  upTo: number,
+  copies: number,
+): Promise<{ readonly count: number | undefined; readonly hasStubs: boolean }> {
+  let hasStubs = false
+  for (let end = upTo; end > before.height;) {
+    if (upTo - end >= QUIET_BLOCKS_MAX) return { count: undefined, hasStubs }
+    const from = Math.max(before.height, end - MAX_BLOCKS_PER_REQUEST)
+    let last: Uint8Array | undefined
+    let endsWithStubs = false
+    for await (const { transactions } of readOldBlocks(reader, { from, count: end - from }, { copies })) {
+      const found = findBallot(transactions.toReversed(), uuid)
+      last = found.id ?? last
+      endsWithStubs = found.hasStubs || (endsWithStubs && found.id === undefined)
+    }
+
+    hasStubs ||= endsWithStubs
+    if (last !== undefined) {
+      const position = await fetchPosition(reader, uuid, last)
+      return { count: position === undefined ? undefined : position + 1, hasStubs }
+    }
+    end = from
+  }
+  return { count: before.ballots, hasStubs }
+}
+
+/** Counts by the first ballot from height `from` on. A peer that cuts it can only raise this figure. */
+async function searchForwards(
+  reader: ChainReader,
+  { record, height }: CertifiedElection,
+  from: number,
+  copies: number,
+): Promise<number | undefined> {
+  const { uuid } = record.draft
+  for await (const block of readOldBlocks(reader, { from, count: height - from + 1 }, { copies })) {
+    const { id } = findBallot(block.transactions, uuid)
+    if (id !== undefined) return fetchPosition(reader, uuid, id)
+    if (block.time > closingOf(record)) break
   }
   return undefined
+}
+
+async function fetchPosition(reader: ChainReader, uuid: string, id: Uint8Array): Promise<number | undefined> {
+  return (await readBallot(reader, { uuid, ballotId: id })).value?.onBoard?.position
+}
+
+/** Finds the id of an election's first ballot among these entries, and says whether a stub precedes it. */
+function findBallot(
+  entries: readonly Uint8Array[],
+  uuid: string,
+): { readonly id?: Uint8Array; readonly hasStubs: boolean } {
+  let hasStubs = false
+  for (const bytes of entries) {
+    hasStubs ||= isStub(bytes)
+    const decoded = isEncodedBallot(bytes) ? decodeTransaction(bytes) : undefined
+    if (decoded?.ok && decoded.value.kind === 'ballot' && decoded.value.ballot.uuid === uuid)
+      return { id: ballotId(decoded.value.ballot), hasStubs }
+  }
+  return { hasStubs }
 }

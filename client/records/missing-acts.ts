@@ -19,6 +19,7 @@ import {
   CHUNK_ENTRIES,
   type ElectionDraft,
   type ElectionRecord,
+  isDisposed,
   madeChanges,
   type Party,
   placeOfOwner,
@@ -97,6 +98,7 @@ export function findMissingActs(read: CertifiedElection, acts: readonly Recorded
     expect('partialDecryption', publicKey, `the partial decryption of ${name}`)
   }
   for (const { owner, what, hash, index } of workParts(record)) {
+    if (what === 'shuffle' && isDisposed(record) && record.review === undefined) continue
     const { publicKey, name } = trusteeOf(owner)
     expect('mixingPart', publicKey, `part ${index + 1} of the ${what} of ${name}`, `${hash} ${index}`)
   }
@@ -112,10 +114,16 @@ export function findMissingActs(read: CertifiedElection, acts: readonly Recorded
   return [
     ...missing,
     ...findMissingRequests(record, acts),
-    ...findMissingRollParts(record, acts),
+    ...(isDisposed(record) ? [] : findMissingRollParts(record, acts)),
     ...findMissingStrikes(record, acts),
     ...findMissingBatches(record, acts),
   ]
+}
+
+/** Whether nodes keep an act's transaction after a disposal (`core/ledger/disposal/subjects.ts`). */
+export function outlivesDisposal({ review, decryptions }: ElectionRecord, { kind, work }: RecordedAct): boolean {
+  if (kind !== 'mixingPart') return kind !== 'rollChunk' && kind !== 'ticketShuffle'
+  return review !== undefined || decryptions.some(({ decryption }) => toHex(decryption) === work?.hash)
 }
 
 function registrarOf(key: Uint8Array): string {
@@ -209,7 +217,8 @@ function findMissingRequests(record: ElectionRecord, acts: readonly RecordedAct[
 }
 
 /** Describes the shuffles and decryptions of finished ticket batches that are missing from `acts`. */
-function findMissingBatches({ tickets }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
+function findMissingBatches(record: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
+  const { tickets } = record
   if (tickets === undefined) return []
   const isOpen = setOf(tickets.open, ({ number }) => number)
   const batches = countFrom(1, tickets.batches)
@@ -222,7 +231,7 @@ function findMissingBatches({ tickets }: ElectionRecord, acts: readonly Recorded
     ...batches
       .filter((number) => !isOpen.has(number) && !decrypted.has(number))
       .map((number) => `the decryptions of batch ${number} of tickets`),
-    shown !== tickets.opened && `the shuffles of ${countNoun(tickets.opened - shown, 'ticket')}`,
+    shown !== tickets.opened && !isDisposed(record) && `the shuffles of ${countNoun(tickets.opened - shown, 'ticket')}`,
   ])
 }
 

@@ -2,7 +2,7 @@
  * Reads the records of an election: all of its acts on the chain, and the blocks that contain them. Each
  * block is certified, but a peer cannot prove that it has listed all of these blocks. So the client asks two
  * peers and merges their lists. It then checks against the election's certified state that no act is missing
- * (`missing-acts.ts`).
+ * (`missing-acts.ts`). After a disposal, the records lack the parts of rolls and the shuffles.
  */
 
 import {
@@ -19,7 +19,10 @@ import {
 import {
   type Conviction,
   decodeTransaction,
+  type ElectionRecord,
   hasEnded,
+  isCutBlock,
+  isDisposed,
   isElectionAct,
   isEncodedBallot,
   provisionsOf,
@@ -45,7 +48,7 @@ import { createNoResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
 import { type ActAuthors, toAct } from './acts.ts'
 import { readDays } from './days.ts'
-import { findMissingActs } from './missing-acts.ts'
+import { findMissingActs, outlivesDisposal } from './missing-acts.ts'
 import { firstBlockAt, provingBlock } from './proving-block.ts'
 import { buildTimeline, type TransitionHeights, transitionsOf } from './timeline.ts'
 import type { ActTransaction, ElectionRecords, ProvingBlock, RecordedAct } from './types.ts'
@@ -88,11 +91,13 @@ async function fetchActs(reader: ChainReader, uuid: string): Promise<FoundActs> 
   const collection = createCollection(
     { genesis, draft: shownDraft(read.record), isMeeting: isMeetingRoll(read.record), hasSpares },
     convictions,
+    read.record,
   )
 
   let missing: readonly string[] = []
   // Ask two peers first. If they leave out an act, ask more peers.
   for (const peers of [READ_PEERS, LIGHT_PEERS_MAX]) {
+    collection.dropCut()
     await collectBlocks(reader, read, peers, collection)
     missing = findMissingActs(read, collection.acts())
     if (missing.length === 0) return { read, genesis, collection, convictions }
@@ -113,7 +118,7 @@ type Collection = ReturnType<typeof createCollection>
  * Collects the acts of one election from certified blocks, which may arrive in any order. Evidence against a
  * validator counts as an act only if it led to one of the `convictions`.
  */
-function createCollection(authors: ActAuthors, convictions: readonly Conviction[]) {
+function createCollection(authors: ActAuthors, convictions: readonly Conviction[], record: ElectionRecord) {
   const { uuid } = authors.draft
   const isAct = (transaction: Transaction, id: Uint8Array): transaction is ActTransaction => {
     if (transaction.kind === 'evidence') return convictions.some(({ evidence }) => equalBytes(evidence, id))
@@ -121,6 +126,8 @@ function createCollection(authors: ActAuthors, convictions: readonly Conviction[
     if (transaction.kind === 'request') return transaction.request.parts.some((part) => part.uuid === uuid)
     return isElectionAct(transaction) && transaction.uuid === uuid
   }
+  // A peer that has not erased them yet must give the same records as the others.
+  const isKept = (act: RecordedAct): boolean => !isDisposed(record) || outlivesDisposal(record, act)
 
   // Keep only one copy of each credential string, to save memory. A registrar can repeat almost all voters in
   // each of its lists of struck-off voters.
@@ -136,14 +143,24 @@ function createCollection(authors: ActAuthors, convictions: readonly Conviction[
   const taken = new Map<number, readonly RecordedAct[]>()
   /** The blocks that contain acts, by height. */
   const blocks = new Map<number, ProvingBlock>()
+  /** The heights of the blocks that came cut. */
+  const cut = new Set<number>()
   return {
     blocks,
+    /** Lets the cut blocks count as missing, so that they are read again. */
+    dropCut: (): void => {
+      for (const height of cut) {
+        taken.delete(height)
+        blocks.delete(height)
+      }
+      cut.clear()
+    },
     /** Whether the block at this height is already in the collection. */
     has: (height: number): boolean => taken.has(height),
     /** Returns all acts collected so far, in the order of the chain. */
     acts: (): readonly RecordedAct[] => sortBy(taken, ([height]) => height).flatMap(([, acts]) => acts),
     /**
-     * Adds a block, and returns whether it contains an act of the election. Set `isMeanwhile` if the block is
+     * Adds a block, and returns whether it contains an act of the election, or may have lost one. Set `isMeanwhile` if the block is
      * known to date from the time of the election. Otherwise a block whose only acts are evidence against
      * validators is not added.
      */
@@ -159,17 +176,22 @@ function createCollection(authors: ActAuthors, convictions: readonly Conviction[
         acts.push(transaction.value.kind === 'request' ? { ...act, signedAt: head.header.time } : act)
       }
 
-      if (!isMeanwhile && acts.length > 0 && acts.every(({ kind }) => kind === 'evidence')) return false
-      taken.set(height, acts.map(compact))
-      if (acts.length > 0) blocks.set(height, provingBlock(head, authors.genesis))
-      return acts.length > 0
+      const isCut = isCutBlock({ transactions })
+      const hasOwn = acts.some(({ kind }) => kind !== 'evidence')
+      const kept = hasOwn || isMeanwhile ? acts.filter(isKept) : []
+      if (isCut) cut.add(height)
+      if (!hasOwn && !isMeanwhile && !isCut && acts.length > 0) return false
+      taken.set(height, kept.map(compact))
+      if (kept.length > 0) blocks.set(height, provingBlock(head, authors.genesis))
+      return acts.length > 0 || isCut
     },
   }
 }
 
 /**
  * Reads all blocks that the peers list for the election. If a listed block has no act of the election, the
- * peers that listed it have lied. They are dropped, and any block that only they listed is skipped.
+ * peers that listed it have lied. They are dropped, and any block that only they listed is skipped. A cut block
+ * convicts no peer, because another peer may have cut the act.
  */
 async function collectBlocks(
   reader: ChainReader,
@@ -187,7 +209,7 @@ async function collectBlocks(
     let heights = sortNumbers([...named.keys()].filter(isWanted))
 
     while (heights.length > 0) {
-      for await (const block of readOldBlocks(reader, firstRun(heights))) {
+      for await (const block of readOldBlocks(reader, firstRun(heights), { copies: peers })) {
         if (collection.take(block)) continue
         for (const peer of named.get(block.height) ?? []) {
           liars.add(peer)
@@ -264,7 +286,7 @@ async function completeRecords(
   const isOver = hasEnded(read.record)
   const last = isOver ? (heights.at(-1) ?? 0) : read.height
   for (const { height } of convictions) {
-    if (height < first || height > last || collection.has(height)) continue
+    if (height < first || height > last || collection.blocks.has(height)) continue
     for await (const block of readOldBlocks(reader, { from: height, count: 1 })) collection.take(block, true)
   }
 

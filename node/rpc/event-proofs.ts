@@ -11,6 +11,7 @@ import {
   hasEnded,
   isCountWork,
   isEncodedBallot,
+  isStub,
   proveRecordRange,
   proveTransaction,
   subjectOf,
@@ -63,7 +64,7 @@ export function serveEventProofs(
   transport.handle('count-end', async function* (peer, request, signal) {
     const uuid = requireWellFormed(decodeUuid(request))
     const isWork = (bytes: Uint8Array): boolean =>
-      !isEncodedBallot(bytes) && isCountWork(unwrap(decodeTransaction(bytes)), uuid)
+      !isStub(bytes) && !isEncodedBallot(bytes) && isCountWork(unwrap(decodeTransaction(bytes)), uuid)
     const takeTurn = () => transport.takeTurn?.(peer, 'requests', signal)
 
     for (const height of (await loadCountHeights(source, uuid)).sort((a, b) => b - a)) {

@@ -49,8 +49,8 @@ export interface BlockDetails extends HeaderDetails {
 }
 
 export interface BlockTransaction extends FinalTransaction {
-  /** The kind of the transaction. */
-  readonly kind: TransactionKind
+  /** The kind of the transaction. An `erased` one has no id, and its bytes are a stub or empty. */
+  readonly kind: TransactionKind | 'erased'
 }
 
 export interface ValidatorList extends HeaderDetails {

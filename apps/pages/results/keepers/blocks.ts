@@ -4,6 +4,7 @@ import { addTo, equalBytes, setOf, unwrap } from '../../../../core/base/index.ts
 import {
   decodeTransaction,
   isEncodedBallot,
+  isStub,
   type TransactionKind,
   transactionsRoot,
   validatorsRoot,
@@ -84,9 +85,11 @@ export function nameSigners({ header, id, certificate }: LightBlock, offices: Ce
 /** Counts the transactions of a verified block by subject. A ballot that replaces another is just a ballot. */
 export function countSubjects(transactions: readonly Uint8Array[]): ReadonlyMap<Subject, number> {
   const counts = new Map<Subject, number>()
-  for (const bytes of transactions) {
-    const kind = isEncodedBallot(bytes) ? 'ballot' : unwrap(decodeTransaction(bytes)).kind
-    addTo(counts, SUBJECTS[kind])
-  }
+  for (const bytes of transactions) addTo(counts, findSubject(bytes))
   return counts
+}
+
+function findSubject(bytes: Uint8Array): Subject {
+  if (isStub(bytes)) return 'erased'
+  return SUBJECTS[isEncodedBallot(bytes) ? 'ballot' : unwrap(decodeTransaction(bytes)).kind]
 }

@@ -32,6 +32,8 @@ export type PsephosErrorCode =
   | 'files-missing'
   /** The administrator has published a file whose format is not allowed. */
   | 'file-invalid'
+  /** The election's certified record says that its ballots, rolls and files were deleted. */
+  | 'disposed'
   /** The election has no result yet. */
   | 'not-tallied'
   /** There is no election with this id. */
@@ -111,7 +113,7 @@ export class PsephosError extends Error {
   readonly isTypingError: boolean
   /**
    * With the code `other-ballot`: the tracker of the ballot that counts. With `not-final-in-time`: that of the
-   * ballot that may still become final.
+   * ballot that may still become final. With `disposed`: that of a receipt which is valid without doubt.
    */
   declare readonly tracker?: string
 

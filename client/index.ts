@@ -74,6 +74,7 @@ export {
 } from './light/trusted-store.ts'
 export { decodeLightTrace, headOfTrace, verifySkipping } from './light/verify-skipping.ts'
 export * from './limits.ts'
+export { describeDisposal } from './queries/api-disposal.ts'
 export { recordBehind } from './queries/api-election.ts'
 export { toApiQuestion } from './queries/api-question.ts'
 export { backOffMs } from './queries/back-off.ts'
@@ -92,6 +93,7 @@ export * from './queries/listed-groups.ts'
 export * from './queries/motions.ts'
 export { certifiedGenesis, readGenesis } from './queries/offices.ts'
 export * from './queries/record-figures.ts'
+export type { RemovableFile } from './queries/removable-files.ts'
 export {
   countGroup,
   gapOf,

@@ -6,6 +6,9 @@ export const BUSY_LOADING = 'busy: this node is reading ended elections'
 /** Begins the refusal of a node that has joined by state sync, and has not fetched what a request needs. */
 export const LACKING_HISTORY = 'this node has not fetched its history yet'
 
+/** Ends the refusal of a request for the lists of a disposed election. Clients believe only the certified record. */
+export const DISPOSED_OF = 'was disposed of'
+
 export type NetworkErrorCode =
   'unreachable' | 'timeout' | 'too-large' | 'refused' | 'aborted' | 'address-in-use' | 'malformed' | 'stopped'
 export class NetworkError extends Error {

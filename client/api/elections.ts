@@ -2,6 +2,7 @@
 import type { Companion } from '../../core/election/rules/index.ts'
 import type { CountAwaits, ElectionStatus, Lot } from '../../core/ledger/index.ts'
 import type { ElectionDecision } from './decision.ts'
+import type { ElectionDisposal } from './disposal.ts'
 import type { ReadAt } from './light-client.ts'
 
 /** A question on the ballot. */
@@ -133,6 +134,8 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly finality?: 'provisional' | 'declared'
   /** Set in the status `declared`. `remark` may be empty. A lot numbers answers or lists as `rules` do. */
   readonly declaration?: { readonly time: number; readonly remark: string; readonly lots: readonly Lot[] }
+  /** Set once the registrars have decided to delete the ballots, rolls and files, or a hold was placed. */
+  readonly disposal?: ElectionDisposal
   readonly questions: readonly Question[]
   /** When voting begins, in milliseconds since 1970. */
   readonly opensAt: number

@@ -29,6 +29,8 @@ export type NetworkEvent = {
       readonly name: string
     }
   | { readonly type: 'upgraded'; readonly version: number }
+  /** The validators have removed a picture or another file of the election `subject`. Delete your copy of it. */
+  | { readonly type: 'file-removed'; readonly reason: string }
 )
 
 /** What happened to an election. */
@@ -58,3 +60,9 @@ export type ElectionEvent =
   | { readonly type: 'counted'; readonly voted: number }
   /** The election has no result. */
   | { readonly type: 'cancelled' | 'failed'; readonly reason: string }
+  /** The registrars have decided to delete the ballots, rolls and files, at `dueAt` or later. */
+  | { readonly type: 'disposal-scheduled'; readonly dueAt: number; readonly reason: string }
+  /** A hold ends a scheduled disposal, and forbids one until it is lifted. `holder` is a public key. */
+  | { readonly type: 'held' | 'hold-lifted'; readonly holder: string; readonly reason: string }
+  /** The nodes delete the ballots, rolls and files now. */
+  | { readonly type: 'disposed' }

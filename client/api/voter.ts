@@ -53,13 +53,16 @@ export interface Voter extends LogInVoter {
    * newer answer. For the id of a series, reads its first member, or that member's corrected copy.
    */
   election(uuid: string, options?: Abortable): Promise<Election>
-  /** Fetches all statements and pictures of an election, and checks them. Undefined if it has none. */
+  /**
+   * Fetches all statements and pictures of an election, and checks them. Undefined if it has none.
+   * A profile marks what the validators have removed. Fails with `disposed` after a disposal.
+   */
   booklet(election: Election, options?: Abortable): Promise<Booklet | undefined>
-  /** Fetches the organiser's logo, and checks it. Undefined if there is none. */
+  /** Fetches the organiser's logo, and checks it. Undefined if there is none, or it was deleted. */
   logo(election: Election, options?: Abortable): Promise<Picture | undefined>
   /**
-   * Fetches the PDF document of a question, counted from 0, and checks it. Undefined if there is none. Offer
-   * it only as a download.
+   * Fetches the PDF document of a question, counted from 0, and checks it. Undefined if there is none, or
+   * the validators have removed it. Offer it only as a download.
    */
   document(election: Election, question: number, options?: Abortable): Promise<Uint8Array | undefined>
   /**
@@ -151,7 +154,7 @@ export interface Voter extends LogInVoter {
   returnCodes(order: DigitsOrder & Abortable): Promise<readonly QuestionDigits[]>
   /**
    * Verifies a receipt, then reads the current certified status of its ballot. Fails with `untrusted-answer`
-   * if no peer has reached the receipt's height.
+   * if no peer has reached the receipt's height. After a disposal it fails with `disposed`: use `verify`.
    */
   check(receipt: string, options?: Abortable): Promise<Standing>
   /**

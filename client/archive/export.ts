@@ -36,6 +36,7 @@ import {
   electionCheck,
   type ProvedValue,
   readElection,
+  requireUndisposed,
   withVotes,
 } from '../queries/certified-reads.ts'
 import type { PeerResponses, StreamingQuery } from '../rpc/peer-set.ts'
@@ -118,6 +119,7 @@ export async function exportArchiveTo(
   options: ExportArchiveOptions = {},
 ): Promise<CertifiedExport> {
   const known = await readElection(reader, uuid)
+  requireUndisposed(known.record)
   const { board } = known.record
   if (board === undefined) throw new PsephosError('not-open', noBoardText(known.record))
 

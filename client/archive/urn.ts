@@ -47,7 +47,12 @@ import {
 import { decodeIndexedBallot, encodeLeftOutRequest } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
-import { type ChainReader, queryFirst, retryWhileLoading } from '../queries/certified-reads.ts'
+import {
+  type ChainReader,
+  queryFirst,
+  requireUndisposed,
+  retryWhileLoading,
+} from '../queries/certified-reads.ts'
 import { needsUrn } from '../records/compare-audit.ts'
 import { readActs } from '../records/read.ts'
 import { namedByEnough } from '../records/strikes.ts'
@@ -91,6 +96,7 @@ export async function readUrn(
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
   // Older acts would lack signatures, so that one peer could make an honest record look forged.
   const records = await readActs({ ...reader, minHeight: height }, record.draft.uuid)
+  requireUndisposed(records.read.record)
   await verifyChanges(reader, record, records.acts)
   const spares = await fetchSpareIssues(reader, record, records.acts, source)
 

@@ -141,6 +141,16 @@ export function failureLines({ ending }: Pick<Changed, 'ending'>, locale: Change
   }
 }
 
+/** Says when an election's ballots, rolls and files go, or went. Undefined if no disposal is scheduled. */
+export function disposalText(
+  { disposal }: Pick<ElectionRecord, 'disposal'>,
+  locale: ChangeLocale,
+): string | undefined {
+  const { scheduled, doneAt } = disposal ?? {}
+  if (doneAt !== undefined) return locale.changes.disposalDone({ time: changeTime(doneAt, locale) })
+  return scheduled && locale.changes.disposalDue({ time: changeTime(scheduled.dueAt, locale) })
+}
+
 /** Returns a line for each outage of the network during the voting. */
 export function outageLines({ changes }: Pick<Changed, 'changes'>, locale: ChangeLocale): readonly string[] {
   if (changes === undefined) return []

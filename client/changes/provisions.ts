@@ -55,7 +55,7 @@ export function countingLine(
 
 function countLines(election: Drafted, { changes, format }: ChangeLocale): readonly string[] {
   const t = changes.provisions
-  const { paper, release, reconcile, releaseMs, countMs } = provisionsOf(election)
+  const { paper, release, reconcile, releaseMs, countMs, keepMs } = provisionsOf(election)
   const wait = { duration: format.duration(maxCountWaitMs(election)) }
   const releasing = election.reconciliation?.hasNoDeadline ? changes.awaited.release : t.release(wait)
   return compact([
@@ -65,6 +65,7 @@ function countLines(election: Drafted, { changes, format }: ChangeLocale): reado
     // Without provisions, as in all early releases, there is nothing to list.
     companionOf(election).provisions && countingLine(election, { changes, format }),
     countMs !== undefined && t.longestCount({ duration: format.duration(countMs) }),
+    keepMs !== undefined && t.keep({ days: Math.ceil(keepMs / 86_400_000) }),
   ])
 }
 

@@ -29,7 +29,6 @@ export { readExchanges as exchanges } from '../queries/exchanges.ts'
 export {
   fetchBooklet as booklet,
   fetchDocument as document,
-  fetchFiles as files,
   fetchLogo as logo,
 } from '../queries/files.ts'
 export { fetchPosition as position } from '../queries/group-source.ts'
@@ -38,8 +37,10 @@ export {
   readGovernance as governance,
   readValidators as validators,
 } from '../queries/offices.ts'
+export { fetchRemovableFiles as removableFiles } from '../queries/removable-files.ts'
 export { readResult as result } from '../queries/result.ts'
 export { readPollResult as pollResult } from '../queries/results.ts'
+export { readScheduledDisposals as scheduledDisposals } from '../queries/scheduled-disposals.ts'
 export { readTransaction as transaction } from '../queries/transactions.ts'
 export { readVoters as voters } from '../queries/voters.ts'
 export { waitFor } from '../queries/wait.ts'

@@ -24,6 +24,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { ChangedPlans, Election, ListedElection, Votes, WithdrawnAnswer } from '../api.ts'
 import type { CertifiedElection } from '../types.ts'
+import { describeDisposal } from './api-disposal.ts'
 import type { ProjectFields } from './api-projects.ts'
 import { toApiQuestion } from './api-question.ts'
 import { paperOf, votesOf } from './api-votes.ts'
@@ -60,6 +61,7 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
     closesAt: closingOf(record),
     ...describeChangedPlans(record),
     ...endingOf(record),
+    disposal: describeDisposal(record, (ms) => ms),
     voters: eligibleOf(record)?.voters ?? 0,
     voted,
     ballots,

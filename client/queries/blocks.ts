@@ -7,7 +7,14 @@
  * So the client asks a further peer for a cut block, and keeps each transaction that one of them has.
  */
 import { type CodedError, minOf, ok, type Result, refuse } from '../../core/base/index.ts'
-import { type Block, decodeBlock, encodeHeader, isCutBlock, matchesCutRoot, mergeCutBlocks } from '../../core/ledger/index.ts'
+import {
+  type Block,
+  decodeBlock,
+  encodeHeader,
+  isCutBlock,
+  matchesCutRoot,
+  mergeCutBlocks,
+} from '../../core/ledger/index.ts'
 import {
   type BlocksRequest,
   decodeCertifiedBlock,
@@ -54,7 +61,11 @@ export async function* readOldBlocks(
   choice?: PeerChoice,
 ): AsyncGenerator<VerifiedBlock> {
   for (let next = from; next < from + count;) {
-    const blocks = await readBlockBatch(reader, { from: next, count: Math.min(from + count - next, MAX_BLOCKS_PER_REQUEST) }, choice)
+    const blocks = await readBlockBatch(
+      reader,
+      { from: next, count: Math.min(from + count - next, MAX_BLOCKS_PER_REQUEST) },
+      choice,
+    )
     yield* blocks
     next += blocks.length
   }

@@ -13,6 +13,7 @@ import { PsephosError } from '../error.ts'
 import type { BoardMark, CertifiedTurnout } from '../types.ts'
 import {
   type ChainReader,
+  confirmDisposal,
   queryProved,
   requireElection,
   requireUuid,
@@ -39,13 +40,13 @@ export async function readTurnout(reader: ChainReader, uuid: string): Promise<Ce
 export async function readGrowth(reader: ChainReader, earlier: BoardMark): Promise<BoardMark> {
   const { uuid, ballots } = earlier
   requireUuid(uuid)
-  const proved = await retryWhileLoading(reader, () =>
+  const reading = retryWhileLoading(reader, () =>
     queryProved({ ...reader, minHeight: earlier.height }, 'growth', encodeGrowthRequest({ uuid, ballots }), {
       decode: decodeBoardGrowthProof,
       verify: ({ header }, proof) => verifyBoardGrowth(header.stateRoot, uuid, earlier, proof),
     }),
   )
-  const { doesExtend, board, height } = requireElection(uuid, proved)
+  const { doesExtend, board, height } = requireElection(uuid, await confirmDisposal(reader, uuid, reading))
   if (doesExtend) return { uuid, ballotsRoot: board.ballotsRoot, ballots: board.ballots, height }
 
   const text =

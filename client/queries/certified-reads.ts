@@ -26,6 +26,7 @@ import {
   type CodedError,
   concatAll,
   equalBytes,
+  isoTime,
   ok,
   type Result,
   refuse,
@@ -49,6 +50,7 @@ import {
 } from '../../core/ledger/index.ts'
 import {
   BUSY_LOADING,
+  DISPOSED_OF,
   decodeCertifiedResponse,
   encodeBallotRequest,
   encodeUuid,
@@ -210,6 +212,7 @@ export function credibleResponses<T>({ light }: ChainReader, found: PeerResponse
   if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)
   else if (found.silent.some(({ isAway }) => isAway)) awayErrors.add(error)
   if (found.silent.some(({ detail }) => detail.includes(BUSY_LOADING))) loadingErrors.add(error)
+  if (found.silent.some(({ detail }) => detail.includes(DISPOSED_OF))) disposalErrors.add(error)
   throw error
 }
 
@@ -219,6 +222,29 @@ const busyErrors = new WeakSet<object>()
 const awayErrors = new WeakSet<object>()
 /** Those for which a peer was loading the lists of an ended election. */
 const loadingErrors = new WeakSet<object>()
+/** Those for which a peer claims a disposal. */
+const disposalErrors = new WeakSet<object>()
+
+/** Awaits a read of an election's lists. It fails with `disposed` only if the certified record confirms that. */
+export async function confirmDisposal<T>(reader: ChainReader, uuid: string, reading: Promise<T>): Promise<T> {
+  try {
+    return await reading
+  } catch (error) {
+    if (disposalErrors.has(error as object))
+      requireUndisposed((await electionWithoutVotes(reader, uuid)).record)
+    throw error
+  }
+}
+
+/** Throws `disposed` if an election's ballots, rolls and files are gone. */
+export function requireUndisposed({ draft, disposal }: ElectionRecord): void {
+  if (disposal?.doneAt === undefined) return
+  throw new PsephosError(
+    'disposed',
+    `election ${draft.uuid} was disposed of at ${isoTime(disposal.doneAt)}: the nodes have deleted its ballots, ` +
+      'rolls and files, and only a saved dossier has them',
+  )
+}
 
 /** Repeats a read while it fails because peers are busy or away, until the reader's time limit. */
 export function retryWhileBusy<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
@@ -358,7 +384,8 @@ export function readBallot(reader: ChainReader, query: BallotQuestion): Promise<
 
 /** Like {@link readBallot}, for a caller that has its own deadline and asks again by itself. */
 export function queryBallot(reader: ChainReader, query: BallotQuestion): Promise<ProvedBallot> {
-  return queryProved(reader, 'ballot', encodeBallotRequest(query), ballotCheck(query))
+  const reading = queryProved(reader, 'ballot', encodeBallotRequest(query), ballotCheck(query))
+  return confirmDisposal(reader, query.uuid, reading)
 }
 
 /** Returns the functions that decode and verify the proof about a ballot and a credential. */

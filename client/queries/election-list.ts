@@ -231,7 +231,7 @@ async function scanForLive(reader: ChainReader, long: LongList): Promise<readonl
   }
 }
 
-function buildPageQuery(reader: ChainReader, from: number): PeerQuery<ProvedValue<ElectionListPage>> {
+export function buildPageQuery(reader: ChainReader, from: number): PeerQuery<ProvedValue<ElectionListPage>> {
   return {
     protocol: 'elections',
     request: encodeElectionsRequest({ from }),
@@ -287,11 +287,11 @@ function sortOldestFirst(pages: readonly ProvedValue<ElectionListPage>[]): Prove
 }
 
 /** Returns the position after the last election of a page. */
-function endOf({ entries }: ElectionListPage): number {
+export function endOf({ entries }: ElectionListPage): number {
   return (entries.at(-1)?.place ?? -1) + 1
 }
 
-function isAtEnd(page: ElectionListPage): boolean {
+export function isAtEnd(page: ElectionListPage): boolean {
   return endOf(page) >= page.length
 }
 

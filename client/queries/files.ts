@@ -1,99 +1,171 @@
 /**
  * Fetches the files that an election's companion names, and checks each piece against its certified hash.
  * Validators check only these hashes, so the client checks the format of each file itself.
+ *
+ * A piece counts as removed only if the certified decisions of the validators say so. The client reads them when
+ * a peer first lacks a piece. Otherwise it asks the next peer.
  */
-import { concatAll, ok, refuse } from '../../core/base/index.ts'
+import { compact, concatAll, equalBytes, indexBy, ok, refuse } from '../../core/base/index.ts'
 import {
+  assembleBooklet,
   type Booklet,
   decodeBooklet,
   decodePicture,
+  decodeRemainingBooklet,
   isPdf,
   type Picture,
 } from '../../core/election/files/index.ts'
-import { type FileReference, filesOf } from '../../core/election/rules/index.ts'
+import { type FileReference, PIECE_BYTES, pieceSizesOf } from '../../core/election/rules/index.ts'
 import {
   companionOf,
   decodeTransaction,
   type ElectionRecord,
+  type FileRemoval,
+  findFileRemoval,
+  isDisposed,
+  MAX_TRANSACTION_BYTES,
   pieceId,
   pieceName,
   pieceNames,
+  REMOVED_PIECE,
+  removalsAt,
 } from '../../core/ledger/index.ts'
+import { encodeIds } from '../../network/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { type ChainReader, queryFirst } from './certified-reads.ts'
-import { transactionRequest } from './transaction-request.ts'
+import { type ChainReader, queryFirst, requireUndisposed } from './certified-reads.ts'
+import { readGovernance } from './offices.ts'
 
-/** Fetches the organiser's logo; undefined if there is none. */
+/** The pieces of a file. A removed one is undefined. */
+type Pieces = readonly (Uint8Array | undefined)[]
+
+/** Fetches the organiser's logo; undefined if there is none, or it was removed or disposed of. */
 export async function fetchLogo(reader: ChainReader, record: ElectionRecord): Promise<Picture | undefined> {
-  const file = companionOf(record).appearance?.organiser?.logo
-  return file && orThrow(decodePicture(await fetchFile(reader, record, file)))
+  const file = isDisposed(record) ? undefined : companionOf(record).appearance?.organiser?.logo
+  const bytes = file && joinPieces(await fetchFilePieces(reader, record, file))
+  return bytes && orThrow(decodePicture(bytes))
 }
 
-/** Fetches all statements and pictures; undefined if there are none. */
+/** Fetches all statements and pictures that are not removed; undefined if there never were any. */
 export async function fetchBooklet(
   reader: ChainReader,
   record: ElectionRecord,
 ): Promise<Booklet | undefined> {
   const { appearance, rules } = companionOf(record)
   if (appearance?.booklet === undefined) return undefined
-  const bytes = await fetchFile(reader, record, appearance.booklet)
-  return orThrow(decodeBooklet(bytes, appearance, record.draft.questions, rules))
+
+  const pieces = await fetchFilePieces(reader, record, appearance.booklet)
+  const bytes = joinPieces(pieces)
+  const { questions } = record.draft
+  if (bytes !== undefined) return orThrow(decodeBooklet(bytes, appearance, questions, rules))
+  const remaining = orThrow(decodeRemainingBooklet(pieces, appearance, appearance.booklet))
+  return assembleBooklet(remaining, appearance, questions, rules)
 }
 
-/** Fetches the PDF document of a question, counted from 0; undefined if it has none. */
+/** Fetches the PDF document of a question, counted from 0; undefined if it has none, or it was removed. */
 export async function fetchDocument(
   reader: ChainReader,
   record: ElectionRecord,
   question: number,
 ): Promise<Uint8Array | undefined> {
   const file = companionOf(record).appearance?.questions?.[question]?.document?.file
-  const bytes = file && (await fetchFile(reader, record, file))
+  const bytes = file && joinPieces(await fetchFilePieces(reader, record, file))
   if (bytes === undefined || isPdf(bytes)) return bytes
   throw new PsephosError('file-invalid', `the document of question ${question + 1} is no PDF file`)
 }
 
-/** Fetches all files in the order of `filesOf`. Checks their hashes, but not their formats. */
-export async function fetchFiles(
-  reader: ChainReader,
-  record: ElectionRecord,
-): Promise<readonly Uint8Array[]> {
-  const files: Uint8Array[] = []
-  for (const file of filesOf(companionOf(record).appearance))
-    files.push(await fetchFile(reader, record, file))
-  return files
+/** Reads the removals of files that are in force. */
+export async function readRemovals(reader: ChainReader): Promise<readonly FileRemoval[]> {
+  const { amendments, height } = await readGovernance(reader)
+  return removalsAt(amendments, height)
+}
+
+function joinPieces(pieces: Pieces): Uint8Array | undefined {
+  return pieces.includes(undefined) ? undefined : concatAll(compact(pieces))
+}
+
+interface WantedPiece {
+  readonly index: number
+  readonly name: string
+  readonly id: Uint8Array
 }
 
 /**
- * Asks for one piece after the other, which leaves room on a slow connection for a voter's other requests.
+ * Asks for `PIECE_BYTES` after the other, which leaves room on a slow connection for a voter's other requests.
+ * Fails with `disposed` after a disposal.
  */
-async function fetchFile(
+export async function fetchFilePieces(
   reader: ChainReader,
   record: ElectionRecord,
   file: FileReference,
-): Promise<Uint8Array> {
-  const pieces: Uint8Array[] = []
-  for (const name of pieceNames(file)) {
-    const id = pieceId(record, name)
-    if (id === undefined)
-      throw new PsephosError(
-        'files-missing',
-        "the administrator has not published all of the election's files",
-      )
-    pieces.push(await queryFirst(reader, pieceQuery(id, name)))
+): Promise<Pieces> {
+  requireUndisposed(record)
+  let removals: readonly FileRemoval[] = []
+  const isRemoved = ({ id, index }: WantedPiece): boolean =>
+    equalBytes(id, REMOVED_PIECE) || findFileRemoval(removals, file, index) !== undefined
+  const areRemoved = async (lacking: readonly WantedPiece[]): Promise<boolean> => {
+    if (!lacking.every(isRemoved)) removals = await readRemovals(reader)
+    return lacking.every(isRemoved)
   }
-  return concatAll(pieces)
+
+  const wanted = listWantedPieces(record, file)
+  const contents = new Map<string, Uint8Array>()
+  for (const batch of batchBySize(wanted, pieceSizesOf(file))) {
+    const asked = batch.filter((piece) => !isRemoved(piece))
+    if (asked.length === 0) continue
+    for (const [name, content] of await queryFirst(reader, piecesQuery(asked, areRemoved)))
+      contents.set(name, content)
+  }
+  return wanted.map((piece) => (isRemoved(piece) ? undefined : contents.get(piece.name)))
 }
 
-function pieceQuery(id: Uint8Array, name: string): PeerQuery<Uint8Array> {
+function listWantedPieces(record: ElectionRecord, file: FileReference): readonly WantedPiece[] {
+  return pieceNames(file).map((name, index) => {
+    const id = pieceId(record, name)
+    if (id !== undefined) return { index, name, id }
+    throw new PsephosError('files-missing', "the administrator has not published all of the election's files")
+  })
+}
+
+function batchBySize(pieces: readonly WantedPiece[], sizes: readonly number[]): readonly WantedPiece[][] {
+  const batches: WantedPiece[][] = []
+  let room = 0
+  for (const piece of pieces) {
+    const size = sizes[piece.index]!
+    if (size > room) {
+      batches.push([])
+      room = PIECE_BYTES
+    }
+    batches.at(-1)!.push(piece)
+    room -= size
+  }
+  return batches
+}
+
+/** Returns the query whose response has the contents of these pieces, by their names. */
+function piecesQuery(
+  asked: readonly WantedPiece[],
+  areRemoved: (lacking: readonly WantedPiece[]) => Promise<boolean>,
+): PeerQuery<ReadonlyMap<string, Uint8Array>> {
+  const byName = indexBy(asked, ({ name }) => name)
   return {
-    ...transactionRequest(id),
-    check: ([chunk]) => {
-      if (chunk === undefined) throw new Error("does not have the election's files")
-      const sent = decodeTransaction(chunk)
-      return sent.ok && sent.value.kind === 'filePiece' && pieceName(sent.value.content) === name
-        ? ok(sent.value.content)
-        : refuse('bad-proof', 'sends another file than the certified one')
+    protocol: 'transactions',
+    request: encodeIds([...byName.values()].map(({ id }) => id)),
+    chunksMax: byName.size,
+    bytesMax: MAX_TRANSACTION_BYTES,
+    check: async (chunks) => {
+      const contents = new Map<string, Uint8Array>()
+      for (const chunk of chunks) {
+        const sent = decodeTransaction(chunk)
+        const content = sent.ok && sent.value.kind === 'filePiece' ? sent.value.content : undefined
+        const name = content ? pieceName(content) : ''
+        if (!content || !byName.has(name))
+          return refuse('bad-proof', 'sends another file than the certified one')
+        contents.set(name, content)
+      }
+
+      if (await areRemoved(asked.filter(({ name }) => !contents.has(name)))) return ok(contents)
+      throw new Error("does not have the election's files")
     },
   }
 }

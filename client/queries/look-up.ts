@@ -37,6 +37,7 @@ import {
   ballotCheck,
   type ChainReader,
   checkProof,
+  confirmDisposal,
   credibleResponses,
   electionCheck,
   oneChunk,
@@ -81,7 +82,7 @@ export async function lookUp(
 ): Promise<VoterLookUp> {
   requireUuid(uuid)
   const query = buildVoterQuery(reader, uuid, credential, wantsOffices)
-  const responses = await retryWhileBusy(reader, async () => {
+  const reading = retryWhileBusy(reader, async () => {
     reader.light.preferPeerWithHighestHead()
     const isTrusted = reader.light.createSinglePeerTrustCheck()
     const suffices =
@@ -94,6 +95,7 @@ export async function lookUp(
     )
   })
 
+  const responses = await confirmDisposal(reader, uuid, reading)
   const { voter, offices } = newest(responses, (response) => response.voter.head)
   const read = requireElection(uuid, newest(responses, (response) => response.election.head).election)
   const lookedUp = { read, voter, offices }

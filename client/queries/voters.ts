@@ -6,6 +6,7 @@ import type { CertifiedVoter } from '../types.ts'
 import { certifiedVoterIn } from './ballots.ts'
 import {
   type ChainReader,
+  confirmDisposal,
   type ProofCheck,
   type ProvedBallot,
   type ProvedValue,
@@ -33,6 +34,7 @@ export async function readVoters(
   }
 
   const request = encodeVotersRequest({ uuid, credentials })
-  const { value } = await retryWhileLoading(reader, () => queryProved(reader, 'voters', request, check))
+  const reading = retryWhileLoading(reader, () => queryProved(reader, 'voters', request, check))
+  const { value } = await confirmDisposal(reader, uuid, reading)
   return value.map((proved) => certifiedVoterIn(uuid, proved))
 }

@@ -10,7 +10,14 @@
  * figure that rests on cut blocks.
  */
 import { ballotId } from '../../core/election/index.ts'
-import { closingOf, decodeTransaction, isDisposed, isEncodedBallot, isStub, openingOf } from '../../core/ledger/index.ts'
+import {
+  closingOf,
+  decodeTransaction,
+  isDisposed,
+  isEncodedBallot,
+  isStub,
+  openingOf,
+} from '../../core/ledger/index.ts'
 import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import { errorOf } from '../error.ts'
 import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, LIGHT_PEERS_MAX, QUIET_BLOCKS_MAX, READ_PEERS } from '../limits.ts'

@@ -102,6 +102,8 @@ export class EventFeed {
   /** By uuid: the ids that each election hands on to its copies, and the time of its first copy's draft. */
   readonly #ids = new Map<string, readonly string[]>()
   readonly #copiedAt = new Map<string, number>()
+  /** By uuid: the names of each election with files. */
+  readonly #names = new Map<string, readonly string[]>()
   /** By a poll's id: the organiser that first used the id. Undefined if an election first had it as its uuid. */
   readonly #pollOrganisers = new Map<string, string | undefined>()
   #cursor: EventSelection['after']
@@ -112,7 +114,7 @@ export class EventFeed {
     this.#reader = reader
     this.#wants = wants
     this.#cursor = after
-    this.#network = new NetworkEvents(reader)
+    this.#network = new NetworkEvents(reader, wants, (uuid) => this.#names.get(uuid) ?? [])
   }
 
   /** Reads the events up to the peers' newest block. A call that fails can be repeated, and loses nothing. */
@@ -132,7 +134,7 @@ export class EventFeed {
       wanted.map(([, followed]) => followed),
       since,
     )
-    const ofNetwork = this.#wants([]) ? await this.#network.read(header, decisionsHash, since) : []
+    const ofNetwork = await this.#network.read(header, decisionsHash, since)
     const placed = [
       ...ofNetwork,
       ...wanted.flatMap(([index, followed]) => this.#placeEvents(index, followed)),
@@ -190,6 +192,7 @@ export class EventFeed {
       this.#copiedAt.set(corrects, safeguards.draftedAt)
 
     const names = [...ids, organiser]
+    if (record.pieces !== undefined) this.#names.set(draft.uuid, names)
     // If sealed online ballots are opened, the count begins again and gets another end.
     const before = this.#followed.get(index)
     const isSameCount = before && firstCountEndOf(before.record) === firstCountEndOf(record)

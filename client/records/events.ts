@@ -11,12 +11,14 @@
  *   the earliest such time, and is *late*. Until it comes, cursors name the election as owed.
  * - A large count of protocol version 4 that the validators cannot compute is late too, with the time of its closing.
  */
-import { equalBytes, present } from '../../core/base/index.ts'
+import { compact, equalBytes, present, toHex } from '../../core/base/index.ts'
 import {
   cancellationOf,
   canSealFewBallots,
   closingOf,
   companionOf,
+  DISPOSAL_NOTICE_MS,
+  type DisposalSchedule,
   draftTimeOf,
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -41,8 +43,16 @@ export interface DatedEvent {
   readonly event: ElectionEvent
 }
 
-/** Each change has two ranks from `change` on. Cursors contain ranks, so never alter them. */
-const RANKS = { drafted: 0, opened: 1, closed: 2, change: 3, counted: 9_000_000, ended: 9_000_001 }
+/** Each change has two ranks from `change` on, and each hold three from `disposal` on. Cursors contain ranks, so never alter them. */
+const RANKS = {
+  drafted: 0,
+  opened: 1,
+  closed: 2,
+  change: 3,
+  counted: 9_000_000,
+  ended: 9_000_001,
+  disposal: 9_000_002,
+}
 
 /** Whether the election has ended with a transaction of its count, whose time the record lacks. */
 export function hasEndedByCountWork(record: ElectionRecord): boolean {
@@ -80,6 +90,7 @@ export function listElectionEvents(
   const { draft, board, course, ending, reason = '' } = record
   const changes = madeChanges(record)
   const events: DatedEvent[] = changes.flatMap((made, i) => listChangeEvents(made, RANKS.change + 2 * i))
+  events.push(...listDisposalEvents(record))
   const add = (time: number, rank: number, event: ElectionEvent): void =>
     void events.push({ time, rank, event })
 
@@ -132,6 +143,35 @@ function listChangeEvents(
     moved,
     { time, rank: rank + 1, event: { type: 'opened' } },
   ]
+}
+
+function listDisposalEvents({ disposal }: ElectionRecord): readonly DatedEvent[] {
+  const { holds = [], scheduled, doneAt } = disposal ?? {}
+  // The record's `dueAt` moves with outages, but an event never changes.
+  const schedule = ({ time, reason }: DisposalSchedule, rank: number): DatedEvent => ({
+    time,
+    rank,
+    event: { type: 'disposal-scheduled', dueAt: time + DISPOSAL_NOTICE_MS, reason },
+  })
+
+  const ofHolds = holds.flatMap(({ holder: key, time, reason, stopped, lifted }, i) => {
+    const [holder, rank] = [toHex(key), RANKS.disposal + 3 * i]
+    return compact<DatedEvent>([
+      stopped && schedule(stopped, rank),
+      { time, rank: rank + 1, event: { type: 'held', holder, reason } },
+      lifted && {
+        time: lifted.time,
+        rank: rank + 2,
+        event: { type: 'hold-lifted', holder, reason: lifted.reason },
+      },
+    ])
+  })
+  const rank = RANKS.disposal + 3 * holds.length
+  return compact<DatedEvent>([
+    ...ofHolds,
+    scheduled && schedule(scheduled, rank),
+    doneAt !== undefined && { time: doneAt, rank: rank + 1, event: { type: 'disposed' } },
+  ])
 }
 
 function dateFailure(record: ElectionRecord, countEnd: number): Pick<DatedEvent, 'time' | 'isLate'> {

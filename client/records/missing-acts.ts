@@ -7,6 +7,7 @@
  * - rolls and signatures that were replaced before a roll was accepted
  * - paper totals that their registrar has since corrected, before protocol version 5
  * - signatures under a poll's request by registrars who have a seat only in other electorates
+ * - holds against a disposal, because the record does not say which member of its group they name
  * - key shares from a ceremony attempt that was ended by a complaint
  */
 
@@ -121,7 +122,10 @@ export function findMissingActs(read: CertifiedElection, acts: readonly Recorded
 }
 
 /** Whether nodes keep an act's transaction after a disposal (`core/ledger/disposal/subjects.ts`). */
-export function outlivesDisposal({ review, decryptions }: ElectionRecord, { kind, work }: RecordedAct): boolean {
+export function outlivesDisposal(
+  { review, decryptions }: ElectionRecord,
+  { kind, work }: RecordedAct,
+): boolean {
   if (kind !== 'mixingPart') return kind !== 'rollChunk' && kind !== 'ticketShuffle'
   return review !== undefined || decryptions.some(({ decryption }) => toHex(decryption) === work?.hash)
 }
@@ -231,7 +235,9 @@ function findMissingBatches(record: ElectionRecord, acts: readonly RecordedAct[]
     ...batches
       .filter((number) => !isOpen.has(number) && !decrypted.has(number))
       .map((number) => `the decryptions of batch ${number} of tickets`),
-    shown !== tickets.opened && !isDisposed(record) && `the shuffles of ${countNoun(tickets.opened - shown, 'ticket')}`,
+    shown !== tickets.opened &&
+      !isDisposed(record) &&
+      `the shuffles of ${countNoun(tickets.opened - shown, 'ticket')}`,
   ])
 }
 

@@ -27,7 +27,11 @@ export async function readMotionsLike(
 
   const ids: Uint8Array[] = []
   for (const from of [...named.keys()].filter((height) => height <= upTo))
-    for await (const { transactions } of readOldBlocks(reader, { from, count: 1 }, { copies: LIGHT_PEERS_MAX }))
+    for await (const { transactions } of readOldBlocks(
+      reader,
+      { from, count: 1 },
+      { copies: LIGHT_PEERS_MAX },
+    ))
       for (const bytes of transactions) {
         const decoded = isEncodedBallot(bytes) ? undefined : decodeTransaction(bytes)
         if (decoded?.ok && decoded.value.kind === 'motion') ids.push(transactionId(decoded.value))

@@ -1,13 +1,13 @@
-/** Derives the events of offices from the certified amendments, and those of the protocol from headers. */
+/** Derives the events of offices and of removed files from the certified amendments, and those of the protocol from headers. */
 import { equalBytes, toHex } from '../../core/base/index.ts'
-import type { BlockHeader } from '../../core/ledger/index.ts'
+import { applies, type BlockHeader, removalsAt } from '../../core/ledger/index.ts'
 import type { NetworkEvent } from '../api.ts'
 import { isVacancy } from '../governance/vacancy.ts'
 import { readHeader } from '../queries/blocks.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { certifiedGenesis, readGovernance } from '../queries/offices.ts'
 import type { CertifiedGovernance } from '../types.ts'
-import type { PlacedEvent } from './event-cursor.ts'
+import type { EventSelection, PlacedEvent } from './event-cursor.ts'
 import { findFirstBlock } from './proving-block.ts'
 
 type Unsent<Event> = Event extends unknown ? Omit<Event, 'time' | 'cursor'> : never
@@ -15,6 +15,7 @@ export type UnsentEvent = Unsent<NetworkEvent>
 
 /** The ranks of offices begin after those of the protocol's versions. */
 const FIRST_OFFICE_RANK = 1000
+const FIRST_REMOVAL_RANK = 1_000_000_000
 
 export class NetworkEvents {
   readonly #reader: ChainReader
@@ -22,8 +23,18 @@ export class NetworkEvents {
   readonly #times = new Map<number, number>()
   #decisions: { readonly hash: Uint8Array | undefined; readonly governance: CertifiedGovernance } | undefined
 
-  constructor(reader: ChainReader) {
+  readonly #wants: EventSelection['wants']
+  readonly #namesOf: (uuid: string) => readonly string[]
+
+  /** `namesOf` returns the names by which filters select an election. */
+  constructor(
+    reader: ChainReader,
+    wants: EventSelection['wants'],
+    namesOf: (uuid: string) => readonly string[],
+  ) {
     this.#reader = reader
+    this.#wants = wants
+    this.#namesOf = namesOf
   }
 
   /** Lists at least the events from the time `since` up to a header. `hash` changes with each decision. */
@@ -34,17 +45,31 @@ export class NetworkEvents {
   ): Promise<PlacedEvent<UnsentEvent>[]> {
     const reader = this.#reader
     const { genesis } = reader.trust
+    if (!this.#wants([]) && !applies('disposals', header.version ?? 1)) return []
     if (!hash || !this.#decisions?.hash || !equalBytes(hash, this.#decisions.hash))
       this.#decisions = { hash, governance: await readGovernance({ ...reader, minHeight: header.height }) }
 
     const placed: PlacedEvent<UnsentEvent>[] = []
     /** Returns whether earlier events can be wanted. */
-    const place = async (event: UnsentEvent, rank: number, find: () => Promise<{ header: BlockHeader }>) => {
+    const place = async (
+      event: UnsentEvent,
+      rank: number,
+      find: () => Promise<{ header: BlockHeader }>,
+      names: readonly string[] = [],
+    ) => {
       const time = this.#times.get(rank) ?? (await find()).header.time
       this.#times.set(rank, time)
-      placed.push({ place: [time, 0, rank], event, names: [] })
+      placed.push({ place: [time, 0, rank], event, names })
       return time >= since
     }
+
+    const removals = removalsAt(this.#decisions.governance.amendments, Number.POSITIVE_INFINITY)
+    for (const [i, { uuid, reason, from }] of removals.entries()) {
+      const [event, names] = [{ type: 'file-removed', subject: uuid, reason } as const, this.#namesOf(uuid)]
+      if (from <= header.height && this.#wants(names))
+        await place(event, FIRST_REMOVAL_RANK + i, () => readHeader(reader, from), names)
+    }
+    if (!this.#wants([])) return placed
 
     const range = { above: 0, upTo: header.height }
     for (let version = header.version ?? 1; version > (genesis.protocolVersion ?? 1); version--) {

@@ -22,7 +22,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { readCounting, readVoter } from '../queries/ballots.ts'
-import type { ChainReader } from '../queries/certified-reads.ts'
+import { type ChainReader, requireUndisposed } from '../queries/certified-reads.ts'
 import { type CertifiedExchange, readExchanges } from '../queries/exchanges.ts'
 import { readTransaction } from '../queries/transactions.ts'
 import { signatureIn } from './registrars.ts'
@@ -41,6 +41,7 @@ export async function readOpened(
   history: Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>,
 ): Promise<ReadonlySet<string>> {
   const { read: election, acts } = history
+  requireUndisposed(election.record)
   const { uuid } = election.record.draft
   const exchanges = await readExchanges(reader, election)
   const listActs = acts.filter(({ by, tickets }) => by?.office === 'registrar' && tickets !== undefined)

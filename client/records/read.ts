@@ -50,7 +50,7 @@ import { type ActAuthors, toAct } from './acts.ts'
 import { readDays } from './days.ts'
 import { findMissingActs, outlivesDisposal } from './missing-acts.ts'
 import { firstBlockAt, provingBlock } from './proving-block.ts'
-import { buildTimeline, type TransitionHeights, transitionsOf } from './timeline.ts'
+import { buildTimeline, listDisposalSteps, type TransitionHeights, transitionsOf } from './timeline.ts'
 import type { ActTransaction, ElectionRecords, ProvingBlock, RecordedAct } from './types.ts'
 
 /** Maximum number of missing acts that an error message names. Further missing acts are only counted. */
@@ -298,10 +298,20 @@ async function completeRecords(
     blocks.set(block.height, block)
   }
 
+  const acts = [...buildTimeline(read, collection.acts(), turns)]
+  for (const { time, ...step } of listDisposalSteps({ read, genesis })) {
+    const block = await firstBlockAt(reader, time, { above: first, upTo: read.height }, genesis)
+    blocks.set(block.height, block)
+    // Signatures come before the decision, and a hold in the same block can only have followed it.
+    const isEarlier = (act: RecordedAct): boolean =>
+      act.height < block.height || (act.height === block.height && act.request?.kind === 'dispose')
+    acts.splice(acts.findLastIndex(isEarlier) + 1, 0, { ...step, height: block.height })
+  }
+
   return {
     read,
     genesis,
-    acts: buildTimeline(read, collection.acts(), turns),
+    acts,
     blocks: sortBy(blocks.values(), ({ height }) => height),
     days: turns.opening === undefined ? [] : await readDays(reader, { read, genesis }, turns.opening),
   }

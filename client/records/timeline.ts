@@ -6,7 +6,7 @@
  * block at or after a certain time.
  */
 
-import { assert, equalBytes, itemsAt, sortBy, toHex } from '../../core/base/index.ts'
+import { assert, compact, equalBytes, itemsAt, sortBy, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   buildFaultCause,
@@ -33,7 +33,7 @@ import { accuserOf } from './missing-acts.ts'
 import { describeMixingFault, joinWorkParts } from './mixing.ts'
 import { type ActPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
 import { agreementsIn, type RegistrarAgreement, seatOfAuthor } from './registrars.ts'
-import type { RecordedAct } from './types.ts'
+import type { ElectionRecords, RecordedAct } from './types.ts'
 
 /** Heights of the first blocks that reached the times at which the clock moved an election. */
 export interface TransitionHeights {
@@ -72,6 +72,46 @@ export function transitionsOf(
   const { begunAt, failsAt } = ending.count
   const timeout = ending.cause?.code === 'countTimedOut' ? [['timeout', failsAt] as const] : []
   return [opening, closing, ['count', begunAt], ...timeout]
+}
+
+/** Lists what a record says about its disposal, apart from the acts of single parties. The caller looks up the blocks. */
+export function listDisposalSteps({
+  read,
+  genesis,
+}: Pick<ElectionRecords, 'read' | 'genesis'>): readonly (Omit<RecordedAct, 'height'> & {
+  readonly time: number
+})[] {
+  const { holds = [], scheduled, doneAt } = read.record.disposal ?? {}
+  const step = (kind: RecordedAct['kind'], time: number, wording: ActPhrase) => ({
+    kind,
+    time,
+    ...withPhraseText(wording),
+  })
+
+  const schedules = compact([...holds.map(({ stopped }) => stopped), scheduled]).map(
+    ({ time, signatures }) => {
+      const items = signatures.map(({ registrar }) => genesis.nameOf('registrar', registrar) ?? '')
+      return step(
+        'disposalScheduled',
+        time,
+        phrase('disposalScheduled', { names: { items, joinedBy: 'and' } }),
+      )
+    },
+  )
+  const overruled = holds.flatMap(({ lifted }) =>
+    lifted?.by === 'validators'
+      ? step(
+          'holdOverruled',
+          lifted.time,
+          phrase('holdOverruled', { reason: { statedReason: lifted.reason } }),
+        )
+      : [],
+  )
+  return compact([
+    ...schedules,
+    ...overruled,
+    doneAt !== undefined && step('disposed', doneAt, phrase('disposed')),
+  ])
 }
 
 /** Returns all events of an election in order. `signedActs` must hold every act that has a transaction, in order. */
@@ -222,7 +262,7 @@ function placeFailure(
   if (givenUp !== undefined) return placeAfter(acts, givenUp, 'failed', wording)
 
   // A failed election still takes successions, retractions and evidence.
-  const last = acts.findLastIndex(({ kind }) => !['request', 'retraction', 'evidence'].includes(kind))
+  const last = acts.findLastIndex(({ kind }) => !['request', 'retraction', 'evidence', 'hold'].includes(kind))
   const afterAct = placeAfter(acts, last, 'failed', wording)
   const atTurn = placeBefore(acts, turns.count ?? turns.closing, 'failed', wording)
   return asEarliest(afterAct.order > atTurn.order ? afterAct : atTurn)

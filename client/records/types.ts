@@ -36,6 +36,8 @@ export type ActKind =
   | ('succeeded' | 'released' | 'totalsAgreed' | 'declared')
   /** A count begins after it has waited, leaves too few ballots sealed, or fails. */
   | ('countBegun' | 'sealed' | 'failed')
+  /** A disposal has enough signatures, or takes effect; the validators lift a hold. */
+  | ('disposalScheduled' | 'disposed' | 'holdOverruled')
 
 /** The author of an act. */
 export interface ActAuthor {

@@ -1,7 +1,7 @@
 /** Asks the network whether the ballot of a receipt still counts. */
-import { hasErrorCode } from '../../core/base/index.ts'
+import { hasErrorCode, reasonOf } from '../../core/base/index.ts'
 import type { Standing } from '../api.ts'
-import { orThrow } from '../error.ts'
+import { orThrow, PsephosError } from '../error.ts'
 import { ballotIdOf, readBallotStatus } from '../queries/ballots.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -30,6 +30,10 @@ export async function readReceiptStatus(
   } catch (error) {
     // Former validators can forge a receipt of a height that no peer will reach for years.
     if (hasErrorCode(error, 'untrusted-answer') && isOfFormerValidators(json, reader)) return read(0)
+    if (hasErrorCode(error, 'disposed') && !isOfFormerValidators(json, reader)) {
+      const message = `the receipt is valid, but ${reasonOf(error)}`
+      throw Object.assign(new PsephosError('disposed', message), { tracker })
+    }
     throw error
   }
 }

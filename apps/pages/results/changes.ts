@@ -8,8 +8,14 @@ import {
 } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { companionOf, type ElectionRecord, membershipOf } from '../../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  membershipOf,
+  standingHoldsOf,
+} from '../../../core/ledger/index.ts'
 import { type ElementChild, element, li, paragraph, quietSpan } from '../parts/element.ts'
+import { describeHold } from './disposal.ts'
 import { bullets, linkTo, type ObserverLocale, section } from './parts.ts'
 
 /** Links to an election's series, its original and its copy, and from an exchange to its election. */
@@ -34,10 +40,12 @@ export function drawOrigin(
  * registrar cannot put a notice on the page.
  */
 export function drawChanges(
-  { texts, plans, format }: ObserverLocale,
+  locale: ObserverLocale,
   record: ElectionRecord,
   genesis: CertifiedGenesis,
 ): readonly ElementChild[] {
+  const { texts, plans, format } = locale
+  const holds = standingHoldsOf(record).map((hold) => describeHold(locale, hold, genesis))
   const { headings } = plans.changes
   const history = agreedActs(record, genesis, plans).map(({ text, signers }) => {
     const names = signers.map(plans.name)
@@ -51,6 +59,7 @@ export function drawChanges(
       agreedHeading(record, history.length, plans),
       history.length > 0 && element('ol', { class: 'rows' }, history),
     ),
+    section(plans.changes.kinds.dispose, bullets(holds)),
     section(headings.outages, bullets(outageLines(record, plans))),
   ]
 }

@@ -5,7 +5,7 @@
 import { hasTurnout } from '../../../client/changes/index.ts'
 import { type CertifiedGenesis, currentRecords, type GroupResult, votesIn } from '../../../client/index.ts'
 import { setOf } from '../../../core/base/index.ts'
-import { isRoster, statusOf } from '../../../core/ledger/index.ts'
+import { isDisposed, isRoster, statusOf } from '../../../core/ledger/index.ts'
 import {
   actionsLine,
   div,
@@ -23,6 +23,7 @@ import { setTranslations } from '../parts/original.ts'
 import { prose } from '../parts/prose.ts'
 import { drawOrigin } from './changes.ts'
 import { drawHistory, drawQuestions } from './details.ts'
+import { drawDisposal } from './disposal.ts'
 import {
   createView,
   drawCertificate,
@@ -62,6 +63,7 @@ export function drawGroup(
   const body = [
     h1(drawName(group)),
     overview,
+    drawDisposal(locale, currentRecords(group)[0], genesis),
     isOpen ? drawButton(votingAddress(votingId), locale.texts.toVoting) : drawRecount(view),
     element(
       'div',
@@ -104,6 +106,7 @@ function drawRecount({ locale: { texts }, group }: GroupView): ElementChild {
   const counted = group.members.filter(({ read }) => read.record.result !== undefined)
   const [first] = counted
   if (first === undefined) return undefined
+  if (isDisposed(first.read.record)) return drawButton(screenAddress('recount'), texts.recount.fileHeading)
   if (group.kind === 'election')
     return drawButton(screenAddress(first.read.record.draft.uuid, 'recount'), texts.recount.here)
 
@@ -162,7 +165,8 @@ function drawLinks({ locale: { texts }, group, only }: GroupView): ElementChild 
   if (only === undefined) return undefined
 
   const { uuid } = only.draft
-  const hasBallots = only.board !== undefined && only.result === undefined && statusOf(only) !== 'sorting'
+  const hasBallots =
+    only.board !== undefined && only.result === undefined && statusOf(only) !== 'sorting' && !isDisposed(only)
   return actionsLine(
     hasBallots && linkTo(uuid, texts.recount.soFar, 'recount'),
     linkTo(uuid, texts.records.see, 'records'),

@@ -1,7 +1,7 @@
 /** Tells voters how the count stands, or why there is none. The page loads this file only after the end. */
 
 import { storedCause, storedCauseText } from '../../../client/causes/index.ts'
-import { awaitedLines, ENGLISH_CHANGES, failureLines } from '../../../client/changes/index.ts'
+import { awaitedLines, disposalText, ENGLISH_CHANGES, failureLines } from '../../../client/changes/index.ts'
 import { createFormat, joinSentences } from '../../../client/format/index.ts'
 import { reconciliationOf, recordBehind } from '../../../client/index.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../locales/compiled/causes.ts'
@@ -10,16 +10,24 @@ import { isolated, paragraph } from '../parts/element.ts'
 import { drawReason, strong } from './screens/parts.ts'
 import type { VoterSession } from './session.ts'
 
-/** Loads the texts of the count in the page's language. */
+/** Loads the texts of the count and of a disposal in the page's language. */
 export async function loadCount(session: VoterSession): Promise<NonNullable<VoterSession['count']>> {
   const [changes, causes] = await Promise.all([
     session.addTexts(ENGLISH_CHANGES.changes, loadTexts),
     session.addTexts(CAUSES, loadCauses),
   ])
+  const getWords = () => {
+    const format = { ...createFormat(session.language()), timeWithZone: session.time }
+    return { changes: changes(), causes: causes(), format, name: isolated }
+  }
+  session.disposal = (election) => {
+    const text = disposalText(recordBehind(election)!, getWords())
+    return text && paragraph(text)
+  }
+
   return (election) => {
     const { status, finality } = election
-    const format = { ...createFormat(session.language()), timeWithZone: session.time }
-    const words = { changes: changes(), causes: causes(), format, name: isolated }
+    const words = getWords()
 
     if (status === 'abandoned')
       return drawReason(session, storedCauseText(storedCause(recordBehind(election)!), words))

@@ -94,7 +94,8 @@ async function addDigits(session: VoterSession, elections: readonly Election[]):
 export async function addCount(session: VoterSession, elections: readonly Election[]): Promise<void> {
   if (
     elections.some(
-      ({ status, awaits, finality }) => awaits ?? finality ?? ['failed', 'abandoned'].includes(status),
+      ({ status, awaits, finality, disposal }) =>
+        awaits ?? finality ?? disposal ?? ['failed', 'abandoned'].includes(status),
     )
   )
     session.count ??= await (await loadCount()).loadCount(session)

@@ -4,6 +4,7 @@
  */
 import type { ListedElection } from '../../../client/pages.ts'
 import { hasCountBegun, isOpenOrAwaitingCount } from '../../../core/ledger/record/status.ts'
+import { codeOf } from '../parts/errors.ts'
 import type { VoterSession, VotersClient } from './session.ts'
 
 /** Maximum number of other elections to search. Each election takes one or two requests to the network. */
@@ -33,7 +34,11 @@ export async function searchVotes<T>(
     .filter((listed) => listed.uuid !== chosen && listed.exchangeFor === undefined && mayHaveBallots(listed))
     .reverse()
   for (const { uuid } of others.slice(0, SEARCHED_MAX)) {
-    const answer = await ask(voter, uuid)
+    // The list does not say which elections have lost their ballots.
+    const answer = await ask(voter, uuid).catch((error: unknown) => {
+      if (codeOf(error) !== 'disposed') throw error
+      return undefined
+    })
     if (answer !== undefined) return answer
   }
   return undefined

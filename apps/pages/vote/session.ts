@@ -309,6 +309,8 @@ export interface VoterSession {
   appearance?: ShownAppearance
   /** Loaded only if the election has provisions, is a corrected copy or belongs to a series. */
   notices?: ChangeNotices
+  /** Says when an election's ballots are deleted. It is loaded with `count`. */
+  disposal?: (election: Election) => ElementChild
   /** Says why a count waits or has failed, or whether its result is declared. Loaded only after the closing. */
   count?: (election: Election) => ElementChild
   /** Loaded only if the election has return codes. */

@@ -3,7 +3,15 @@
  * of the pictures, followed by the pictures. The appearance says to which answers they belong. Like a
  * companion, a booklet has exactly one encoding.
  */
-import { type CodedError, concatAll, equalBytes, fromUtf8, type Result, utf8 } from '../../base/index.ts'
+import {
+  type CodedError,
+  concatAll,
+  equalBytes,
+  fromUtf8,
+  type Result,
+  sumOf,
+  utf8,
+} from '../../base/index.ts'
 import { checkedJson, list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import {
@@ -17,7 +25,8 @@ import {
   translationPairs,
 } from '../rules/index.ts'
 import { decodePicture } from './picture.ts'
-import type { Booklet, Picture } from './types.ts'
+import { piecesOf } from './pieces.ts'
+import type { Booklet, Picture, Profile } from './types.ts'
 
 const LINE_FEED = 10
 
@@ -31,57 +40,102 @@ export function encodeBooklet({ profiles, translations }: Booklet): Uint8Array {
   return concatAll([utf8(`${line}\n`), ...pictures])
 }
 
+/** The line with which a booklet begins. */
+export interface BookletIndex {
+  readonly statements: readonly string[]
+  readonly translations: Booklet['translations']
+  /** The size of each picture. */
+  readonly sizes: readonly number[]
+  /** The length of the line, with its line feed. */
+  readonly bytes: number
+}
+
+/** What a reader has of a booklet, in the order of the answers. A removed part is undefined. */
+export interface BookletParts {
+  readonly index: BookletIndex | undefined
+  readonly pictures: readonly (Picture | undefined)[]
+}
+
+type Asked = readonly Pick<AnyQuestion, 'answers'>[]
+
 /** Reads the booklet of an election with this appearance and these questions and rules. Checks each picture. */
 export function decodeBooklet(
   bytes: Uint8Array,
-  { questions = [] }: Appearance,
-  asked: readonly Pick<AnyQuestion, 'answers'>[],
+  appearance: Appearance,
+  asked: Asked,
   rules?: ElectionRules,
 ): Result<Booklet, CodedError<'file-invalid'>> {
   return checkedJson('file-invalid', () => {
-    if (bytes.length > MAX_BOOKLET_BYTES)
-      throwJsonError('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
-
-    let at = bytes.indexOf(LINE_FEED) + 1
-    const json: unknown = JSON.parse(fromUtf8(bytes.subarray(0, at)) ?? '')
-    const fields = object(json, 'booklet', ['statements', 'translations', 'pictures'])
-    const parseList = <T>(
-      key: 'statements' | 'pictures',
-      read: (element: unknown, where: string) => T,
-    ): T[] => {
-      const count = questions.flatMap((question) => question[key] ?? []).length
-      return [...list(fields[key], key, [count, count], read)]
-    }
-
-    const statements = parseList('statements', requireStatement)
-    const pictures = parseList('pictures', (size, where): Picture => {
-      const start = at
-      at += wholeNumber(size, where, [1, MAX_PICTURE_BYTES])
-      const picture = decodePicture(bytes.slice(start, at))
-      return picture.ok ? picture.value : throwJsonError(where, picture.error.detail)
-    })
-
-    const translations = requireTranslations(fields.translations, requireStatement)
-    // Otherwise a booklet could translate the name of an answer, and so swap two candidates.
-    const known = new Set(statements)
-    if (
-      Object.values(translations).some((texts) => Object.keys(texts).some((original) => !known.has(original)))
-    )
-      throwJsonError('booklet', 'translates a text that is no statement')
-
-    const profiles = asked.map((question, i) =>
-      shownAnswers(question, rules?.questions[i])
-        .flat()
-        .map((_, answer) => ({
-          ...(questions[i]?.statements?.includes(answer) && { statement: statements.shift()! }),
-          ...(questions[i]?.pictures?.includes(answer) && { picture: pictures.shift()! }),
-        })),
-    )
-    const booklet = { profiles, translations }
+    const index = requireIndex(bytes, appearance)
+    const pictures = piecesOf(bytes.subarray(index.bytes), index.sizes).map(requirePicture)
+    const booklet = assembleBooklet({ index, pictures }, appearance, asked, rules)
     return equalBytes(encodeBooklet(booklet), bytes)
       ? booklet
       : throwJsonError('booklet', 'is not in its canonical form')
   })
+}
+
+/** Counts the answers that have a statement, or a picture. */
+export function countProfiled({ questions = [] }: Appearance, key: 'statements' | 'pictures'): number {
+  return questions.flatMap((question) => question[key] ?? []).length
+}
+
+/** Reads the first line of a booklet. Call it only inside `checkedJson`. */
+export function requireIndex(booklet: Uint8Array, appearance: Appearance): BookletIndex {
+  if (booklet.length > MAX_BOOKLET_BYTES)
+    throwJsonError('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
+
+  const bytes = booklet.indexOf(LINE_FEED) + 1
+  const json: unknown = JSON.parse(fromUtf8(booklet.subarray(0, bytes)) ?? '')
+  const fields = object(json, 'booklet', ['statements', 'translations', 'pictures'])
+  const parseList = <T>(key: 'statements' | 'pictures', read: (element: unknown, where: string) => T) => {
+    const count = countProfiled(appearance, key)
+    return list(fields[key], key, [count, count], read)
+  }
+
+  const statements = parseList('statements', requireStatement)
+  const sizes = parseList('pictures', (size, where) => wholeNumber(size, where, [1, MAX_PICTURE_BYTES]))
+  if (bytes + sumOf(sizes) !== booklet.length) throwJsonError('booklet', 'has other pictures than it lists')
+
+  const translations = requireTranslations(fields.translations, requireStatement)
+  // Otherwise a booklet could translate the name of an answer, and so swap two candidates.
+  const known = new Set(statements)
+  if (
+    Object.values(translations).some((texts) => Object.keys(texts).some((original) => !known.has(original)))
+  )
+    throwJsonError('booklet', 'translates a text that is no statement')
+  return { statements, translations, sizes, bytes }
+}
+
+/** Checks a booklet's picture with this number. Call it only inside `checkedJson`. */
+export function requirePicture(bytes: Uint8Array, number: number): Picture {
+  const picture = decodePicture(bytes.slice())
+  return picture.ok ? picture.value : throwJsonError(`pictures[${number}]`, picture.error.detail)
+}
+
+/** Gives each answer its statement and picture. */
+export function assembleBooklet(
+  parts: BookletParts,
+  { questions = [] }: Appearance,
+  asked: Asked,
+  rules?: ElectionRules,
+): Booklet {
+  const statements = [...(parts.index?.statements ?? [])]
+  const pictures = [...parts.pictures]
+  const takeStatement = (statement = statements.shift()): Profile =>
+    statement === undefined ? { isStatementRemoved: true } : { statement }
+  const takePicture = (picture = pictures.shift()): Profile =>
+    picture === undefined ? { isPictureRemoved: true } : { picture }
+
+  const profiles = asked.map((question, i) =>
+    shownAnswers(question, rules?.questions[i])
+      .flat()
+      .map((_, answer) => ({
+        ...(questions[i]?.statements?.includes(answer) && takeStatement()),
+        ...(questions[i]?.pictures?.includes(answer) && takePicture()),
+      })),
+  )
+  return { profiles, translations: parts.index?.translations ?? {} }
 }
 
 /** Reads a statement from untrusted JSON. Call it only inside `checkedJson`. */

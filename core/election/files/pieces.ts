@@ -1,13 +1,19 @@
 /** Cuts files into the pieces in which they travel, and names them by the hashes of these pieces. */
-import { sha256Hex, splitBytes } from '../../base/index.ts'
+import { present, sha256Hex, splitBytes } from '../../base/index.ts'
 import { type FileReference, PIECE_BYTES } from '../rules/index.ts'
 
-export function piecesOf(file: Uint8Array): readonly Uint8Array[] {
-  return splitBytes(file, PIECE_BYTES)
+/** Cuts a file into pieces of these sizes, or else of `PIECE_BYTES`. */
+export function piecesOf(file: Uint8Array, sizes?: readonly number[]): readonly Uint8Array[] {
+  let at = 0
+  return sizes?.map((size) => file.subarray(at, (at += size))) ?? splitBytes(file, PIECE_BYTES)
 }
 
-export function referenceTo(file: Uint8Array): FileReference {
-  return { bytes: file.length, pieces: piecesOf(file).map((piece) => sha256Hex(piece)) }
+export function referenceTo(file: Uint8Array, sizes?: readonly number[]): FileReference {
+  return present({
+    bytes: file.length,
+    pieces: piecesOf(file, sizes).map((piece) => sha256Hex(piece)),
+    sizes,
+  })
 }
 
 /** Finds the file that a reference names. */
@@ -16,7 +22,8 @@ export function findFile(
   wanted: FileReference | undefined,
 ): Uint8Array | undefined {
   return files.find(
-    (file) => file.length === wanted?.bytes && referenceTo(file).pieces.join() === wanted.pieces.join(),
+    (file) =>
+      file.length === wanted?.bytes && referenceTo(file, wanted.sizes).pieces.join() === wanted.pieces.join(),
   )
 }
 

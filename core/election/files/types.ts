@@ -14,6 +14,10 @@ export interface Profile {
   /** A text in Markdown. */
   readonly statement?: string
   readonly picture?: Picture
+  /** Set in place of a statement that the validators have removed. */
+  readonly isStatementRemoved?: true
+  /** Set in place of a picture that the validators have removed. */
+  readonly isPictureRemoved?: true
 }
 
 /**

@@ -6,6 +6,7 @@
  * Remaining risks (docs/security/risks.md):
  * - A page that an election links to can change later, track its readers or ask for the voting code.
  */
+import { present, sumOf } from '../../base/index.ts'
 import { list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import { shownAnswers } from './budget-question.ts'
@@ -18,6 +19,15 @@ import type { ElectionRules } from './types.ts'
 export interface FileReference {
   readonly bytes: number
   readonly pieces: readonly string[]
+  /**
+   * The size of each piece. From protocol version 7 on, a booklet can be cut between its pictures, so that the
+   * validators can remove one alone. Default: `PIECE_BYTES`, and a shorter rest.
+   */
+  readonly sizes?: readonly number[]
+}
+
+export function pieceSizesOf({ bytes, pieces, sizes }: FileReference): readonly number[] {
+  return sizes ?? pieces.map((_, i) => Math.min(limits.PIECE_BYTES, bytes - i * limits.PIECE_BYTES))
 }
 
 /** The body that holds the election, as the administrator states it. */
@@ -70,7 +80,7 @@ export function requireAppearance(
           shownAnswers(asked[i]!, rules?.questions[i]).flat().length,
         ),
       ),
-    booklet: (file) => requireFile(file, 'booklet', limits.MAX_BOOKLET_BYTES),
+    booklet: (file) => requireFile(file, 'booklet', limits.MAX_BOOKLET_BYTES, ['sizes']),
   })
 
   const needsBooklet = (appearance.questions ?? []).some(
@@ -126,12 +136,25 @@ function requireDocument(json: unknown, where: string): NonNullable<QuestionAppe
   }
 }
 
-function requireFile(json: unknown, where: string, maxBytes: number): FileReference {
-  const fields = object(json, where, ['bytes', 'pieces'])
+function requireFile(
+  json: unknown,
+  where: string,
+  maxBytes: number,
+  optional: readonly 'sizes'[] = [],
+): FileReference {
+  const fields = object(json, where, ['bytes', 'pieces'], optional)
   const bytes = wholeNumber(fields.bytes, `${where}, bytes`, [1, maxBytes])
-  const count = Math.ceil(bytes / limits.PIECE_BYTES)
+  const sizes = fields.sizes === undefined ? undefined : requireSizes(fields.sizes, `${where}, sizes`, bytes)
+  const count = sizes?.length ?? Math.ceil(bytes / limits.PIECE_BYTES)
   const pieces = list(fields.pieces, where, [count, count], text)
   return pieces.every((hash) => /^[0-9a-f]{64}$/.test(hash))
-    ? { bytes, pieces }
+    ? present({ bytes, pieces, sizes })
     : throwJsonError(where, 'bad hash')
+}
+
+function requireSizes(json: unknown, where: string, bytes: number): readonly number[] {
+  const sizes = list(json, where, [1, limits.MAX_PIECES], (size) =>
+    wholeNumber(size, where, [1, limits.PIECE_BYTES]),
+  )
+  return sumOf(sizes) === bytes ? sizes : throwJsonError(where, `must add up to ${bytes}`)
 }

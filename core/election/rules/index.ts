@@ -4,6 +4,7 @@ export {
   type ElectionOrganiser,
   type FileReference,
   filesOf,
+  pieceSizesOf,
   type QuestionAppearance,
 } from './appearance.ts'
 export * from './base.ts'

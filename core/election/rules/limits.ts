@@ -42,7 +42,7 @@ export const MAX_KEEP_MS: number = 36_525 * 86_400_000
 export const MAX_SERIES = 128
 /** Maximum length of the name of a series or ballot paper. Each member's companion has all these names. */
 export const MAX_SERIES_NAME_LENGTH = 200
-/** Size of each piece of a file, except the last. A slow telephone loads a piece before its peer is late. */
+/** Maximum size of a piece of a file. A slow telephone loads a piece before its peer is late. */
 export const PIECE_BYTES = 65_536
 /** Maximum number of pieces in all files of an election: 8 MiB. Each takes 100 bytes of the record. */
 export const MAX_PIECES = 128

@@ -131,7 +131,9 @@ function findCompanionVersionError(drafted: WithCompanion, at: CheckContext): st
   if (!applies('disposals', at) && provisionsOf(drafted).keepMs !== undefined)
     return 'a time for which records must be kept needs protocol version 7'
 
-  const { rules } = companionOf(drafted)
+  const { rules, appearance } = companionOf(drafted)
+  if (!applies('disposals', at) && appearance?.booklet?.sizes !== undefined)
+    return 'a booklet with the sizes of its pieces needs protocol version 7'
   if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(findNewerForms).length))
     return 'further bases, answers that cannot win, cents and weightScale need protocol version 5'
 

@@ -2,8 +2,8 @@
  * Tracks the pieces of the files that a companion names. A piece travels in a transaction and stays in its
  * block. The record holds only that transaction's id, by which clients ask for the piece.
  */
-import { assert, equalBytes, memoize, ok, refuse, sha256Hex } from '../../base/index.ts'
-import { filesOf } from '../../election/rules/index.ts'
+import { assert, equalBytes, memoize, ok, refuse, sha256Hex, sumOf } from '../../base/index.ts'
+import { filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
 import { PASSED } from '../checks.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { isDisposed } from '../record/disposal.ts'
@@ -105,7 +105,10 @@ export function findReusableFilePieces(
   const ids = names.map((name) =>
     kept.has(name) ? shared.map((pieces) => pieces.get(name)).find(Boolean) : REMOVED_PIECE,
   )
-  return { ids, own: ids.filter((id) => id === undefined).length }
+  const own = names.filter((_, i) => ids[i] === undefined)
+  if (companionOf(drafted).appearance?.booklet?.sizes === undefined) return { ids, own: own.length }
+  // Small pieces cost no more places than their bytes would in full pieces.
+  return { ids, own: Math.ceil(sumOf(own, (name) => Number(name.split('/')[1])) / PIECE_BYTES) }
 }
 
 function checkFilePiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>): Checked {

@@ -7,12 +7,12 @@
  * The state root does not cover the set of live elections (those neither tallied nor abandoned). So a peer
  * that lists only live elections can prove each of them, but not that its list is complete.
  */
-import type { State } from '../state/state.ts'
+import { type State, sumLiveElectionAgendas } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 import { proveNoElection } from './absence.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS } from './outline.ts'
 import type { SummaryProof } from './queries.ts'
-import { selectLiveElections, selectRecentElections } from './selection.ts'
+import { NEWEST_MAX, selectLiveElections, selectRecentElections } from './selection.ts'
 
 export interface Listed {
   readonly length: number
@@ -34,6 +34,9 @@ export const LIVE_FROM: number = 2 ** 32
 export function encodeListingFilter(newest: number): number {
   return (2 + newest) * LIVE_FROM
 }
+
+/** The number to add to ask for the elections whose disposal is scheduled. Earlier releases list the recent ones. */
+export const SCHEDULED_FROM: number = /* @__PURE__ */ encodeListingFilter(NEWEST_MAX + 1)
 
 /**
  * Yields a proof for each election from position `from` on, or one proof that the network has no elections.
@@ -73,5 +76,6 @@ function* iterateListedIndexes(state: State, from: number): Generator<number> {
  */
 function filterElections(state: State, selection: number): readonly number[] {
   if (selection === 1) return state.inside.live
+  if (selection === SCHEDULED_FROM / LIVE_FROM) return sumLiveElectionAgendas(state).scheduled
   return selection === 2 ? selectLiveElections(state) : selectRecentElections(state, selection - 2)
 }

@@ -5,7 +5,7 @@
  */
 import { concat, fromHex, memoize, toBigEndian, toHex, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
+import { type FileReference, filesOf, pieceSizesOf } from '../../election/rules/index.ts'
 import type { Amendment } from '../state/amendments.ts'
 import type { FileRemoval } from '../state/measure.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
@@ -20,8 +20,8 @@ export const fileId: (file: FileReference) => Uint8Array = /* @__PURE__ */ memoi
   ),
 )
 
-export function pieceNames({ bytes, pieces }: FileReference): readonly string[] {
-  return pieces.map((hash, i) => `${hash}/${Math.min(PIECE_BYTES, bytes - i * PIECE_BYTES)}`)
+export function pieceNames(file: FileReference): readonly string[] {
+  return pieceSizesOf(file).map((size, i) => `${file.pieces[i]}/${size}`)
 }
 
 /** Returns the removals that are in force at a height, the oldest first. */

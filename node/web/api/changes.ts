@@ -1,5 +1,6 @@
 /** The fields of the HTTP API about changes of plans. An election that goes as drafted has only its times. */
 import { signingKeys } from '../../../client/changes/index.ts'
+import { describeDisposal } from '../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import {
   closingOf,
@@ -58,6 +59,7 @@ export function buildPlansJson(record: ElectionRecord): PlanFields {
     isRoster: isRoster(record) || undefined,
     changes: omitIfEmpty(changes),
     ...buildEndingActsJson(record),
+    disposal: describeDisposal(record, isoTime),
     standstills: omitIfEmpty(periods),
     unlistedStandstills: unlistedStandstills || undefined,
   })

@@ -15,6 +15,7 @@ import {
 } from '../../../client/index.ts'
 import { groupTable } from '../../../client/records/index.ts'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
+import { isDisposed } from '../../../core/ledger/index.ts'
 import { RequestQueue } from '../../system/request-queue.ts'
 import { computeEtag } from '../files.ts'
 import { DATA_HEADERS } from '../headers.ts'
@@ -68,6 +69,11 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiRespon
     archiveStatusOf((await fetchElection(read, uuid)).value.record),
   'elections/{uuid}/archive.bel.gz': async (read, uuid) => {
     const { record } = (await fetchElection(read, uuid)).value
+    if (isDisposed(record))
+      throw new ApiError(
+        'disposed',
+        `election ${uuid} was disposed of; elections/${uuid}.json says when and by whom`,
+      )
     if (record.board === undefined) throw new ApiError('no-archive', noBoardText(record))
     return { archive: uuid }
   },
@@ -124,6 +130,7 @@ const STATUS: Readonly<Record<ApiErrorCode, number>> = {
   'no-proofs': 404,
   'no-companion': 404,
   'read-only': 405,
+  disposed: 410,
   unavailable: 503,
 }
 

@@ -2,6 +2,7 @@
  * The answers of the HTTP API (`api/`). docs/reference/openapi.json is generated from these types and their
  * comments. Releases may add fields and values, but must never remove one.
  */
+import type { ElectionDisposal } from '../../../client/api.ts'
 import type { CountJson } from '../../../client/counting/index.ts'
 import type { ArchiveStatus } from '../../../client/index.ts'
 import type { DecisionField } from '../../../client/verdict/index.ts'
@@ -99,6 +100,8 @@ export type ApiErrorCode =
   | 'no-proofs'
   /** The election has no companion. */
   | 'no-companion'
+  /** The election's ballots, rolls and files were deleted. */
+  | 'disposed'
   /** The method is neither GET nor HEAD. */
   | 'read-only'
   /** The node cannot answer now, for example because it is catching up. */
@@ -249,6 +252,8 @@ export interface PlanFields extends CourseFields, EndingFields {
   readonly isRoster?: true
   /** The changes that the registrars have made. */
   readonly changes?: readonly MadeChange[]
+  /** Set once the registrars have decided to delete the ballots, rolls and files, or a hold was placed. */
+  readonly disposal?: ElectionDisposal<string>
   /** The periods in which the network stood still, with their beginning and end. */
   readonly standstills?: readonly { readonly from: string; readonly to: string }[]
   /** The number of standstills beyond the longest 256. */

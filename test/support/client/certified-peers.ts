@@ -12,6 +12,7 @@ import {
   type Block,
   type BlockHeader,
   type BoardGrowthProof,
+  cutBlock,
   decodeBlock,
   decodeHeader,
   decodeRecordRangeProof,
@@ -30,7 +31,9 @@ import {
   encodeValidatorsProof,
   encodeVotersProof,
   genesisAt,
+  isElectionDisposed,
   isOnBoard,
+  isTransactionDisposed,
   leftOutBallots,
   proveBallot,
   proveBoardGrowth,
@@ -55,6 +58,7 @@ import {
   type BallotRequest,
   type CertifiedBlock,
   type CertifiedHead,
+  DISPOSED_OF,
   decodeActsRequest,
   decodeArchiveRequest,
   decodeBallotRequest,
@@ -125,6 +129,8 @@ export interface PeerView {
   /** The same blocks as sent over the network, from height 1 on. */
   readonly certified: readonly CertifiedBlock[]
   readonly ballots: TestChain['ballots']
+  /** Whether the peer has erased what its state disposes of. */
+  readonly isErased?: boolean
 }
 
 /** Blocks that a quorum has signed. Clients ask for the same chain again and again. */
@@ -147,6 +153,23 @@ export function viewOf(chain: TestChain): PeerView {
     certified,
     ballots: new Map(chain.ballots),
   }
+}
+
+/** Like {@link viewOf}, for a node that has erased what the state disposes of. */
+export function erasedViewOf(chain: TestChain): PeerView {
+  const view = viewOf(chain)
+  const certified = view.certified.map((block) => cutCertified(block, (bytes) => isGone(view.state, bytes)))
+  return { ...view, certified, isErased: true }
+}
+
+/** Erases transactions from a block as it is sent. */
+export function cutCertified(sent: CertifiedBlock, isCut: (bytes: Uint8Array) => boolean): CertifiedBlock {
+  return { ...sent, block: encodeBlock(cutBlock(unwrap(decodeBlock(sent.block)), isCut)) }
+}
+
+function isGone(state: State, bytes: Uint8Array): boolean {
+  const transaction = unwrap(decodeTransaction(bytes))
+  return isTransactionDisposed(state, transaction, transactionId(transaction))
 }
 
 /** Returns a block as sent over the network, signed by a quorum or by the validators named by index. */
@@ -254,9 +277,10 @@ export async function startPeer(
     const all = view().blocks.flatMap(({ transactions }) => transactions)
     for (const id of unwrap(decodeIds(request))) {
       const ballot = view().ballots.get(toHex(id))
-      const honest =
+      const stored =
         all.find((bytes) => equalBytes(transactionId(unwrap(decodeTransaction(bytes))), id)) ??
         (ballot && encodeTransaction({ kind: 'ballot', ballot }))
+      const honest = stored && view().isErased && isGone(view().state, stored) ? undefined : stored
       const bytes = lies.transaction === undefined ? honest : lies.transaction(honest, id)
       if (bytes !== undefined) yield bytes
     }
@@ -450,6 +474,8 @@ export function electionResponse({ head, state }: PeerView, uuid: string): Elect
 
 /** Returns an honest answer about a ballot. */
 export function ballotResponse({ head, state }: PeerView, request: BallotRequest): BallotResponse {
+  if (isElectionDisposed(state, request.uuid))
+    throw new NetworkError('refused', `election ${request.uuid} ${DISPOSED_OF}`)
   return { head, ...proveBallot(state, request) }
 }
 

@@ -55,6 +55,8 @@ export function aDocument(bytes = 100_000): Uint8Array {
 export interface CouncilFields {
   readonly fields: { readonly questions: readonly object[]; readonly [field: string]: unknown }
   readonly files: DraftFiles
+  /** Needs protocol version 7. */
+  readonly separatesPictures?: boolean
 }
 
 /** Builds a council election whose candidates each have a picture and a statement. */
@@ -91,7 +93,9 @@ export function aCouncilDraft(
   changes: Partial<ElectionDraft> = {},
   companion: Companion = {},
 ): AccompaniedDraft {
-  const { questions, appearance, files } = unwrap(splitAppearance(council.fields, council.files))
+  const { questions, appearance, files } = unwrap(
+    splitAppearance(council.fields, council.files, council.separatesPictures),
+  )
   const asked = unwrap(readRuled({ questions })).questions
   return {
     ...aDraftWith({ ...companion, ...present({ appearance }) }, { questions: asked, ...changes }),

@@ -17,6 +17,7 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
   type AccompaniedDraft,
+  companionOf,
   countsEveryBallot,
   type ElectionDraft,
   type ElectionRecord,
@@ -164,6 +165,7 @@ export async function planPublication(
     ...context,
     written: file,
     vacantSeats: original ? listVacantSeats(original, context) : [],
+    separatesPictures: !context.lacksSecrecy && !(original && hasFixedPieces(original)),
   }
   const read = await readElections(withDefaults(file, context, original), reading)
   let elections = await readEarlierRun(file, read, reading)
@@ -175,8 +177,14 @@ export async function planPublication(
   for (const maker of isPollFile(file) ? [false, true] : [])
     for (const lacksSecrecy of [false, true]) {
       const earlier = withDefaults({ maker, ...(file as object) }, { ...context, lacksSecrecy })
-      elections ??= await readEarlierRun(earlier, read, reading)
+      elections ??= await readEarlierRun(earlier, read, { ...reading, separatesPictures: !lacksSecrecy })
     }
+  // Before protocol version 7, an earlier run has cut the booklet at fixed sizes.
+  if (context.files?.size)
+    elections ??= await readEarlierRun(withDefaults(file, context, original, published || undefined), read, {
+      ...reading,
+      separatesPictures: false,
+    })
   elections ??= read
   if (!elections.ok) return elections
 
@@ -197,6 +205,12 @@ export async function planPublication(
     original,
     problems: [...plan.problems, ...findMakerProblems(original, draft, context)],
   })
+}
+
+/** Whether an election has a booklet with pieces of a fixed size. Its copy must name the same pieces to share them. */
+function hasFixedPieces(record: ElectionRecord): boolean {
+  const booklet = companionOf(record).appearance?.booklet
+  return booklet !== undefined && booklet.sizes === undefined
 }
 
 /** Compares each quorum with the voters who get its ballot paper. The list of a poll can be that of one electorate. */

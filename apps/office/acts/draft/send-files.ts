@@ -2,9 +2,11 @@
 
 import { asResult, type CertifiedElection } from '../../../../client/index.ts'
 import { type CodedError, includesAny, indexBy, type Result, refuse } from '../../../../core/base/index.ts'
-import { piecesOf } from '../../../../core/election/files/index.ts'
+import { findFile, piecesOf } from '../../../../core/election/files/index.ts'
+import { filesOf, PIECE_BYTES } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
+  companionOf,
   type ElectionRecord,
   missingPieces,
   pieceName,
@@ -28,7 +30,11 @@ export async function sendFiles(
   let read = await waitFor()
   if (missingPieces(read.record) === 0) return read
 
-  const contents = indexBy(files.flatMap(piecesOf), pieceName)
+  const named = filesOf(companionOf(read.record).appearance)
+  const contents = indexBy(
+    named.flatMap((file) => piecesOf(findFile(files, file) ?? new Uint8Array(0), file.sizes)),
+    pieceName,
+  )
   const numbered = [...pieceNumbers(read.record)]
   const lackedBy = ({ pieces }: ElectionRecord): typeof numbered =>
     numbered.filter(([, index]) => !pieces?.ids[index])
@@ -39,7 +45,11 @@ export async function sendFiles(
       `publishing pictures and documents: ${done} of ${numbered.length} pieces`,
       done / numbered.length,
     )
-    const batch = lackedBy(read.record).slice(0, PIECES_AT_ONCE)
+    let room = PIECES_AT_ONCE * PIECE_BYTES
+    const batch = lackedBy(read.record).filter(([name]) => {
+      room -= Math.max(contents.get(name)?.length ?? 0, PIECE_BYTES / 8)
+      return room >= 0
+    })
     for (const [name, index] of batch) {
       const content = contents.get(name)
       if (content === undefined)

@@ -64,6 +64,8 @@ export interface DraftFileContext {
   readonly newUuid: () => string
   /** The scale of the list of voters, which is the default of `weightScale`. */
   readonly listedScale?: bigint | undefined
+  /** Whether the booklet is cut between its pictures, which needs protocol version 7. */
+  readonly separatesPictures?: boolean | undefined
   /** The series to which the election belongs. */
   readonly series?: ElectionSeries
   /** Provisions that are added to those of the file. */
@@ -94,11 +96,17 @@ function parseDraft(
     files: loaded,
     vacantSeats = [],
     listedScale = 1n,
+    separatesPictures,
   }: DraftFileContext,
 ): AccompaniedDraft {
   const parsed = requireDraftFile(FILE, json, FILE.shape)
   const file = { ...parsed, weightScale: parsed.weightScale ?? Number(listedScale) }
-  const { questions: written, appearance, statements, files } = orReject(splitAppearance(file, loaded))
+  const {
+    questions: written,
+    appearance,
+    statements,
+    files,
+  } = orReject(splitAppearance(file, loaded, separatesPictures))
   const {
     questions,
     rules,

@@ -3,11 +3,12 @@
  * estimated size of the download.
  */
 
+import { disposalText } from '../../../../client/changes/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import { ballotsOnBoard } from '../../../../client/index.ts'
 import { countWhere, sumOf } from '../../../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
-import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isDisposed, statusOf } from '../../../../core/ledger/index.ts'
 import { actionsLine, button, element, fieldLabel, panel, paragraph, SECONDARY } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { type ObserverLocale, section, ways } from '../parts.ts'
@@ -62,13 +63,15 @@ export function drawStart(
     element('input', { type: 'file', id: 'file', multiple: true, onchange: choose }),
   )
 
-  const hasBoard = record !== undefined && statusOf(record) !== 'sorting'
+  const hasBoard = record !== undefined && statusOf(record) !== 'sorting' && !isDisposed(record)
   return {
     title: titleOf(locale, record),
     body: [
       isStopped && panel(recount.stopped),
       paragraph(recount.story),
-      record && !hasBoard && panel(texts.standing.sorting),
+      record &&
+        !hasBoard &&
+        panel(isDisposed(record) ? disposalText(record, locale.plans) : texts.standing.sorting),
       hasBoard &&
         paragraph(
           recount.size({

@@ -5,7 +5,7 @@ import { button, element, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import { createStateLine } from './state-line.ts'
 
-/** Draws the button for a document. `load` fetches the document and checks it. */
+/** Draws the button for a document. `load` fetches and checks it, and gives undefined if it was removed. */
 export function drawDocumentOffer(
   { name, file }: NonNullable<QuestionAppearance['document']>,
   load: () => Promise<Uint8Array | undefined>,
@@ -14,9 +14,9 @@ export function drawDocumentOffer(
   const { line, show } = createStateLine(texts.document)
   const save = async (): Promise<void> => {
     show('loading')
-    const bytes = await load().catch(() => undefined)
-    show(bytes === undefined ? 'failed' : 'offered')
-    if (bytes !== undefined) saveFile(fileName(name, '.pdf'), bytes.slice())
+    const bytes = await load().catch(() => null)
+    show(bytes ? 'offered' : bytes === null ? 'failed' : 'removed')
+    if (bytes) saveFile(fileName(name, '.pdf'), bytes.slice())
   }
   show('offered')
 

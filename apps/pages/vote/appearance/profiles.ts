@@ -21,10 +21,15 @@ export interface ProfiledQuestion extends QuestionAppearance {
   readonly isLazy: boolean
 }
 
-/** Says that the booklet is missing, until it has arrived. */
-export function drawBookletLine({ booklet, texts }: ProfiledQuestion): HTMLElement {
+/** Says that the booklet is missing, until it has arrived. Then says if a part of it was removed. */
+export function drawBookletLine({ booklet, place, texts }: ProfiledQuestion): HTMLElement {
   const { line, show } = createStateLine({ ...texts.booklet, loaded: '' })
-  booklet.watch(() => show(booklet.state))
+  booklet.watch(() => {
+    const hasGaps = booklet.content?.profiles[place]?.some(
+      (one) => one.isPictureRemoved ?? one.isStatementRemoved,
+    )
+    show(hasGaps ? 'removed' : booklet.state)
+  })
   return line
 }
 
@@ -41,12 +46,17 @@ export function withProfile(question: ProfiledQuestion, answer: number, row: HTM
   return profile
 }
 
-function drawPortrait({ booklet, place: index, isLazy }: ProfiledQuestion, answer: number): HTMLElement {
+function drawPortrait(
+  { booklet, place: index, isLazy, texts }: ProfiledQuestion,
+  answer: number,
+): HTMLElement {
   const canvas = createCanvas('portrait')
+  let shown: HTMLElement = canvas
   let isNear = !isLazy
   const update = (): void => {
-    const picture = booklet.content?.profiles[index]?.[answer]?.picture
-    if (picture !== undefined && isNear) void paint(canvas, picture)
+    const { picture, isPictureRemoved } = booklet.content?.profiles[index]?.[answer] ?? {}
+    if (isPictureRemoved) shown = replaceWithNote(shown, texts.pictureRemoved)
+    else if (picture !== undefined && isNear) void paint(canvas, picture)
     else canvas.width = 1
   }
   booklet.watch(update)
@@ -56,7 +66,14 @@ function drawPortrait({ booklet, place: index, isLazy }: ProfiledQuestion, answe
     update()
   }
   if (isLazy) new IntersectionObserver(onMove, { rootMargin: '200%' }).observe(canvas)
-  return canvas
+  return shown
+}
+
+/** Puts a note of the same size in a portrait's place. */
+function replaceWithNote(portrait: HTMLElement, text: string): HTMLElement {
+  const note = element('span', { class: 'portrait is-removed', 'aria-hidden': 'true' }, text)
+  portrait.replaceWith(note)
+  return note
 }
 
 function drawStatement(
@@ -80,6 +97,8 @@ function drawStatement(
     const { content, state } = booklet
     if (content === undefined)
       return body.replaceChildren(paragraph(texts.booklet[state === 'failed' ? state : 'loading']))
+    if (content.profiles[index]?.[answer]?.isStatementRemoved)
+      return body.replaceChildren(paragraph(texts.statementRemoved))
     // The booklet's translations apply only here. Otherwise they could rename an answer.
     body.replaceChildren(prose(content.profiles[index]?.[answer]?.statement ?? '', content.translations))
     for (const link of body.querySelectorAll('a')) connectOnlyOnClick(link)

@@ -3,6 +3,7 @@
  * by its receipt, its tracking number or the voting code. Each result tells the voter what to do next.
  */
 
+import type { PsephosError } from '../../../../client/pages.ts'
 import {
   button,
   type ElementChild,
@@ -11,9 +12,12 @@ import {
   form,
   h1,
   h2,
+  lead,
   PLAIN,
+  paragraph,
   SECONDARY,
 } from '../../parts/element.ts'
+import { codeOf, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { drawAdvice, drawAsOf, drawSubject, fetchAnswer } from '../answer.ts'
 import { endTask } from '../forgetting.ts'
@@ -123,8 +127,22 @@ async function check(
     frame.show(() => drawAnswers(session, found))
   } catch (error) {
     const submit = (): unknown => check(session, field, ask)
-    if (session.step === step)
-      showFormError(session, error, { draw: () => drawReceiptForm(session), refuse, submit })
+    if (session.step !== step) return
+    if (codeOf(error) === 'disposed') frame.show(() => drawDisposed(session, error as PsephosError))
+    else showFormError(session, error, { draw: () => drawReceiptForm(session), refuse, submit })
+  }
+}
+
+/** Says that the ballots are gone, which is no mistake of the voter. A receipt still proves an arrival. */
+function drawDisposed(session: VoterSession, error: PsephosError): PageScreen {
+  const texts = session.texts()
+  return {
+    title: texts.check,
+    body: [
+      error.tracker && lead(texts.receiptGenuine),
+      paragraph(errorText(error)),
+      actions(button(texts.toStart, session.restart, SECONDARY)),
+    ],
   }
 }
 

@@ -113,6 +113,7 @@ export function drawStart(session: VoterSession): PageScreen {
       h1(userText(name, { translations: guide && electionOf(session).translations })),
       again && notice('act', again),
       ownState ?? drawStatus(session, election),
+      election.disposal && session.disposal?.(election),
       isCounting && actions(drawCheckButton(session)),
       description !== '' && prose(description),
       enrolment?.end(),

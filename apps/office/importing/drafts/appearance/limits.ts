@@ -23,5 +23,5 @@ export const FRAMES = {
 export const PROJECT_FRAME: PictureFrame = { width: MAX_PICTURE_SIDE, height: 384, bytes: MAX_PICTURE_BYTES }
 /** Minimum of the bytes that a project's picture may take. */
 export const PROJECT_BYTES_MIN = 2000
-/** Maximum number of pieces that are sent before the earlier ones are final: half a block. */
+/** Maximum number of full pieces that are sent before the earlier ones are final: half a block. */
 export const PIECES_AT_ONCE = 8

@@ -4,6 +4,7 @@ import { win32 } from 'node:path'
 import { type CodedError, collect, hasFields, present, type Result } from '../../../../../core/base/index.ts'
 import { checkedJson, object, text, throwJsonError } from '../../../../../core/base/json/index.ts'
 import {
+  cutBetweenPictures,
   decodePicture,
   encodeBooklet,
   type Profile,
@@ -14,7 +15,9 @@ import {
   type Appearance,
   type ElectionOrganiser,
   type FileReference,
+  filesOf,
   MAX_BOOKLET_BYTES,
+  MAX_PIECES,
   type QuestionAppearance,
   type Translations,
 } from '../../../../../core/election/rules/index.ts'
@@ -44,22 +47,26 @@ interface Files {
   /** Returns the prepared file at a written path. */
   find(role: FileRole, path: unknown, where: string): Uint8Array
   /** Adds a file to those that the draft carries. */
-  attach(file: Uint8Array): FileReference
+  attach(file: Uint8Array, sizes?: readonly number[]): FileReference
 }
 
-/** Reads the appearance of a draft file whose files are `loaded`. `encodeCompanion` checks the other limits. */
+/**
+ * Reads the appearance of a draft file whose files are `loaded`. `encodeCompanion` checks the other limits.
+ * `separatesPictures` cuts the booklet between its pictures, which needs protocol version 7.
+ */
 export function splitAppearance(
   written: WrittenAppearance,
   loaded: DraftFiles = new Map(),
+  separatesPictures = false,
 ): Result<SplitAppearance, CodedError<'draft-invalid'>> {
   const attached: Uint8Array[] = []
   const files: Files = {
     find: (role, path, where) =>
       loaded.get(`${role} ${text(path, `${where}, ${role}`)}`) ??
       throwJsonError(where, `the ${role} ${path} is missing`),
-    attach: (file) => {
+    attach: (file, sizes) => {
       attached.push(file)
-      return referenceTo(file)
+      return referenceTo(file, sizes)
     },
   }
 
@@ -69,13 +76,16 @@ export function splitAppearance(
     const statements = collect(profiles.flat(), ({ statement }) => statement)
     const translations = selectTranslations(new Set(statements), written.translations)
 
-    const appearance = present({
+    const others = present({
       organiser: written.organiser === undefined ? undefined : parseOrganiser(written.organiser, files),
       questions: parts.some(({ own }) => hasFields(own)) ? parts.map(({ own }) => own) : undefined,
-      booklet: profiles.flat().some(hasFields)
-        ? files.attach(makeBooklet(profiles, translations))
-        : undefined,
     })
+
+    const booklet = profiles.flat().some(hasFields) ? makeBooklet(profiles, translations) : undefined
+    const pictures = collect(profiles.flat(), ({ picture }) => picture?.bytes.length)
+    const room = MAX_PIECES - filesOf(others).flatMap(({ pieces }) => pieces).length
+    const sizes = booklet && separatesPictures ? cutBetweenPictures(booklet, pictures, room) : undefined
+    const appearance = present({ ...others, booklet: booklet && files.attach(booklet, sizes) })
     return {
       questions: parts.map(({ question }) => question),
       appearance: hasFields(appearance) ? appearance : undefined,

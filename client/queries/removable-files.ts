@@ -1,8 +1,14 @@
 /** Lists what the validators can remove from an election's files, in the form that their measure takes. */
-import { compact } from '../../core/base/index.ts'
+import { compact, fromHex, itemsAt, unique } from '../../core/base/index.ts'
 import { decodeRemainingBooklet } from '../../core/election/files/index.ts'
 import type { FileReference } from '../../core/election/rules/index.ts'
-import { companionOf, type ElectionRecord, fileId, findFileRemoval } from '../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  fileId,
+  findFileRemoval,
+  missingPieces,
+} from '../../core/ledger/index.ts'
 import type { ChainReader } from './certified-reads.ts'
 import { fetchFilePieces, readRemovals } from './files.ts'
 
@@ -15,12 +21,16 @@ export interface RemovableFile {
   readonly answer?: number
   /** The fields of the measure `removeFile`. */
   readonly file: Uint8Array
-  readonly pieces: readonly number[]
+  readonly pieces: readonly Uint8Array[]
   /** Whether all of its pieces are removed. */
   readonly isRemoved: boolean
 }
 
-type Part = Omit<RemovableFile, 'file' | 'isRemoved'> & { readonly file: FileReference }
+interface Part extends Pick<RemovableFile, 'kind' | 'question' | 'answer'> {
+  readonly file: FileReference
+  /** The indexes of its pieces. */
+  readonly pieces: readonly number[]
+}
 
 /** Lists logo, documents, statements and pictures. Fetches the booklet to find its parts. */
 export async function fetchRemovableFiles(
@@ -41,6 +51,7 @@ export async function fetchRemovableFiles(
   return parts.map((part) => ({
     ...part,
     file: fileId(part.file),
+    pieces: unique(itemsAt(part.file.pieces, part.pieces)).map((hash) => fromHex(hash)!),
     isRemoved: part.pieces.every((index) => findFileRemoval(removals, part.file, index)),
   }))
 }
@@ -54,10 +65,9 @@ async function fetchBookletParts(reader: ChainReader, record: ElectionRecord): P
   const { booklet: file, questions = [] } = appearance
   if (file === undefined) return []
 
-  const isPublished = record.pieces?.ids.every(Boolean)
-  const read =
-    isPublished && decodeRemainingBooklet(await fetchFilePieces(reader, record, file), appearance, file)
-  if (!read || !read.ok) return [{ kind: 'booklet', ...wholeFile(file) }]
+  const pieces = missingPieces(record) === 0 ? await fetchFilePieces(reader, record, file) : undefined
+  const read = pieces && decodeRemainingBooklet(pieces, appearance, file)
+  if (!read?.ok) return [{ kind: 'booklet', ...wholeFile(file) }]
 
   const { indexPieces, picturePieces } = read.value
   const pictured = questions.flatMap(({ pictures = [] }, question) =>

@@ -3,14 +3,31 @@
  *
  * The first pieces have the line with all statements. Each further one has one picture, or a few if the election
  * has too many. A booklet from before protocol version 7 is cut at fixed sizes, so a picture shares its pieces
- * with its neighbours, and no picture can be found without the first line.
+ * with its neighbours.
  */
-import { batchesOf, type CodedError, concatAll, type Result, splitBytes, sumOf } from '../../base/index.ts'
+import {
+  batchesOf,
+  type CodedError,
+  concatAll,
+  type Result,
+  splitBytes,
+  sumOf,
+  tabulate,
+} from '../../base/index.ts'
 import { checkedJson } from '../../base/json/index.ts'
-import { type Appearance, type FileReference, PIECE_BYTES, pieceSizesOf } from '../rules/index.ts'
-import { type BookletParts, countProfiled, requireIndex, requirePicture } from './booklet.ts'
+import {
+  type Appearance,
+  type FileReference,
+  MAX_PICTURE_BYTES,
+  PIECE_BYTES,
+  pieceSizesOf,
+} from '../rules/index.ts'
+import { type BookletParts, countProfiled, LINE_FEED, requireIndex, requirePicture } from './booklet.ts'
 import { decodePicture } from './picture.ts'
 import { piecesOf } from './pieces.ts'
+
+/** The first byte of a JPEG, and of a PNG. */
+const FIRST_BYTES = [0xff, 0x89]
 
 /** What remains of a booklet, and the indexes of the pieces that hold each of its parts. */
 export interface RemainingBooklet extends BookletParts {
@@ -33,7 +50,9 @@ export function cutBetweenPictures(
 
   const groups = [...batchesOf(pictures, Math.ceil(pictures.length / (room - head.length)))]
   const sizes = [...head, ...groups.map((group) => sumOf(group))]
-  return sizes.every((size) => size <= PIECE_BYTES) ? sizes : undefined
+  // A reader without the first line takes more pieces than pictures to mean that each picture has its own.
+  const isClear = groups.length === pictures.length || sizes.length <= pictures.length
+  return isClear && sizes.every((size) => size <= PIECE_BYTES) ? sizes : undefined
 }
 
 /** Reads a booklet from its pieces, of which the removed ones are undefined. Checks each remaining picture. */
@@ -43,39 +62,44 @@ export function decodeRemainingBooklet(
   file: FileReference,
 ): Result<RemainingBooklet, CodedError<'file-invalid'>> {
   const sizes = pieceSizesOf(file)
+  const count = countProfiled(appearance, 'pictures')
   const bytes = concatAll(sizes.map((size, i) => pieces[i] ?? new Uint8Array(size)))
   const findPieces = ({ byteOffset, length }: Uint8Array): readonly number[] =>
     piecesOf(bytes, sizes).flatMap((piece, i) =>
       piece.byteOffset < byteOffset + length && byteOffset < piece.byteOffset + piece.length ? i : [],
     )
   const isWhole = (indexes: readonly number[]): boolean => indexes.every((i) => pieces[i] !== undefined)
+  const isAlone = file.sizes !== undefined && sizes.length > count
 
   return checkedJson('file-invalid', () => {
-    const indexPieces = findPieces(bytes.subarray(0, bytes.indexOf(10) + 1 || bytes.length))
-    if (!isWhole(indexPieces)) return findLonePictures(pieces, countProfiled(appearance, 'pictures'))
+    const lineEnd = bytes.indexOf(LINE_FEED) + 1 || bytes.length
+    const index = isWhole(findPieces(bytes.subarray(0, lineEnd)))
+      ? requireIndex(bytes, appearance)
+      : undefined
+    const known =
+      index?.sizes ?? (isAlone ? sizes.slice(sizes.length - count) : measureLastPictures(bytes, count))
+    const head = bytes.subarray(0, bytes.length - sumOf(known))
+    const parts = piecesOf(bytes.subarray(head.length), known)
 
-    const index = requireIndex(bytes, appearance)
-    const parts = piecesOf(bytes.subarray(index.bytes), index.sizes)
-    const picturePieces = parts.map(findPieces)
-    const pictures = parts.map((part, i) =>
-      isWhole(picturePieces[i]!) ? requirePicture(part, i) : undefined,
-    )
+    // A picture that cannot be found is somewhere before the others.
+    const indexPieces = findPieces(head)
+    const picturePieces = [...tabulate(count - parts.length, () => indexPieces), ...parts.map(findPieces)]
+    const pictures = picturePieces.map((indexes, i) => {
+      const part = parts[i - (count - parts.length)]
+      return part && isWhole(indexes) ? requirePicture(part, i) : undefined
+    })
     return { index, pictures, indexPieces, picturePieces }
   })
 }
 
-/** Finds the pictures of a booklet without its first line. That works only if each of the last pieces is one. */
-function findLonePictures(pieces: readonly (Uint8Array | undefined)[], count: number): RemainingBooklet {
-  const first = pieces.length - count
-  const decoded = pieces.slice(Math.max(0, first)).map((piece) => piece && decodePicture(piece))
-  const indexes = [...pieces.keys()]
-  if (first < 1 || decoded.some((picture) => picture?.ok === false))
-    return { index: undefined, pictures: [], indexPieces: indexes, picturePieces: Array(count).fill(indexes) }
-
-  return {
-    index: undefined,
-    pictures: decoded.map((picture) => (picture?.ok ? picture.value : undefined)),
-    indexPieces: indexes.slice(0, first),
-    picturePieces: indexes.slice(first).map((i) => [i]),
+/** Finds the sizes of the pictures with which a booklet ends, from the last one back to the first hole. */
+function measureLastPictures(bytes: Uint8Array, count: number): readonly number[] {
+  const sizes: number[] = []
+  let end = bytes.length
+  for (let start = end - 1; start >= Math.max(0, end - MAX_PICTURE_BYTES) && sizes.length < count; start--) {
+    if (!FIRST_BYTES.includes(bytes[start]!) || !decodePicture(bytes.subarray(start, end)).ok) continue
+    sizes.unshift(end - start)
+    end = start
   }
+  return sizes
 }

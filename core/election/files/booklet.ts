@@ -28,7 +28,7 @@ import { decodePicture } from './picture.ts'
 import { piecesOf } from './pieces.ts'
 import type { Booklet, Picture, Profile } from './types.ts'
 
-const LINE_FEED = 10
+export const LINE_FEED = 10
 
 export function encodeBooklet({ profiles, translations }: Booklet): Uint8Array {
   const pictures = profiles.flat().flatMap(({ picture }) => (picture ? [picture.bytes] : []))

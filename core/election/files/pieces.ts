@@ -4,8 +4,12 @@ import { type FileReference, PIECE_BYTES } from '../rules/index.ts'
 
 /** Cuts a file into pieces of these sizes, or else of `PIECE_BYTES`. */
 export function piecesOf(file: Uint8Array, sizes?: readonly number[]): readonly Uint8Array[] {
-  let at = 0
-  return sizes?.map((size) => file.subarray(at, (at += size))) ?? splitBytes(file, PIECE_BYTES)
+  if (sizes === undefined) return splitBytes(file, PIECE_BYTES)
+  let end = 0
+  return sizes.map((size) => {
+    end += size
+    return file.subarray(end - size, end)
+  })
 }
 
 export function referenceTo(file: Uint8Array, sizes?: readonly number[]): FileReference {

@@ -1,18 +1,28 @@
 /** Replays a chain to listeners of its events, and says independently which events its blocks had. */
 import { strict as assert } from 'node:assert'
 import { createReader } from '../../../client/connection/connect.ts'
-import type { ChainReader } from '../../../client/queries/certified-reads.ts'
 import { EventFeed } from '../../../client/records/event-feed.ts'
 import { type EventOptions, type NetworkEvent, selectEvents } from '../../../client/records/index.ts'
+import type { VotingReader } from '../../../client/voting/cast.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
-import { aHub, aPeer, aSleepClock, type PeerLies, type PeerView, viewOf } from './certified-peers.ts'
+import {
+  aHub,
+  aPeer,
+  aSleepClock,
+  erasedViewOf,
+  type PeerLies,
+  type PeerView,
+  viewOf,
+} from './certified-peers.ts'
 
 export class RecordedChain {
   readonly chain: TestChain
   /** The height that the peers show. By default, they show the newest. */
   shown: number | undefined
+  /** Whether the peers erase what their state disposes of. */
+  erases = false
   readonly warnings: string[] = []
   /** By height. */
   readonly #states: ledger.State[]
@@ -34,11 +44,12 @@ export class RecordedChain {
 
   view(): PeerView {
     const height = this.shown ?? this.chain.blocks.length
-    return viewOf({ ...this.chain, state: this.#states[height]!, blocks: this.chain.blocks.slice(0, height) })
+    const shown = { ...this.chain, state: this.#states[height]!, blocks: this.chain.blocks.slice(0, height) }
+    return this.erases ? erasedViewOf(shown) : viewOf(shown)
   }
 
   /** Connects a new client to one peer for each set of lies. */
-  async connect(...peers: readonly PeerLies[]): Promise<ChainReader> {
+  async connect(...peers: readonly PeerLies[]): Promise<VotingReader> {
     const { hub, transport } = await aHub()
     let last: PeerView | undefined
     const view = (): PeerView => {

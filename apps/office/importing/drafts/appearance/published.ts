@@ -40,7 +40,9 @@ export async function savePublished(
 ): Promise<readonly string[]> {
   const files = new Map<string, Uint8Array>()
   if (logo) files.set(logoName(logo), logo.bytes)
-  if (booklet) files.set('booklet', encodeBooklet(booklet))
+  // What remains after a removal is not the certified file.
+  const hasGaps = booklet?.profiles.flat().some((one) => one.isPictureRemoved ?? one.isStatementRemoved)
+  if (booklet && !hasGaps) files.set('booklet', encodeBooklet(booklet))
   for (const [i, document] of documents.entries()) {
     if (document) files.set(documentName(i), document)
     for (const [answer, { picture }] of (booklet?.profiles[i] ?? []).entries())

@@ -49,7 +49,7 @@ import {
   type WholeBlock,
   withElectionListsRestored,
 } from '../../core/ledger/index.ts'
-import { DISPOSED_OF, NetworkError, type Transport } from '../../network/index.ts'
+import type { Transport } from '../../network/index.ts'
 import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
 import { NodeError } from '../system/error.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -227,11 +227,9 @@ export class Chain {
   /**
    * Returns the latest state with the lists of this election, which are loaded if it has ended. `host` is the
    * client that asks. Rejects with a `NetworkError` if the node is too busy to load them, or they are
-   * damaged or disposed of.
+   * damaged.
    */
   async loadStateWithElection(uuid: string, host = ''): Promise<ChainSnapshot> {
-    if (isElectionDisposed(this.#state, uuid))
-      throw new NetworkError('refused', `election ${uuid} ${DISPOSED_OF}`)
     const lists = areElectionListsEvicted(this.#state, uuid)
       ? await this.#lists.loadEvictedElection(this.#state, uuid, host)
       : undefined

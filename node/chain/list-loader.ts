@@ -19,7 +19,7 @@ import {
   loadElectionLists,
   type State,
 } from '../../core/ledger/index.ts'
-import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
+import { BUSY_LOADING, DISPOSED_OF, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Clock } from '../system/time/clock.ts'
@@ -154,7 +154,7 @@ function createBusyError(): NetworkError {
 }
 
 function createDisposedError(uuid: string): NetworkError {
-  return new NetworkError('refused', `the registrars have disposed of the roll and the board of ${uuid}`)
+  return new NetworkError('refused', `election ${uuid} ${DISPOSED_OF}`)
 }
 
 function createDamagedElectionError(): NetworkError {

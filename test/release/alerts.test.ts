@@ -65,79 +65,80 @@ const proposeUpgrade = (home: string): Promise<unknown> =>
 type Case = readonly [alert: string, of: 'lone' | 'pair' | 'old', cause: (stage: Stage) => unknown]
 
 /** The case of each kind of task, except those that need decisions about members or records. They run in this order. */
-const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'keys' | 'limit' | 'old-backups' | 'retired'>, Case>> =
-  {
-    backup: [
-      'PsephosTask',
-      'lone',
-      ({ lone }) => saveHomeNote(lone.homes[0]!, 'backup', { good: { at: 0, height: 1, place: '/' } }),
-    ],
-    damage: [
-      'PsephosTaskNow',
-      'lone',
-      ({ lone }) =>
-        saveHomeNote(lone.homes[0]!, 'backup', { failed: { at: 0, isDamage: true, reason: 'a block' } }),
-    ],
-    certificate: [
-      'PsephosTaskNow',
-      'lone',
-      ({ lone }) =>
-        saveHomeNote(lone.homes[0]!, 'certificate', { served: { beginsAt: 0, expiresAt: Date.now() } }),
-    ],
-    confinement: [
-      'PsephosTask',
-      'lone',
-      ({ lone }) =>
-        saveHomeNote(lone.homes[0]!, 'confinement', { isConfined: false, reason: 'filtered', detail: '' }),
-    ],
-    motion: ['PsephosTask', 'pair', ({ pair }) => proposeUpgrade(pair.homes[1]!)],
-    release: ['PsephosTask', 'lone', ({ lone }) => proposeUpgrade(lone.homes[0]!)],
-    decryption: [
-      'PsephosTaskNow',
-      'lone',
-      async ({ lone, skipTo }) => {
-        const { uuid, letters } = await anElectionOpenAtOnce(lone, 2, skipTo)
-        const vote = ['vote', uuid, '--credential', letters[0]!, '--answers', answersFile('[[1,0]]')]
-        await psephosJson([...vote, '--genesis', lone.genesis])
-        await skipToClosing(lone, uuid, skipTo)
-      },
-    ],
-    port: [
-      'PsephosTaskNow',
-      'pair',
-      async ({ pair, busyPort }) => {
-        await pair.kill(0)
-        addSettings(pair, `pages: { listen: '127.0.0.1:${busyPort}' }`)
-        await pair.start(0)
-      },
-    ],
-    copy: ['PsephosTaskNow', 'lone', ({ copy }) => copy.stop()],
-    recovery: [
-      'PsephosTaskNow',
-      'lone',
-      async ({ lone }) => {
-        const home = lone.homes[0]!
-        await lone.kill(0)
-        rmSync(home, { recursive: true })
-        renameSync(`${home}.snapshot`, home)
-        await lone.start(0)
-      },
-    ],
-    restart: ['PsephosTask', 'lone', ({ lone }) => addSettings(lone, 'logFormat: json')],
-    protocol: ['PsephosTask', 'old', ({ oldNode }) => oldNode()],
-    log: ['PsephosTask', 'old', ({ oldNode }) => oldNode().closeLog()],
-    clock: ['PsephosTaskNow', 'old', ({ oldNode }) => oldNode().setClock(8 * 3_600_000)],
-    visitors: [
-      'PsephosTask',
-      'old',
-      async ({ old, oldPages }) => {
-        await until('the pages', () =>
-          fetch(`http://127.0.0.1:${oldPages}/`, { method: 'HEAD' }).catch(() => undefined),
-        )
-        await withVisitors(old.homes[0]!, oldPages, async () => {})
-      },
-    ],
-  }
+const CASES: Readonly<
+  Record<Exclude<OperatorTaskCode, 'disposal' | 'keys' | 'limit' | 'old-backups' | 'retired'>, Case>
+> = {
+  backup: [
+    'PsephosTask',
+    'lone',
+    ({ lone }) => saveHomeNote(lone.homes[0]!, 'backup', { good: { at: 0, height: 1, place: '/' } }),
+  ],
+  damage: [
+    'PsephosTaskNow',
+    'lone',
+    ({ lone }) =>
+      saveHomeNote(lone.homes[0]!, 'backup', { failed: { at: 0, isDamage: true, reason: 'a block' } }),
+  ],
+  certificate: [
+    'PsephosTaskNow',
+    'lone',
+    ({ lone }) =>
+      saveHomeNote(lone.homes[0]!, 'certificate', { served: { beginsAt: 0, expiresAt: Date.now() } }),
+  ],
+  confinement: [
+    'PsephosTask',
+    'lone',
+    ({ lone }) =>
+      saveHomeNote(lone.homes[0]!, 'confinement', { isConfined: false, reason: 'filtered', detail: '' }),
+  ],
+  motion: ['PsephosTask', 'pair', ({ pair }) => proposeUpgrade(pair.homes[1]!)],
+  release: ['PsephosTask', 'lone', ({ lone }) => proposeUpgrade(lone.homes[0]!)],
+  decryption: [
+    'PsephosTaskNow',
+    'lone',
+    async ({ lone, skipTo }) => {
+      const { uuid, letters } = await anElectionOpenAtOnce(lone, 2, skipTo)
+      const vote = ['vote', uuid, '--credential', letters[0]!, '--answers', answersFile('[[1,0]]')]
+      await psephosJson([...vote, '--genesis', lone.genesis])
+      await skipToClosing(lone, uuid, skipTo)
+    },
+  ],
+  port: [
+    'PsephosTaskNow',
+    'pair',
+    async ({ pair, busyPort }) => {
+      await pair.kill(0)
+      addSettings(pair, `pages: { listen: '127.0.0.1:${busyPort}' }`)
+      await pair.start(0)
+    },
+  ],
+  copy: ['PsephosTaskNow', 'lone', ({ copy }) => copy.stop()],
+  recovery: [
+    'PsephosTaskNow',
+    'lone',
+    async ({ lone }) => {
+      const home = lone.homes[0]!
+      await lone.kill(0)
+      rmSync(home, { recursive: true })
+      renameSync(`${home}.snapshot`, home)
+      await lone.start(0)
+    },
+  ],
+  restart: ['PsephosTask', 'lone', ({ lone }) => addSettings(lone, 'logFormat: json')],
+  protocol: ['PsephosTask', 'old', ({ oldNode }) => oldNode()],
+  log: ['PsephosTask', 'old', ({ oldNode }) => oldNode().closeLog()],
+  clock: ['PsephosTaskNow', 'old', ({ oldNode }) => oldNode().setClock(8 * 3_600_000)],
+  visitors: [
+    'PsephosTask',
+    'old',
+    async ({ old, oldPages }) => {
+      await until('the pages', () =>
+        fetch(`http://127.0.0.1:${oldPages}/`, { method: 'HEAD' }).catch(() => undefined),
+      )
+      await withVisitors(old.homes[0]!, oldPages, async () => {})
+    },
+  ],
+}
 
 function addSettings({ homes }: TownOffices, lines: string): void {
   appendFileSync(join(homes[0]!, 'node.yaml'), `\n${lines}\n`)

@@ -138,6 +138,7 @@ const REPORT = z.looseObject({
   patienceMs: NUMBER.optional(),
   isUnchecked: FLAG.optional(),
   disposals: NUMBER.optional(),
+  nextDisposal: partOf({ uuid: TEXT, name: TEXT, dueAt: TIME, others: NUMBER }),
   nearLimits: rowsOf({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
   pool: z.looseObject(fields<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),

@@ -46,6 +46,7 @@ import { assessLiveCopySync, type CopyReport } from './copies.ts'
 import type { PastHeight, PastHeights } from './heights.ts'
 import type { Incidents } from './incidents.ts'
 import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
+import { findNextDisposal, type NextDisposal } from './next-disposal.ts'
 import type { PeerRelease, PeerReleases } from './peer-releases.ts'
 import { measureVitals, type VitalsSources } from './vitals.ts'
 
@@ -182,6 +183,8 @@ export interface Diagnostics {
   readonly nearLimits: readonly LifetimeUsage[]
   /** The number of disposed elections and removed files. */
   readonly disposals?: number
+  /** The scheduled disposal that is due first, and the number of elections that wait for one. */
+  readonly nextDisposal?: NextDisposal | undefined
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   /** The number of elections in each phase. */
@@ -303,6 +306,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     isUnchecked: safety.isUnchecked,
     nearLimits: measureNetworkLifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
     disposals: countDisposals(state),
+    nextDisposal: findNextDisposal(state),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
     ...summariseElections(state),
     waitingElections,

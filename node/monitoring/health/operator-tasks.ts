@@ -97,6 +97,7 @@ export type NodeFacts = Pick<
   | 'patienceMs'
   | 'nearLimits'
   | 'disposals'
+  | 'nextDisposal'
   | 'retirement'
   | 'rotation'
 >
@@ -128,6 +129,7 @@ const RULES = {
   copy: listLiveCopyTasks,
   release: listInstallReleaseTasks,
   motion: listMotionTasks,
+  disposal: listDisposalTasks,
   protocol: listOutdatedProtocolTasks,
   limit: listLifetimeLimitTasks,
   retired: listRetirementTasks,
@@ -394,6 +396,18 @@ function listOldBackupTasks({ home, network, atHome }: Facts): Tasks {
     `These backups can still hold disposed elections or removed files: ${listText(places)}. Nightly backups with ` +
     '--keep replace them in time. Otherwise make a new backup, and then delete them and their copies.'
   return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${dirname(oldest)}` }]
+}
+
+function listDisposalTasks({ node, now, atHome }: Facts): Tasks {
+  if (node?.role !== 'validator' || node.nextDisposal === undefined) return []
+
+  const { uuid, name, dueAt, others } = node.nextDisposal
+  const when = dueAt > now ? `in ${durationText(dueAt - now)}` : 'now'
+  const text =
+    `The ballots, rolls and files of "${name}" will be deleted ${when}.` +
+    (others > 0 ? ` The disposal of ${others} more is scheduled.` : '') +
+    ' If they are still needed, for example in court, `psephos governance hold` stops it.'
+  return [{ urgency: 'soon', text, command: shell`psephos election show ${uuid} ${atHome}` }]
 }
 
 function listLiveCopyTasks({ node, atHome }: Facts): Tasks {

@@ -113,6 +113,10 @@ describe("the operator's tasks", () => {
       ['backup soon', aged(BACKUP_AGE_MS + 1)],
       ['', { home: { changedAt: GOOD.at } }],
       ['backup soon', { home: { changedAt: GOOD.at + 1 } }],
+      [
+        'disposal soon',
+        { nextDisposal: { uuid: 'TheBridgeVote27', name: 'Bridge', dueAt: NOW + DAY_MS, others: 1 } },
+      ],
       ['', { disposals: 0, home: { keptBackups: [GOOD] } }],
       ['old-backups soon', { disposals: 1, home: { keptBackups: [GOOD] } }],
       ['', { disposals: 1, home: { keptBackups: [{ ...GOOD, erased: 1 }] } }],

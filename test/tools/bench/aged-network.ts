@@ -55,17 +55,25 @@ export interface AgedNetwork extends MadeNetwork {
 }
 
 /** Runs `use` on a copy of the network of this age, whose homes are ready to start. */
-export function withAgedNetwork<T>(halfYears: number, use: (network: AgedNetwork) => Promise<T>): Promise<T> {
-  return withKeptNetwork(`age-${halfYears}`, (directory) => make(directory, halfYears), use)
+export function withAgedNetwork<T>(
+  halfYears: number,
+  use: (network: AgedNetwork) => Promise<T>,
+  ballotsFactor = 1,
+): Promise<T> {
+  const name = ballotsFactor === 1 ? `age-${halfYears}` : `age-${halfYears}-times-${ballotsFactor}`
+  return withKeptNetwork(name, (directory) => make(directory, halfYears, ballotsFactor), use)
 }
 
-async function make(directory: string, halfYears: number): Promise<AgedNetwork> {
+async function make(directory: string, halfYears: number, ballotsFactor: number): Promise<AgedNetwork> {
   const old: OldBallot[] = []
   const write = async (chain: Chain, certify: Certify): Promise<void> => {
     const credentials = fillingCredentials(halfYears === 0 ? 0 : HALF_YEAR[0].voters)
     const extend = extender(chain, certify)
     for (let done = 1; done <= halfYears; done++) {
-      for (const size of HALF_YEAR) old.push(...(await holdElections(chain, extend, size, credentials)))
+      for (const usual of HALF_YEAR) {
+        const size = { ...usual, ballots: Math.min(ballotsFactor * usual.ballots, usual.voters) }
+        old.push(...(await holdElections(chain, extend, size, credentials)))
+      }
       await extend([], chain.state().genesis.time + done * HALF_YEAR_MS)
       progress(`${done} of ${halfYears} half years are in ${directory}`)
     }
@@ -133,7 +141,7 @@ function extender(chain: Chain, certify: Certify): Extend {
 async function holdElections(
   chain: Chain,
   extend: Extend,
-  { elections, voters, ballots }: (typeof HALF_YEAR)[number],
+  { elections, voters, ballots }: Readonly<Record<keyof (typeof HALF_YEAR)[number], number>>,
   credentials: readonly Uint8Array[],
 ): Promise<readonly OldBallot[]> {
   const { networkId, head } = chain.state()

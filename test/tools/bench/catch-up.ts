@@ -1,6 +1,6 @@
 /**
  * Measures how fast a new node reaches the head. Four daemons have a chain with many ballots. Another one
- * starts with only the genesis file and an address, and fetches the chain. All are processes with real disks,
+ * starts with only the genesis file and an address, and replays the chain. All are processes with real disks,
  * connected over loopback. The time starts with the new process.
  *
  * Reference: the rate at which the same four daemons finalise ballots under load. A block with a certificate
@@ -59,12 +59,12 @@ export interface NewNode {
   readonly verifying: () => Promise<number>
 }
 
-/** Starts an observer with the genesis file and one address, and runs `use` when it has caught up. */
+/** Starts an observer with the genesis file, one address and `--replay`, and runs `use` when it has caught up. */
 export async function withNewNode<T>(daemons: BenchDaemons, use: (node: NewNode) => Promise<T>): Promise<T> {
   const { directory, genesisPath, nodes } = daemons.network
   const peer = nodes[0]!.address
   const address = `/ip4/127.0.0.1/tcp/${(await findFreePorts(1))[0]}`
-  const options = ['--observe', '--genesis', genesisPath, '--peer', peer, '--listen', address]
+  const options = ['--observe', '--replay', '--genesis', genesisPath, '--peer', peer, '--listen', address]
   const fresh = { name: 'new', home: join(directory, 'new'), options, log: join(directory, 'new.log') }
   const head = (await diagnosticsOf(daemons, peer)).height
   const began = performance.now()

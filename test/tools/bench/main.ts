@@ -108,6 +108,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { scale: 100 },
     load: () => import('./age-disposal.ts'),
   },
+  'age-join': {
+    what: 'from an empty home to signing after ten years, beside a replay and ten times the ballots',
+    options: { scale: 100 },
+    load: () => import('./age-join.ts'),
+  },
   exports: {
     what: "a daemon's memory during two exports at once, beside its memory before",
     options: { ballots: 12_500, rounds: 3 },

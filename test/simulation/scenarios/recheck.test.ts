@@ -72,23 +72,22 @@ function withForgedProof(transaction: Transaction): Transaction {
 const verifiedTo = ({ node }: TestNode): number => node.diagnostics().proofsVerifiedTo
 
 describe('the proofs of ballots that came with a certificate', () => {
-  it('are verified to the head also if a block is stored while their progress is saved', async () => {
+  it('are verified to the head also if a block comes while their progress is saved', async () => {
     const { network, made } = await aStage()
     const { database } = network.disks[VALIDATOR]!
     const head = made.chain.state.head.height
-    let release: (() => void) | undefined
+    let isSaving = false
     const write: typeof database.write = async (batch) => {
       const [only] = batch
       const isLastMark = batch.length === 1 && only?.type === 'put' && Math.max(...only.value) === head
-      if (isLastMark && release === undefined) await new Promise<void>((resolve) => (release = resolve))
-      else if (release !== undefined) {
-        release()
-        await sleep(network.clock, 5)
+      if (isLastMark && !isSaving) {
+        isSaving = true
+        await sleep(network.clock, 10_000)
       }
       await database.write(batch)
     }
     const node = await network.start(VALIDATOR, { database: { ...database, write } })
-    await network.runUntil(() => release !== undefined, 60_000, 'the last progress')
+    await network.runUntil(() => isSaving, 60_000, 'the last progress')
     made.extend([])
     await network.runUntil(() => verifiedTo(node) === head + 1, 60_000, 'the next block')
   })

@@ -50,7 +50,8 @@ export function listRemovedFiles({ inside, head }: State): readonly FileRemoval[
 export const listDisposedPieces: (state: State) => ReadonlySet<string> = /* @__PURE__ */ memoize((state) => {
   const uses = [...iteratePieceUses(state)]
   const [published, kept] = [uses.flatMap((use) => use.published), uses.flatMap((use) => use.kept)]
-  return new Set(published.map(toHex)).difference(new Set([REMOVED_PIECE, ...kept].map(toHex)))
+  const keptIds = new Set([REMOVED_PIECE, ...kept].map(toHex))
+  return new Set(published.map(toHex).filter((id) => !keptIds.has(id)))
 })
 
 /** Yields the ids of the pieces that each election has, and still needs. Only the first walk decodes records. */

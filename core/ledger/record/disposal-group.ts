@@ -36,8 +36,8 @@ export function listDisposalGroup<T extends Grouped>(record: T, find: Find<T>): 
 
 /** Returns a few elections that tell whether the group of a new draft is scheduled, without reading all of it. */
 export function listNeighbours<T extends Grouped>(drafted: T, find: Find<T>): readonly T[] {
-  const sibling = iterateSiblings(drafted, find).find((other) => other !== drafted)
-  const linked = [sibling, findCorrectedElection(drafted, find), findServedElection(drafted, find)]
+  const [first, second] = iterateSiblings(drafted, find)
+  const linked = [first, second, findCorrectedElection(drafted, find), findServedElection(drafted, find)]
   return [...linked.filter((other) => other !== undefined), ...listExchanges(drafted, find)]
 }
 

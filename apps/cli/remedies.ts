@@ -188,6 +188,15 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'sign-opening': ({ id, number }) =>
     shell`Sign it with psephos meeting open ${id} ${number} --motions FILE ${SIGNER}`,
   'sign-request': ({ id, request }) => shell`Sign it first: psephos change sign ${id} ${request} ${SIGNER}`,
+  'upgrade-protocol': 'The validators can upgrade it: psephos governance propose upgrade --help',
+  'declare-first': ({ id }) => shell`Declare it first: psephos election declare ${id} ${SIGNER}`,
+  'give-evidence': ({ id }) =>
+    shell`Run psephos election dispose ${id} with --dossier FILE, or with --keep-no-dossier`,
+  'save-dossier': 'Save the dossier again at the desk, or the archives with psephos export',
+  'add-archives': 'Name each archive that is stored beside it after --dossier, too',
+  'retract-first': ({ id, request }) => shell`To do that: psephos change retract ${id} ${request} ${SIGNER}`,
+  'fill-seats': 'See psephos change successor --help',
+  'lift-by-measure': 'See psephos governance propose lift-hold --help',
   'cancel-instead': 'Use psephos change cancel',
   'release-instead': ({ id }) => shell`To do that, run psephos election release ${id} ${SIGNER}`,
   'choose-candidate': ({ id, choices }) => {

@@ -81,3 +81,5 @@ export const COPY_LEAD_MS: number = 30 * 60_000
 export const MAX_NAME_QUESTIONS = 20
 /** Maximum number of a budget's projects whose fields the form shows unfolded. */
 export const UNFOLDED_PROJECTS_MAX = 12
+/** How long a verified dossier counts as just verified. The clerk has time to read the preview, and to ask. */
+export const DOSSIER_FRESH_MS: number = 3_600_000

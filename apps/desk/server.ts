@@ -142,7 +142,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   }
   server.get('/*', handler)
   server.post('/*', handler)
-  for (const path of ['compare', 'restore', 'recover'])
+  for (const path of ['compare', 'restore', 'recover', 'disposal'])
     server.post(`/:place/${path}`, { bodyLimit: HANDOVER_BYTES_MAX }, handler)
 
   let ownUrl = ''

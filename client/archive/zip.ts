@@ -11,6 +11,8 @@ export interface ZipEntry {
   readonly name: string
   /** The size after unpacking. */
   readonly size: number
+  /** The CRC-32 that the zip states for the unpacked file. `read` does not check it. */
+  readonly checksum: number
   /** The first bytes; undefined if the file is compressed. */
   readonly start: Uint8Array | undefined
   /** Unpacks the file. Rejects if it is damaged. */
@@ -76,6 +78,7 @@ export function listZip(zip: ByteSource): readonly ZipEntry[] {
     const sizes = !hasDescriptor ? local + 14 : from + packed + (u32(from + packed) === DESCRIPTOR ? 4 : 0)
     demand(areSame(sizes, central + 16, 12), HIDDEN)
     demand([0, packed].includes(u32(local + 18)) && [0, size].includes(u32(local + 22)), HIDDEN)
+    const checksum = u32(central + 16)
     local = hasDescriptor ? sizes + 12 : from + packed
     central = skipExtras(central + 46 + length, u16(central + 30))
 
@@ -83,7 +86,7 @@ export function listZip(zip: ByteSource): readonly ZipEntry[] {
     const start = method === STORED ? bytesAt(from, Math.min(size, 16)) : undefined
     const read = async (): Promise<Uint8Array> =>
       start ? bytesAt(from, size) : inflate(bytesAt(from, packed), size)
-    entries.push({ name, size, start, read })
+    entries.push({ name, size, checksum, start, read })
   }
 
   demand(local === directory && central === end && u32(end + 12) === end - directory, HIDDEN)

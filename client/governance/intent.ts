@@ -25,8 +25,10 @@ import {
   canTakeEffectEarly,
   changesValidators,
   encodeMeasure,
+  type FileRemoval,
   type Genesis,
   type GenesisValidator,
+  type HoldLifting,
   holdersOf,
   isSame,
   MAX_MEASURE_BYTES,
@@ -63,6 +65,8 @@ export type MeasureIntent =
   | { readonly kind: 'upgrade'; readonly version: number }
   | { readonly kind: 'offices'; readonly changes: readonly OfficeChange[]; readonly isLatest?: true }
   | { readonly kind: 'parameters'; readonly values: Partial<Parameters> }
+  | Omit<FileRemoval, 'from'>
+  | Omit<HoldLifting, 'from'>
 
 export type IntentRejection = CodedError<'measure-invalid' | 'unknown-party' | 'office-missing'>
 type Intended = Result<MeasureIntent, IntentRejection>

@@ -2,13 +2,7 @@
 
 import { basename } from 'node:path'
 import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../client/archive/index.ts'
-import {
-  allRecords,
-  companionFileOf,
-  decodeSignedHead,
-  type ElectionFigures,
-  type TrustRoot,
-} from '../../../client/index.ts'
+import { allRecords, decodeSignedHead, type ElectionFigures, type TrustRoot } from '../../../client/index.ts'
 import {
   type DecidedElection,
   decide,
@@ -19,17 +13,12 @@ import {
 import { compact, isoTime, mapAsync, maxOf, minOf, shell, unique } from '../../../core/base/index.ts'
 import { hasResult, statusOf } from '../../../core/ledger/index.ts'
 import {
-  auditFailure,
-  describeFailure,
   loadRecordProofs,
   type NamedArchive,
   type OpenDossier,
   openInput,
   requireKind,
-  requireSound,
-  runTimedAudit,
   sourceOfShared,
-  startAuditThreads,
   unpackDossier,
   type VerifyOptions,
 } from '../../office/audit/index.ts'
@@ -42,15 +31,14 @@ import {
   resultText,
 } from '../../office/base/index.ts'
 import {
+  auditArchives,
   type DeclaredResult,
   declaredFigures,
   isDirectory,
   leastReportVersion,
-  loadArchiveFacts,
   type MatchedArchive,
   matchArchives,
   openArchivesAt,
-  type ReportContent,
   readElectionId,
   soundDecision,
   type VerifiedDeclaration,
@@ -320,7 +308,7 @@ async function checkVote(
     const { name, record, proofs = others.find((file) => isProofsFileOf(file, record!))?.content } = archive
     return { ...archive, proofs: proofs ?? (await loadRecordProofs(name, record!)) }
   })
-  const boards = await auditArchives(archives, options, context)
+  const boards = await auditArchives(archives, context, options.threads)
   const partly = await checkFiles(others, report, { ...vote, archives, trust, boards })
 
   const unaudited = others
@@ -405,34 +393,6 @@ async function verifyUndeclared(
     isFinal && describeSigners(papers.trust, genesis!, read!.height),
   )
   context.end({ results, archives: archivesJson(matched), ...(partly.length > 0 && { onlyFigures: partly }) })
-}
-
-/** Audits each archive, with the companion that came with it or else that of its record. */
-async function auditArchives(
-  archives: readonly MatchedArchive[],
-  { threads }: FileOptions,
-  context: CommandContext,
-): Promise<CertifiedVote['boards']> {
-  const boards = new Map<string, ReportContent['board']>()
-  for (const { name, archive, record, ...own } of archives) {
-    const { proofs, companion = record && companionFileOf(record) } = own
-    const workers = startAuditThreads(archive.length, threads)
-    const audit = await runTimedAudit(archive, context, workers, context.signal(), {
-      proofs,
-      companion,
-      ...(record && { record }),
-    })
-    requireSound(name, audit.report)
-    if (audit.companion.status === 'wrong')
-      throw new OfficeError('audit-failed', `the companion beside ${name} is not that of its election`)
-    const problem = record && describeFailure({ record }, audit)
-    if (problem !== undefined) throw auditFailure(problem)
-    boards.set(audit.report.election, {
-      facts: loadArchiveFacts(sourceOfShared(archive)),
-      audit: audit.report,
-    })
-  }
-  return boards
 }
 
 function archivesJson(matched: readonly MatchedArchive[]): readonly object[] {

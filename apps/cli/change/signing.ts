@@ -42,7 +42,8 @@ function printSignCommand(outcomes: readonly AnyStatus[], context: CommandContex
     (status) =>
       status.state === 'waiting' && status.missing > 0 && awaitedBy(status).length >= status.missing,
   )
-  if (waiting === undefined) return
+  // A disposal needs each signer's own evidence, which `change sign` cannot take.
+  if (waiting === undefined || waiting.request.change.kind === 'dispose') return
 
   const { uuid } = waiting.record.draft
   const accepting = isDisclosureReason(waiting.request.reason) ? ' --accept-disclosure' : ''

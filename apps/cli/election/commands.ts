@@ -96,6 +96,50 @@ export function defineElection(program: Command): void {
     .examples('psephos election paper UUID count.json --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./paper.ts')).runPaper)
   defineEnding(election)
+  defineDisposal(election)
+}
+
+function defineDisposal(election: Command): void {
+  election
+    .subcommand(
+      'dispose',
+      "have every node delete an ended election's ballots, roll and files, as a registrar",
+    )
+    .networkWithKey("a registrar's private key")
+    .argument('<uuid>', 'the election, poll or series; all its parts go together')
+    .option(
+      '--dossier <path...>',
+      'the saved dossier (.zip), archives (.bel) or their directory, to verify now',
+    )
+    .option('--keep-no-dossier', 'state publicly that you keep no dossier')
+    .option('--reason <text>', 'the public reason; only the first registrar needs it')
+    .signs()
+    .explain(DISPOSE_HELP)
+    .examples(
+      'psephos election dispose UUID --dossier dossier.zip --reason "No appeal" --key registrar.key --home DIR',
+    )
+    .runs(async () => (await import('./disposal.ts')).runDispose)
+  addHolding(
+    election
+      .subcommand(
+        'hold',
+        'stop and forbid the disposal of an election, as one registrar or its administrator',
+      )
+      .networkWithKey("a registrar's private key"),
+  )
+    .option('--as-administrator', "sign with the key of the election's administrator")
+    .examples('psephos election hold UUID --reason "Court case 12/27" --key registrar.key --home DIR')
+    .runs(async () => (await import('./disposal.ts')).runHold)
+}
+
+/** Adds the argument, the options and the help of a command that places or lifts a hold. */
+export function addHolding(command: Command): Command {
+  return command
+    .argument('<uuid>', 'the election, poll or series; the hold covers all its parts')
+    .requiredOption('--reason <text>', 'the public reason')
+    .option('--lift', 'lift your own hold')
+    .signs()
+    .explain(HOLD_HELP)
 }
 
 function defineEnding(election: Command): void {
@@ -143,6 +187,20 @@ export function addDeclaring(command: Command): Command {
     .explain(DECLARE_HELP)
     .runs(async () => (await import('./ending.ts')).runDeclare)
 }
+
+const DISPOSE_HELP = `
+As many registrars as must sign the roll give this command. Each verifies its own saved dossier against the chain,
+or states that it keeps none; --yes does neither. \`psephos export\` saves archives, also of an election without a
+result.
+
+The disposal is then public for 30 days on which the network runs, and \`psephos election hold\` stops it.
+Afterwards it cannot be undone. The result, the declaration and all acts stay, so receipts and dossiers still verify.
+Strangers may have kept copies.`
+
+const HOLD_HELP = `
+One registrar, the administrator or one validator (\`psephos governance hold\`) is enough, at any time before a
+disposal takes effect. Only the holder lifts a hold, or the validators with \`psephos governance propose lift-hold\`.
+A stopped disposal then needs new signatures, and 30 new days.`
 
 const RELEASE_HELP = `
 A closed election takes no ballots, but registrars can still strike off voters, revoke codes, reopen it or cancel
@@ -280,6 +338,7 @@ the deprecated votingOnPaper does
 (default: true with paper, unless there is a releaseWithin)
   releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d)
   countWithin              how long the count may take before it fails (default: 30d)
+  keepDays                 days after the end before which registrars cannot dispose of the records (optional)
   leastBallots             fewer online ballots are not counted, unless the registrars accept that (default: 3)
   countEveryBallot         true: nothing stays sealed, even if the result then shows how somebody voted. Voters are told so
 

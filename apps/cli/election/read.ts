@@ -4,6 +4,7 @@
  */
 
 import {
+  allRecords,
   asResult,
   type CertifiedGenesis,
   type Client,
@@ -30,7 +31,14 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { readHome } from '../../../node/home/index.ts'
-import { paperText, paperView, selectedRecords } from '../../office/acts/index.ts'
+import {
+  disposalFields,
+  englishLines,
+  paperText,
+  paperView,
+  selectedRecords,
+  viewDisposalState,
+} from '../../office/acts/index.ts'
 import {
   OfficeError,
   oneLine,
@@ -154,7 +162,10 @@ export async function runShow(
     const group = await client.group(id)
     const genesis = await client.genesis()
     const widget = widgetLines(trust, genesis, group, await readSitesOf(options))
+    const records = allRecords(group)
     const end = (fields: object): void => {
+      const disposal = englishLines(viewDisposalState(records, genesis))
+      if (disposal.length > 0) context.say('', ...disposal)
       if (widget)
         context.say(
           '',
@@ -162,7 +173,7 @@ export async function runShow(
             'unless it has its own copy of them (see the guide for programmers).',
           { verbatim: widget },
         )
-      context.end({ ...fields, widget })
+      context.end({ ...fields, ...disposalFields(records, genesis), widget })
     }
     if (group.kind === 'poll') {
       const poll = await countGroup(group)

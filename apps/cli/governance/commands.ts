@@ -1,5 +1,7 @@
 /** Defines the commands `governance list`, `show`, `propose` and `approve`. */
+
 import { type Command, wholeNumber } from '../command.ts'
+import { addHolding } from '../election/commands.ts'
 import { HEIGHT_MAX } from '../limits.ts'
 
 export function defineGovernance(program: Command): void {
@@ -89,6 +91,8 @@ export function defineGovernance(program: Command): void {
     .explain(UPGRADE_HELP)
     .runs(async () => (await import('./propose.ts')).runProposeUpgrade)
 
+  defineDisposal(governance, propose)
+
   governance
     .subcommand(
       'approve',
@@ -107,6 +111,50 @@ export function defineGovernance(program: Command): void {
     .examples('psephos governance approve ID --home ./node')
     .runs(async () => (await import('./governance.ts')).runGovernanceApprove)
 }
+
+function defineDisposal(governance: Command, propose: Command): void {
+  propose
+    .subcommand(
+      'remove-file',
+      'have every node delete a picture, a logo, a document or the statements of an election',
+    )
+    .network()
+    .argument('<uuid>', 'the election')
+    .argument(
+      '[file]',
+      'a candidate for their picture, or an entry of the list that the command prints without it',
+    )
+    .option('--reason <text>', 'the public reason')
+    .number(...HEIGHT)
+    .signs()
+    .explain(REMOVE_HELP)
+    .examples(
+      'psephos governance propose remove-file UUID "Ada Lovelace" --reason "Court order 12/27" --home ./city',
+    )
+    .runs(async () => (await import('./disposal.ts')).runProposeRemoveFile)
+
+  propose
+    .subcommand('lift-hold', "lift another party's hold on the disposal of an election")
+    .network()
+    .argument('<uuid>', 'the election, poll or series')
+    .option('--holder <name>', 'the name or key of the holder, if several holds stand')
+    .requiredOption('--reason <text>', 'the public reason')
+    .number(...HEIGHT)
+    .signs()
+    .examples('psephos governance propose lift-hold UUID --reason "The holder has left" --home ./city')
+    .runs(async () => (await import('./disposal.ts')).runProposeLiftHold)
+
+  addHolding(
+    governance.subcommand('hold', 'stop and forbid the disposal of an election; needs no approval').network(),
+  )
+    .examples('psephos governance hold UUID --reason "Court case 12/27" --home ./city')
+    .runs(async () => (await import('./disposal.ts')).runGovernanceHold)
+}
+
+const REMOVE_HELP = `
+A removal cannot be undone, and holds in every election that has the same file. Ballots stay valid, and the voting
+page says that something was removed. The command first shows all that goes, because several pictures can be stored
+together. Strangers may have kept copies. For an urgent order, give an early height with --at.`
 
 const HEIGHT = [
   '--at <height>',

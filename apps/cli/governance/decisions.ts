@@ -38,6 +38,7 @@ import {
   type Measure,
   newestOf,
   noticeBlocks,
+  OFFICES,
   type OfficeChange,
   type OpenMotion,
   type Parameters,
@@ -45,7 +46,7 @@ import {
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
-import { includesBytes, indent, joinLines, localTime } from '../../office/base/index.ts'
+import { includesBytes, indent, joinLines, localTime, oneLine } from '../../office/base/index.ts'
 import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
 import { headed } from '../wording.ts'
 import { addressLines } from './addresses.ts'
@@ -185,7 +186,7 @@ function changeView(
 }
 
 /** Describes a measure without its height, for example `City of Athens joins as validator and trustee`. */
-function measureText(measure: Measure, state: GovernanceState): string {
+export function measureText(measure: Measure, state: GovernanceState): string {
   switch (measure.kind) {
     case 'upgrade':
       return `protocol version ${measure.version}`
@@ -198,9 +199,14 @@ function measureText(measure: Measure, state: GovernanceState): string {
     case 'addresses':
       return `the addresses of ${nameOf(state.genesis, 'validator', measure.validator)}`
     case 'removeFile':
-      return `the removal of a file of election ${measure.uuid}: ${measure.reason}`
-    case 'liftHold':
-      return `the lifting of a hold on election ${measure.uuid}: ${measure.reason}`
+      return `the removal of a file of election ${measure.uuid}, because of "${oneLine(measure.reason)}"`
+    case 'liftHold': {
+      const { uuid, holder, reason } = measure
+      const [name = toHex(holder).slice(0, 16)] = OFFICES.flatMap(
+        (office) => state.genesis.nameOf(office, holder) ?? [],
+      )
+      return `the lifting of the hold of ${name} on election ${uuid}, because of "${oneLine(reason)}"`
+    }
     default:
       return unreachable(measure)
   }

@@ -2,7 +2,7 @@
 
 import { checkOfficeLead, type Measure } from '../../../core/ledger/index.ts'
 import type { Home } from '../../../node/keys/index.ts'
-import { orFail } from '../../office/base/index.ts'
+import { OfficeError, orFail } from '../../office/base/index.ts'
 import {
   type ConnectionOptions,
   isTooOld,
@@ -11,8 +11,9 @@ import {
   versionIn,
 } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
-import { requireYes } from '../prompter.ts'
-import { type GovernanceState, noticeLines, overtakenLines } from './decisions.ts'
+import { requireYes, yesAdvice } from '../prompter.ts'
+import { type GovernanceState, measureText, noticeLines, overtakenLines } from './decisions.ts'
+import { fetchRemovalLines } from './remove-file.ts'
 import { listNeededKeys, previewTolerance } from './tolerance.ts'
 
 export interface DecideOptions extends ConnectionOptions {
@@ -41,7 +42,20 @@ export async function confirmEffects(
   { connection, state, options, context }: ValidatorSession,
   measure: Measure,
 ): Promise<void> {
+  if (measure.kind === 'removeFile') {
+    // It cannot be undone, so a script needs `--yes`.
+    context.progress('finding all elections that have this file')
+    const facts = await fetchRemovalLines(connection.client, measure)
+    if (await context.agrees(facts.join('\n'), 'Sign this motion?')) return
+    throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(context, 'To sign')}`)
+  }
+
   const lines = [...noticeLines(measure, state)]
+  if (measure.kind === 'liftHold')
+    lines.push(
+      `This decides on ${measureText(measure, state)}.`,
+      'The registrars can then dispose of its records.',
+    )
   if (measure.kind === 'offices') {
     orFail(checkOfficeLead(state.network, measure, state.read.height + 1))
     if (isTooOld(versionIn(state.read))) context.warn(UNCHECKED)

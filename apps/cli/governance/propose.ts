@@ -35,7 +35,7 @@ import { readCard } from '../founding/genesis.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { requireUsableAddresses } from './addresses.ts'
 import { type GovernanceState, governanceJson, governanceText, hasJoined } from './decisions.ts'
-import type { DecideOptions } from './effects.ts'
+import type { DecideOptions, ValidatorSession } from './effects.ts'
 import { confirmEffects } from './effects.ts'
 import { sendMotion, withValidator } from './governance.ts'
 import { findLeader } from './pursue.ts'
@@ -120,28 +120,35 @@ async function propose(
   options: ProposeOptions,
   context: CommandContext,
 ): Promise<void> {
-  await withValidator(options, context, async (session) => {
-    const { state } = session
-    const { read, genesis } = state
-    const { at } = options
-    const usual = defaultHeight(read.height, genesis.next)
-    const isInTime = at === undefined ? holds(state, usual) : holds(state, at) && !holds(state, at - 1)
-    if (isInTime && holds(state, Number.POSITIVE_INFINITY)) {
-      sayAdvice(context, 'Nothing to do: this is decided already.', '', governanceText(state, options.home))
-      return context.end({ motion: null, decided: true, ...governanceJson(state) })
-    }
+  await withValidator(options, context, (session) => proposeAs(session, buildIntent, holds))
+}
 
-    const measure = buildMeasure(buildIntent, at, state)
-    if (measure.kind !== 'upgrade') requireCurrentNetwork(read)
-    // A removal that undoes a later admission needs the height of that admission.
-    const isUsual = at === undefined && (measure.kind === 'upgrade' || measure.from === usual)
-    const wish = { measure, timing: isUsual ? 'usual' : 'exact' } as const
-    const leader = findLeader(wish, state)
-    requireUsableAddresses(measure, state.decided)
-    if (at === undefined && leader === undefined) requireNew(measure, read.governance)
-    await confirmEffects(session, leader?.measure ?? measure)
-    await sendMotion(session, wish)
-  })
+/** Proposes a measure, or approves its motion, unless it is decided already. */
+export async function proposeAs(
+  session: ValidatorSession,
+  buildIntent: BuildIntent,
+  holds: Holds,
+): Promise<void> {
+  const { state, options, context } = session
+  const { read, genesis } = state
+  const { at } = options as ProposeOptions
+  const usual = defaultHeight(read.height, genesis.next)
+  const isInTime = at === undefined ? holds(state, usual) : holds(state, at) && !holds(state, at - 1)
+  if (isInTime && holds(state, Number.POSITIVE_INFINITY)) {
+    sayAdvice(context, 'Nothing to do: this is decided already.', '', governanceText(state, options.home))
+    return context.end({ motion: null, decided: true, ...governanceJson(state) })
+  }
+
+  const measure = buildMeasure(buildIntent, at, state)
+  if (measure.kind !== 'upgrade') requireCurrentNetwork(read)
+  // A removal that undoes a later admission needs the height of that admission.
+  const isUsual = at === undefined && (measure.kind === 'upgrade' || measure.from === usual)
+  const wish = { measure, timing: isUsual ? 'usual' : 'exact' } as const
+  const leader = findLeader(wish, state)
+  requireUsableAddresses(measure, state.decided)
+  if (at === undefined && leader === undefined) requireNew(measure, read.governance)
+  await confirmEffects(session, leader?.measure ?? measure)
+  await sendMotion(session, wish)
 }
 
 /** Builds and schedules a measure. If it overtakes decided ones, its names mean the holders before those. */

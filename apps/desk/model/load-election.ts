@@ -7,7 +7,13 @@ import type { CertifiedElection } from '../../../client/index.ts'
 import { type CodedError, intersect, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { choicesIn } from '../../../core/election/rules/index.ts'
-import { administratorOf, companionOf, hasResult, type WithCompanion } from '../../../core/ledger/index.ts'
+import {
+  administratorOf,
+  companionOf,
+  hasResult,
+  isDisposed,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { vacanciesOf } from '../../office/acts/index.ts'
 import { canShowTimesIn, LETTERS_IN_FILE_MAX, machineTimeZone } from '../../office/base/index.ts'
@@ -104,7 +110,10 @@ export async function loadElection(
       progress.isDelivered === true ||
       (progress.voters !== undefined &&
         progress.printed.length >= Math.ceil(progress.voters.voters / LETTERS_IN_FILE_MAX)),
-    isPutAway: await isArchived(folder, together.some(hasResult)),
+    isPutAway: await isArchived(
+      folder,
+      together.some((record) => hasResult(record) && !isDisposed(record)),
+    ),
     paper: await loadPaperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       provisionsIn(published).paper ??

@@ -181,6 +181,12 @@ export class NetworkCache {
     return { ...reading, value, omitted }
   }
 
+  /** Reads the elections whose disposal is scheduled, however old they are. */
+  async scheduledDisposals(): Promise<readonly ElectionRecord[]> {
+    const { value = [] } = await this.#read('disposals', (client) => client.scheduledDisposals())
+    return value.map(({ record }) => record)
+  }
+
   election(uuid: string): Promise<CachedRead<CertifiedElection>> {
     return this.#read(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
   }

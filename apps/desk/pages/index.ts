@@ -8,6 +8,9 @@ import { newRequestPage } from './changes/new-request.ts'
 import { changesPage } from './changes/page.ts'
 import { requestPage } from './changes/request.ts'
 import { closePage } from './closing/page.ts'
+import { holdPage } from './disposal/hold.ts'
+import { copiesPage } from './disposal/own-files.ts'
+import { disposalPage } from './disposal/page.ts'
 import { deleteDraftPage } from './draft/delete.ts'
 import { draftPage } from './draft/page.ts'
 import { publishPage } from './draft/publish.ts'
@@ -125,6 +128,9 @@ export const PAGES: readonly DeskPage[] = [
   pollResultPage,
   archivingPage,
   destroyPage,
+  disposalPage,
+  holdPage,
+  copiesPage,
   publicFilePage,
   mailPage,
   withNextTask(mailingPage),

@@ -9,6 +9,7 @@ import {
   closingOf,
   companionOf,
   type ElectionRecord,
+  isDisposed,
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
@@ -110,13 +111,13 @@ export function isCurrent({ record: recount, calls = 0 }: ClosingSteps, record: 
   return recount?.state === stateOf(record) && (recount.calls ?? 0) === calls
 }
 
-/** Whether this desk has recounted each result of these elections since it last changed. */
+/** Whether this desk has recounted each result since it last changed. One that is disposed of needs no recount. */
 export async function isRecounted(
   desk: DeskFolder,
   elections: readonly { readonly record: ElectionRecord }[],
 ): Promise<boolean> {
   for (const { record } of elections) {
-    if (record.result === undefined) continue
+    if (record.result === undefined || isDisposed(record)) continue
     const after = await loadAfterwards(new ElectionFolder(desk, record.draft.uuid))
     if (!isCurrent(after, record)) return false
   }

@@ -23,7 +23,7 @@ import { readTime } from '../importing/tables/times.ts'
 import { nameKey } from '../importing/voters/names.ts'
 import { nameOf } from '../network/party-names.ts'
 import { uuidsOf } from '../network/queries/records.ts'
-import { requireCurrent } from '../network/require-version.ts'
+import { requireCurrent, requireCurrentFor } from '../network/require-version.ts'
 import type { SigningSession } from '../network/session.ts'
 import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
 import { type DeclarationPlan, planDeclaration } from './declaration/declaration.ts'
@@ -253,7 +253,7 @@ export async function planNamedSuccession(
   const decisions = await readDecisions(session)
 
   const records = currentRecords(await readGroupForActs(client, id))
-  requireCurrent(records)
+  requireCurrentFor('succeed', records)
   const seats = vacanciesOf(records, decisions).map((vacancy) => ({
     ...vacancy,
     name: nameOf(genesis, vacancy.office, vacancy.leaving),

@@ -55,6 +55,8 @@ export function planSignature(
       'This request is about voters, who must be found in your own register.',
       'sign-unstrike',
     )
+  if (act.kind === 'dispose')
+    throw new Refusal('evidence-missing', say.disposal.refused.evidence, 'give-evidence', { id: group.id })
   if (act.kind === 'succeed') return { ...plan, view: viewSuccession }
   if (act.kind === 'release')
     return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, signer, options)

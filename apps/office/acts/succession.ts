@@ -4,15 +4,18 @@ import { equalBytes, groupBy, toHex, without } from '../../../core/base/index.ts
 import {
   type Amended,
   administratorOf,
+  applies,
   computeDecidedGenesis,
   type ElectionOffice,
   type ElectionRecord,
   findActStatusError,
   findRegistrarActError,
   findSeatSuccessionError,
+  hasEnded,
   hasEndedWithoutResult,
   hasLeftOffice,
   holdersOf,
+  isDisposed,
   isDraft,
   isMeetingMotion,
   isNamedCodeMaker,
@@ -29,6 +32,7 @@ import { includesBytes } from '../base/lists.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { nameOf } from '../network/party-names.ts'
 import { draftNames, recordsIn } from '../network/queries/records.ts'
+import { versionIn } from '../network/require-version.ts'
 import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
 import {
   checkedReason,
@@ -43,6 +47,8 @@ import { joinTexts, type Part, type Text, type View, type Viewer } from './view.
 export interface ValidatorDecisions extends Amended {
   /** The height of the next block. Default: one at which all decisions are in force. */
   readonly height?: number
+  /** Whether an ended vote still needs its officers, for its disposal. */
+  readonly hasDisposals?: boolean
 }
 
 /** A seat whose holder has left its office, or will leave it. */
@@ -72,6 +78,7 @@ export async function readDecisions({
     genesis: trust.genesis,
     inside: { amendments: read.amendments },
     height: read.height + 1,
+    hasDisposals: applies('disposals', versionIn(read)),
   }
 }
 
@@ -80,8 +87,8 @@ export function vacanciesOf(
   elections: readonly ElectionRecord[],
   decisions: ValidatorDecisions,
 ): readonly VacantSeat[] {
-  const seats = elections.filter(needsOfficers).flatMap((record) =>
-    OFFICES.flatMap((office) =>
+  const seats = elections.flatMap((record) =>
+    OFFICES.filter((office) => needsOfficer(record, office, elections, decisions)).flatMap((office) =>
       listOfficeSeatHolders(record, office)
         .filter((key) => hasLeftOffice(decisions, office, key, Infinity))
         .map((leaving) => ({ office, leaving, record })),
@@ -113,8 +120,16 @@ export function awaitsAdministrator({ orphans }: VacantSeat, key: Uint8Array | u
   return key !== undefined && orphans.some((record) => equalBytes(administratorOf(record), key))
 }
 
-/** An election without a result needs its officers only for a copy. */
-function needsOfficers(record: ElectionRecord): boolean {
+/** An election without a result needs its officers for a copy. A vote that has ended needs them for its disposal. */
+function needsOfficer(
+  record: ElectionRecord,
+  office: ElectionOffice,
+  vote: readonly ElectionRecord[],
+  { hasDisposals }: ValidatorDecisions,
+): boolean {
+  if (isDisposed(record)) return false
+  if (hasDisposals && office !== 'trustee' && vote.every(hasEnded))
+    return record.course?.successor === undefined
   if (hasEndedWithoutResult(record)) return !isMeetingMotion(record) && record.course?.successor === undefined
   return findActStatusError(record, 'succeed', 0) === undefined
 }
@@ -140,7 +155,7 @@ export function planSuccession(
 ): SuccessionPlan {
   const change = { kind: 'succeed', office, leaving, joining } as const
   const seated = elections.filter((record) => includesBytes(listOfficeSeatHolders(record, office), leaving))
-  const records = seated.filter(needsOfficers)
+  const records = seated.filter((record) => needsOfficer(record, office, elections, decisions))
   if (records.length === 0)
     throw rejectionError(elections[0]!, `the leaving ${office} has no seat that needs a successor`)
   for (const record of records) {

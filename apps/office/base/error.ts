@@ -47,6 +47,14 @@ export type OfficeErrorCode =
   | ('change-invalid' | 'unknown-request' | 'change-made')
   /** An e-mail has failed or was only possibly sent. Other codes that begin with `mail-` blame the mail server. */
   | 'mail-incomplete'
+  /** A disposal must wait: for the vote's end, the time that its draft states, a hold, or registrars' successors. */
+  | ('disposal-early' | 'disposal-retained' | 'disposal-held' | 'seats-vacant')
+  /** A disposal lacks the signer's statement, or the signer has made another one. */
+  | ('evidence-missing' | 'already-signed')
+  /** The saved files do not prove the vote that is to be disposed of. */
+  | ('wrong-file' | 'dossier-foreign' | 'dossier-outdated' | 'dossier-damaged' | 'dossier-incomplete')
+  /** The signer has no hold to lift. */
+  | 'hold-invalid'
   /** The declaration needs a decision about a tie or about uncertain ballots. */
   | ('tie-open' | 'lot-unfit' | 'difference-open')
 

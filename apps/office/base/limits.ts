@@ -191,3 +191,5 @@ export const FILE_BUSY_MS: number = 3 * CLAIM_LEASE_MS * 2 ** MAX_LEASE_DOUBLING
 export const MOTION_CREDENTIALS_MAX = 1_000_000
 /** Maximum size of `motions.json`. With one motion, each credential has a line of about 140 bytes. */
 export const MOTIONS_BYTES_MAX: number = 160 * MOTION_CREDENTIALS_MAX
+/** Maximum number of records that the office asks for at once. A peer serves only a few requests of one client. */
+export const RECORDS_AT_ONCE = 4

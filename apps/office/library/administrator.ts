@@ -24,6 +24,7 @@ import type { SigningSession } from '../network/session.ts'
 import { requireAllotment } from '../register/rolls/series/allot.ts'
 import type { OfficeOptions } from './api.ts'
 import { checkArgument, checkId, checkOptions, OPTIONAL_TEXT, TEXT, TEXTS, TIME } from './arguments.ts'
+import { createHoldPlanner } from './disposal.ts'
 import type { Administrator } from './drafts.ts'
 import { offerAct, openOfficer } from './officer.ts'
 import { createSuccessorPlanner } from './registrar.ts'
@@ -122,6 +123,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
       )
     },
     planSuccessor: createSuccessorPlanner(officer),
+    planHold: createHoldPlanner(officer, 'administrator'),
     close: officer.close,
     [Symbol.asyncDispose]: officer.close,
   }

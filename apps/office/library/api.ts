@@ -384,6 +384,27 @@ export interface Registrar {
       readonly letter?: number
     }[]
   >
+  /**
+   * Plans the disposal of an ended vote's ballots, rolls and files, like `psephos election dispose`. It needs either
+   * `dossier`, the paths of a dossier, of archives or of their directory, which are verified now, or `keepNoDossier`.
+   * `isMade` means that the disposal is scheduled. It takes effect after 30 days, and cannot be undone then.
+   */
+  planDisposal(
+    id: string,
+    options: {
+      readonly dossier?: readonly string[]
+      readonly keepNoDossier?: boolean
+      readonly reason?: string
+    },
+  ): Promise<RequestPlan>
+  /**
+   * Plans a hold, which stops and forbids a disposal, like `psephos election hold`. With `lift`, plans to lift this
+   * key's hold. `isHeld` says whether any hold stands afterwards.
+   */
+  planHold(
+    id: string,
+    options: { readonly reason: string; readonly lift?: boolean },
+  ): Promise<Plan<{ readonly isHeld: boolean }>>
   /** Plans to give a removed key's seat to a successor, like `psephos change successor`. */
   planSuccessor(
     id: string,

@@ -60,6 +60,8 @@ export interface Administrator {
   planWithdrawal(id: string, options: { readonly reason: string }): Promise<RequestPlan>
   /** Like that of a registrar, but as the election's administrator. */
   planSuccessor: Registrar['planSuccessor']
+  /** Like that of a registrar, but as the election's administrator. */
+  planHold: Registrar['planHold']
   /** Disconnects from all peers. */
   close(): Promise<void>
   /** Closes at the end of the block of an `await using`. */

@@ -145,6 +145,11 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   'choose-candidate': 'Give the name as on the ballot, and its "question" if several have it.',
   'accept-difference': 'To declare the result as it was counted, give "acceptDifference" and a "reason".',
   'give-lot': 'Give all names of a tie as "lot", in the order in which they win, or else "leaveTie".',
+  // Disposals
+  'give-evidence': 'Call planDisposal with "dossier", or with "keepNoDossier".',
+  'add-archives': 'Name each archive that is stored beside it in "dossier", too.',
+  'retract-first': 'To do that, use planRetraction.',
+  'fill-seats': 'Use planSuccessor.',
   // Drafts and rolls
   'new-uuid': 'For a new election, give another "uuid", or none.',
   'strike-by-name': 'If the copy has this voter under another name, use planStrike.',

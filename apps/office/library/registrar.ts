@@ -42,6 +42,7 @@ import {
   TEXTS,
   TIME,
 } from './arguments.ts'
+import { createDisposalPlanner, createHoldPlanner } from './disposal.ts'
 import { createMailPlanner } from './mail.ts'
 import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
@@ -149,6 +150,8 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       }),
     planSuccessor: createSuccessorPlanner(officer),
     planRelease: createRequestPlanner(officer, RELEASING, planNamedRelease),
+    planDisposal: createDisposalPlanner(officer),
+    planHold: createHoldPlanner(officer, 'registrar'),
     planDeclaration: createRequestPlanner(officer, DECLARING, planNamedDeclaration),
     planSignature: async (id, request, more = {}) =>
       offerRequest(

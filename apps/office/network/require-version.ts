@@ -4,7 +4,7 @@
  * drafted.
  */
 import type { CertifiedGovernance } from '../../../client/index.ts'
-import { applies, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { applies, type ElectionRecord, hasEnded, type WholeAct } from '../../../core/ledger/index.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
@@ -47,4 +47,13 @@ export function requireCurrent(records: readonly ElectionRecord[]): void {
     `${draft.uuid} "${oneLine(draft.name)}" was drafted before protocol version 6. ` +
       'Finish this election with psephos 0.9',
   )
+}
+
+/** Like {@link requireCurrent}, but an ended election of any version takes its disposal, and the successors for it. */
+export function requireCurrentFor(
+  kind: WholeAct['kind'] | undefined,
+  records: readonly ElectionRecord[],
+): void {
+  const servesDisposal = kind === 'dispose' || kind === 'succeed'
+  requireCurrent(records.filter((record) => !(servesDisposal && hasEnded(record))))
 }

@@ -1,9 +1,11 @@
 /** What validators decide by commands, against peers on real connections whose chain is the test's. */
+import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
+import { aDeclaredElection, aHold } from '../../support/ledger/disposals.ts'
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fromHex, toHex, utf8 } from '../../../core/base/index.ts'
-import {
+import { listRemovedFiles, standingHoldsOf,
   checkTransaction,
   genesisAt,
   genesisFile,
@@ -31,7 +33,7 @@ import {
   anApproval,
   withAddresses,
 } from '../../support/ledger/governance-builders.ts'
-import {
+import { recordOf,
   aChain,
   aDraft,
   aGenesis,
@@ -665,5 +667,52 @@ describe('psephos governance propose address', () => {
       ] as const)
         assert.match((await run('validator 1', 'propose', 'address', ...addresses, '--yes')).stderr, reason)
       assert.deepEqual(publishedIn(chain), ADDRESSES)
+    }))
+})
+
+describe('validators and the records of an election', () => {
+  const VALIDATORS = ['validator 1', 'validator 2', 'validator 3']
+  const pass = (chain: TestChain, height: number): void => {
+    while (chain.state.head.height < height) extend(chain, [])
+  }
+
+  it("remove one candidate's picture, after each has seen what goes", () =>
+    inTown(async ({ chain, run }) => {
+      const uuid = anOpenElection(chain, { draft: aCouncilDraft(aCouncil(3)) })
+      const at = chain.state.head.height + 20
+      const propose = (name: string, ...args: readonly string[]): Promise<CommandRun> =>
+        run(name, 'propose', 'remove-file', uuid, ...args, '--reason', 'Court order', '--at', `${at}`)
+      assert.match((await propose('validator 1', 'Eve')).stderr, /no file is called "Eve".*logo.*picture 1\.2: "Candidate 2"/s)
+      assert.match((await propose('validator 1', 'candidate 2')).stderr, /nothing was signed.*--yes/)
+
+      const { motion } = JSON.parse((await propose('validator 1', 'candidate 2', '--yes', '--json')).stdout)
+      const approved = await run('validator 2', 'approve', motion, '--yes')
+      assert.match(approved.stdout, /every node deletes:.*picture 1\.2: "Candidate 2".*cannot be undone/s)
+      assert.doesNotMatch(approved.stdout, /logo|document/)
+      assert.match((await propose('validator 3', 'picture 1.2', '--yes')).stdout, /Decided: the removal/)
+      assert.match((await propose('validator 1', 'picture 1.2')).stdout, /Nothing to do/)
+
+      pass(chain, at)
+      assert.equal(listRemovedFiles(chain.state).length, 1)
+      assert.match((await propose('validator 1')).stderr, /"Candidate 2" \(removed\)/)
+    }))
+
+  it("hold a disposal alone, and lift another party's hold together", () =>
+    inTown(async ({ chain, run }) => {
+      const uuid = aDeclaredElection(chain)
+      const reasons = (): readonly string[] => standingHoldsOf(recordOf(chain, uuid)).map(({ reason }) => reason)
+      extend(chain, [aHold(chain, uuid, 'registrar 3')])
+      await run('validator 1', 'hold', uuid, '--reason', 'A doubt', '--yes')
+      assert.deepEqual(reasons(), ['A court case', 'A doubt'])
+
+      const at = chain.state.head.height + 20
+      const lifting = ['propose', 'lift-hold', uuid, '--reason', 'Its holder has left', '--at', `${at}`]
+      assert.match((await run('validator 1', ...lifting)).stderr, /--holder: "registrar 3" .*"validator 1"/)
+      for (const name of VALIDATORS) await run(name, ...lifting, '--holder', 'registrar 3')
+      pass(chain, at)
+      assert.deepEqual(reasons(), ['A doubt'])
+
+      await run('validator 1', 'hold', uuid, '--lift', '--reason', 'Settled', '--yes')
+      assert.deepEqual(reasons(), [])
     }))
 })

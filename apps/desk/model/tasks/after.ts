@@ -26,6 +26,7 @@ import { hasTooFewBallots, isDeclarable } from '../../../office/acts/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { isDue } from '../../store/attendance.ts'
 import { liveAmong, recordsOf } from '../members.ts'
+import { disposal } from './disposal.ts'
 import { declare, lacksDeclaration, print, release } from './ending.ts'
 import {
   blocked,
@@ -150,4 +151,5 @@ export const AFTER: readonly TaskRule[] = [
   resultWhen(true),
   putAway,
   attendance,
+  disposal,
 ]

@@ -45,6 +45,7 @@ export function isAdministratorOf(record: ElectionRecord, { administrator }: Ele
 
 /** Whether a copy could take an election's place, now or after a cancellation. */
 export function isCorrectable(record: ElectionRecord, now: number): boolean {
+  if (record.disposal?.scheduled) return false
   return isChangeable(record, now) || (canElectionBeCopied(record) && record.course?.successor === undefined)
 }
 

@@ -46,6 +46,7 @@ const URGENT: readonly TaskId[] = [
   'hold',
   'too-few',
   'count-others',
+  'disposal-due',
 ]
 /** The tasks that remain if an election has ended without a result, as the roster of each meeting does. */
 const AFTER_THE_END: readonly TaskId[] = [
@@ -56,11 +57,20 @@ const AFTER_THE_END: readonly TaskId[] = [
   'declaration',
   'delete-codes',
   'put-away',
+  'disposal',
+  'disposal-due',
 ]
 /** The tasks that remain for a registrar whose key is removed. */
 const WITHOUT_KEY: readonly TaskId[] = ['delete-codes', 'put-away', 'attendance']
 /** The tasks that remain for an election from before protocol version 6, which the desk only shows. */
-const READ_ONLY: readonly TaskId[] = [...WITHOUT_KEY, 'provisional', 'result', 'declaration']
+const READ_ONLY: readonly TaskId[] = [
+  ...WITHOUT_KEY,
+  'provisional',
+  'result',
+  'declaration',
+  'disposal',
+  'disposal-due',
+]
 
 const meeting: TaskRule = (snapshot) => {
   if (snapshot.acceptedRoll === undefined) return blocked('meeting', 'not-ready')

@@ -46,7 +46,7 @@ const PAGE_OF_ACT = {
   release: 'release',
   declare: 'declare',
   succeed: 'successor',
-  dispose: 'declare',
+  dispose: 'disposal',
 } as const
 
 export const requestPage: DeskPage = actPage('request', answerRequest, ['changes'])

@@ -14,10 +14,12 @@ export async function changeSigningPage(
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { plan, path, fields } = signing
-  const page = path === 'spares' ? path : 'changes'
+  const isDisposal = plan.requests[0]?.request.change.kind === 'dispose'
+  const page = path === 'spares' ? path : isDisposal ? 'disposal' : 'changes'
+  const { spares, plans, elections } = request.texts
   const back = [
     linkTo(page, election.uuid),
-    page === 'spares' ? request.texts.spares.title : request.texts.plans.title,
+    { spares: spares.title, changes: plans.title, disposal: elections.tasks.disposal }[page],
   ] as const
 
   // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.

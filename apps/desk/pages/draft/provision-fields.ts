@@ -74,16 +74,27 @@ export function drawProvisions(texts: Texts, view: ProvisionsView): PageContent 
   const paper = drawPaperQuestion(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
 
+  const { disposal } = texts
   const rare = [
     drawReopening(texts, draft),
     SWITCH_NAMES.map((name) => option(name, draft[name], name === 'oneBallot' && remark(t.oneBallotHint))),
     drawMinimum(texts, view),
+    field(
+      {
+        name: 'keepDays',
+        label: disposal.keepDays,
+        hint: disposal.keepDaysHint,
+        value: textIn(draft.keepDays),
+        ...COUNT,
+      },
+      errors,
+    ),
     printer,
     asksMaker
       ? option('maker', draft.maker ?? (isNew && hasCodes(draft)), remark(t.makerHint))
       : hidden('skips-maker', 'yes'),
   ]
-  const hasRare = (['reopenWithin', ...SWITCH_NAMES] as const).some((name) => draft[name])
+  const hasRare = (['reopenWithin', 'keepDays', ...SWITCH_NAMES] as const).some((name) => draft[name])
   const hasDigits = isYes(draft.returnCodes)
   const story = [paragraph(digits.story), paragraph(digits.limits), list(digits.remains)]
 
@@ -203,6 +214,7 @@ export function takeProvisions(form: SubmittedForm, draft: DraftContent): Partia
     reopenWithin: form.text('reopenWithin') || undefined,
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
     ...readMinimum(form, draft),
+    keepDays: form.text('keepDays') ? storedNumber(form.text('keepDays')) : undefined,
     spares: typedSpares ? storedNumber(typedSpares) : ofCodes('spares', DEFAULT_TERMS.spares, 0),
     ...objectFrom(SWITCH_NAMES, (name) => ifTicked(`has-${name}`, true)),
     maker: ofCodes('maker', true, form.isYes('skips-maker') ? undefined : false),

@@ -3,6 +3,7 @@
  * deadline of the page's task, the error of its last background work, and a link back to all tasks.
  */
 
+import { hasEnded } from '../../../../core/ledger/index.ts'
 import { isTooOld } from '../../../office/network/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -54,6 +55,8 @@ export interface ElectionPage {
 /** The pages of an election from before protocol version 6. They show, restore, archive and delete its files. */
 const READ_ONLY =
   /^(result|declaration(-file)?|kept|put-away|destroy|attendance(-file)?|all-voters|rules|document|register|restore)$/
+/** Its disposal needs these, too. The office refuses every other request. */
+const OF_DISPOSAL = /^(disposal(-hold|-copies)?|request|successor)$/
 
 /** The subjects of the visited elections, so that a progress page need not ask the network. */
 const subjects = new Map<string, PageSubject>()
@@ -96,7 +99,8 @@ async function withElection(
 ): Promise<PageResponse> {
   const election = await loadElection(request, uuid, settles)
   if (election === undefined) return unknownElection(request)
-  if (election.slowest && isTooOld(election.slowest.record) && !READ_ONLY.test(path))
+  const record = election.slowest?.record
+  if (record && isTooOld(record) && !READ_ONLY.test(path) && !(hasEnded(record) && OF_DISPOSAL.test(path)))
     return messageScreen(election.name, request.texts.errors['wrong-version'])
 
   subjects.set(uuid, { name: election.name, timeZone: election.timeZone })

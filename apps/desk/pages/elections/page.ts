@@ -1,5 +1,7 @@
 /** The page that lists the network's elections and this desk's drafts. */
 
+import { isExchange } from '../../../office/acts/index.ts'
+import { isToDo } from '../../model/tasks/index.ts'
 import {
   compact,
   countDistinct,
@@ -152,7 +154,7 @@ async function drawReminders(
       (one) =>
         one.correction ||
         one.request ||
-        ['successor', 'too-few', 'finish-change'].includes(one.id) ||
+        ['successor', 'too-few', 'finish-change', 'disposal-due'].includes(one.id) ||
         (one.id === 'voters' && snapshot.rolls.length > 0) ||
         (one.id === 'paper' && snapshot.files.paper?.step),
     )
@@ -190,9 +192,10 @@ async function loadBusyVotes(
     if (!loaded.has(id)) loaded.set(id, await loadVote(desk, id))
   }
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
-  for (const { draft } of busy) await load(draft.uuid).catch(ignoreError)
+  const scheduled = (await desk.network!.scheduledDisposals()).filter((one) => !isExchange(one))
+  for (const { draft } of [...busy, ...scheduled]) await load(draft.uuid).catch(ignoreError)
   const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
-    isRegistrar(snapshot) || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
+    isRegistrar(snapshot) || isToDo(snapshot, 'disposal-due') || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
   return compact([...loaded.values()]).filter(isConcerned)
 }
 

@@ -23,6 +23,7 @@ const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
   hold: 'changes',
   'too-few': 'changes',
   provisional: 'result',
+  'disposal-due': 'disposal',
   lot: 'declare',
   'declare-all': 'declare',
   remind: 'mail',

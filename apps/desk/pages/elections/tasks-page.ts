@@ -13,7 +13,7 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
-import { isChangeable } from '../../../office/acts/index.ts'
+import { isChangeable, viewDisposalState } from '../../../office/acts/index.ts'
 import { type Html, html } from '../../../office/base/index.ts'
 import { isolated, lineHtml } from '../../../office/documents/index.ts'
 import { isTooOld } from '../../../office/network/index.ts'
@@ -22,10 +22,11 @@ import { finishFollowUp } from '../../model/follow-ups.ts'
 import { type DeskElection, findTakenId, loadElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { GIVEN_UP, isAdministratorOf } from '../../model/tasks/correction.ts'
+import { listHolderOffices } from '../../model/tasks/disposal.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
 import { dueTasks, type TaskObstacle } from '../../model/tasks/index.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import { isRegistrar } from '../../model/tasks/task.ts'
+import { isRegistrar, jointRecords } from '../../model/tasks/task.ts'
 import { type CurrentElection, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { markFollowUp } from '../../store/follow-ups.ts'
@@ -48,6 +49,7 @@ import { errorHtml } from '../frame/errors.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { goToPage, linkLine, linkToPage } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
+import { showPart } from '../frame/view.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { meetingDetour } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
@@ -126,6 +128,8 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
   const named: NamedTimes = new Set([record && standingTime(election, record)])
   const first = await drawDue(request, election, due, named)
   const papers = await papersHtml(request, election, corrections)
+  const offices = await request.network!.knownOffices()
+  const disposal = await showPart(texts, viewDisposalState(jointRecords(election.snapshot), offices))
 
   if (record && hasEndedWithoutResult(record)) {
     const end = isPastMeeting(record)
@@ -133,7 +137,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
       : await (corrections.length > 0 && !isCancelledAfterCount(record)
           ? courseHtml(request, record)
           : drawEnded(request, election, record))
-    return { title, back, body: [first, end, papers] }
+    return { title, back, body: [disposal, first, end, papers] }
   }
 
   const isOpen = ({ state, isOptional, awaited }: VoteTask): boolean =>
@@ -145,8 +149,9 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
     back,
     body: [
       staleHtml(request, reading),
-      record && isTooOld(record) && paragraph(texts.errors['wrong-version']),
+      record && isTooOld(record) && !record.disposal && paragraph(texts.errors['wrong-version']),
       record && (await standingHtml(request, election, record)),
+      disposal,
       first,
       obstacles.map((obstacle) => paragraph(t.obstacles[obstacle])),
       drawOutdatedList(texts, election),
@@ -293,5 +298,6 @@ async function drawEnded(
     await copyHtml(request, election, record),
     madeChanges(record).length > 0 && linkLine('changes', uuid, texts.plans.title),
     snapshot.files.voters !== undefined && paragraph(taskLink(texts, 'put-away', uuid)),
+    listHolderOffices(snapshot).length > 0 && paragraph(taskLink(texts, 'disposal', uuid)),
   ])
 }

@@ -6,7 +6,12 @@ import { changeText } from '../../../../client/changes/index.ts'
 import { currentRecords } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import type { SuccessionAct } from '../../../../core/ledger/index.ts'
-import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../office/acts/index.ts'
+import {
+  awaitsAdministrator,
+  planSuccession,
+  readDecisions,
+  vacanciesOf,
+} from '../../../office/acts/index.ts'
 import { html, userText } from '../../../office/base/index.ts'
 import { nameOf } from '../../../office/network/index.ts'
 import { fetchDecisions, readGroupAt } from '../../model/ending.ts'
@@ -37,9 +42,12 @@ async function answerSuccession(
   const { uuid, slowest, snapshot } = election
   const t = texts.successor
   const title = texts.elections.tasks.successor
-  const decisions = await fetchDecisions(network!)
-  if (!slowest || !decisions) return messageScreen(title, whyNoRecord(request, election))
+  if (!slowest || !(await fetchDecisions(network!)))
+    return messageScreen(title, whyNoRecord(request, election))
 
+  // Unlike the list of tasks, this page also offers the seats that only a disposal needs.
+  const { hasDisposals } = await readDecisions({ client: await network!.client(), trust: network!.trust })
+  const decisions = { ...(await fetchDecisions(network!))!, hasDisposals: hasDisposals === true }
   const all = currentRecords(await readGroupAt(request, election))
   const vacant = vacanciesOf(all, decisions)
   const orphaned = vacant.filter((one) => awaitsAdministrator(one, snapshot.administrator))

@@ -7,6 +7,7 @@ import {
   html,
   Refusal,
   type Remedy,
+  say,
   type TranslatableMessage,
 } from '../../../office/base/index.ts'
 import { details, IN_ENGLISH, type PageContent, paragraph, stack } from './components.ts'
@@ -38,6 +39,7 @@ export function errorText(texts: Texts, error: unknown): string {
 
   const known: Readonly<Record<string, string>> = {
     ...texts.errors,
+    disposed: translate(say.disposal.refused.disposed, texts.tag),
     'plan-changed': texts.signing.changed,
     'passphrase-missing': texts.signing.locked,
     'wrong-phase': texts.errors.refused,
@@ -63,6 +65,9 @@ const REMEDIES: Readonly<Partial<Record<Remedy, (texts: Texts) => readonly [path
   // Paper
   unstrike: (texts) => ['unstrike', texts.unstrike.agreed],
   // Requests
+  'declare-first': (texts) => ['declare', texts.elections.tasks.declare],
+  'fill-seats': (texts) => ['successor', texts.elections.tasks.successor],
+  'save-dossier': (texts) => ['put-away', texts.afterwards.putAway.saveAll],
   // Drafts and rolls
 }
 

@@ -8,6 +8,7 @@ import { flatMapAsync, isoTime } from '../../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
+  hasEnded,
   hasEndedWithoutResult,
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
@@ -140,6 +141,8 @@ async function drawArchiving(
       keeping,
       heading(t.destroy),
       await drawDeletions(request, election, record, after, errors),
+      hasEnded(record) &&
+        linkParagraph(linkTo('disposal', election.uuid), request.texts.elections.tasks.disposal),
       details(t.elsewhere, [list(t.elsewhereList), partiesHtml(request, election)]),
     ],
   }

@@ -9,7 +9,7 @@ import {
   type GroupResult,
 } from '../../../../client/index.ts'
 import { utf8, without } from '../../../../core/base/index.ts'
-import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isDisposed, membershipOf } from '../../../../core/ledger/index.ts'
 import { streamZip } from '../../../office/base/index.ts'
 import { reportZoneOf } from '../../../office/documents/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -46,6 +46,7 @@ export const publicFilePage: DeskPage = electionPage({
 
     const files = await collectFiles(request, vote)
     if (query.file === 'all') {
+      if (lacksArchives(vote, files)) return goToPage('result', election.uuid)
       const { result, putAway } = texts.afterwards
       const saveAs = downloadName(vote, '.zip')
       const story = problem
@@ -77,14 +78,24 @@ export async function drawDownloads(
   const addressOf = (file: string): string => linkTo('kept', election.uuid, { file })
   const drawLink = (file: string, text: string, more = {}): PageContent =>
     linkButton(addressOf(file), text, 'secondary', { ...more, 'data-opens': opens === file && 'yes' })
-  const apart = oversizedFiles(await collectFiles(request, wholeVoteOf(request, election)))
+  const vote = wholeVoteOf(request, election)
+  const files = await collectFiles(request, vote)
+  const apart = oversizedFiles(files)
   return [
-    actions(drawLink('report.html', result.openReport, NEW_TAB), drawLink('all', putAway.saveAll)),
+    actions(
+      drawLink('report.html', result.openReport, NEW_TAB),
+      !lacksArchives(vote, files) && drawLink('all', putAway.saveAll),
+    ),
     apart.length > 0 && [
       list(apart.map(({ name }) => link(addressOf(name), name))),
       paragraph(putAway.tooLarge),
     ],
   ]
+}
+
+/** Whether the clerk has deleted the ballots after a disposal. A dossier would then prove nothing. */
+function lacksArchives({ counted }: WholeVote, files: readonly PublicFile[]): boolean {
+  return counted.some(({ record }) => isDisposed(record)) && !files.some(({ name }) => name.endsWith('.bel'))
 }
 
 /** Collects the public files. Each election of a poll or series has a numbered folder, and a motion keeps its number. */

@@ -16,6 +16,7 @@ import {
   closingOf,
   type ElectionRecord,
   hasEndedWithoutResult,
+  isDisposed,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -190,6 +191,8 @@ export async function drawRecount(
   const drawButton = (text: string, kind?: 'secondary'): Html =>
     electionForm(path, election.uuid, submitRow(text, 'recount', kind))
 
+  if (records.some(isDisposed) && problem === undefined)
+    return [paragraph(texts.disposal.noRecount), isUpToDate && (await drawDownloads(request, election))]
   if (problem !== undefined)
     return [
       section({ class: 'mistakes' }, [
@@ -198,8 +201,10 @@ export async function drawRecount(
         details(texts.details, paragraph(problem, { lang: 'en', class: 'exact' })),
       ]),
       await drawDownloads(request, election),
-      !isUpToDate && paragraph(t.recountAgain),
-      drawButton(t.recountNow, 'secondary'),
+      !records.some(isDisposed) && [
+        !isUpToDate && paragraph(t.recountAgain),
+        drawButton(t.recountNow, 'secondary'),
+      ],
     ]
   if (isUpToDate)
     return [
@@ -238,7 +243,7 @@ export async function beginRecount(
   const { uuid, snapshot } = election
   const vote = wholeVoteOf(request, election)
   const options = { language: texts.tag, takesCalls: printsDigits(snapshot) }
-  if (vote.counted.length > 0)
+  if (vote.counted.length > 0 && !recordsIn(vote.counted).some(isDisposed))
     await work.begin(linkTo(path, uuid), (reporter) =>
       network!.whileSending(reporter, (connection) => recountVote(vote, options, connection, reporter)),
     )

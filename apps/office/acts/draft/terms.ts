@@ -29,6 +29,7 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { VOTING_FAIR_MS } from '../../base/limits.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
+import { keepDaysOf } from '../../importing/drafts/provisions.ts'
 import { type Part, type Text, type ViewLocale, wordText, zoneOfElection } from '../view.ts'
 import type { ShownBallot } from './ballot.ts'
 import { byElectorate } from './plan.ts'
@@ -107,7 +108,8 @@ export function viewPowers(
 }
 
 function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly Fact[] {
-  const t = locale.office.terms
+  const { terms: t, disposal } = locale.office
+  const days = keepDaysOf(provisionsOf(election))
   const { duration, names } = locale.format
   const time = timeWriter(election, locale)
   const { opensAt, closesAt, registrarThreshold, registrars } = election.draft
@@ -128,6 +130,7 @@ function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly F
     paper !== undefined && !isMeeting && [t.paper, t.yesNo[paper ? 0 : 1]!],
     leastBallots !== undefined && !isMeeting && [t.leastBallots, `${leastBallots}`],
     release && !reconcile && [t.release, duration(maxCountWaitMs(election))],
+    days !== undefined && [disposal.keep, disposal.keepDays({ days })],
     [
       t.registrars,
       `${t.someOf({ count: registrarThreshold, all: registrars.length })} · ${names(custody.registrars.map(locale.name))}`,

@@ -48,7 +48,7 @@ import {
   pendingIn,
   type RequestedChange,
 } from '../../network/queries/request-status.ts'
-import { requireCurrent } from '../../network/require-version.ts'
+import { requireCurrent, requireCurrentFor } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import type { View, Viewer } from '../view.ts'
@@ -93,7 +93,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
   const records = recordsIn(requests)
-  requireCurrent(records)
+  requireCurrentFor(requests[0]?.request.change.kind, records)
   const signed = act === 'change' ? requests : []
   if (findEndedMeeting(signed)) requireMotionsOver(records)
   const hasCallers = signed.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
@@ -207,12 +207,12 @@ function findFulfilment({ record, change }: ProposedChange): MadeChange | undefi
  * names. Fails if none has it.
  */
 export function requestsCalled(id: string, records: Records, now: number = Date.now()): readonly AnyStatus[] {
-  requireCurrent(records)
   const requests = records.flatMap((record): readonly AnyRequested[] => [
     ...madeChanges(record).map(({ request }) => ({ record, request })),
     ...pendingIn(record),
   ])
   const named = requests.filter((part) => idOf(part) === id.toLowerCase())
+  requireCurrentFor(named[0]?.request.change.kind, records)
   const wholes = new Set(named.flatMap(({ whole }) => (whole ? [toHex(whole.id)] : [])))
   const parts = requests.filter(
     (part) => named.includes(part) || (part.whole && wholes.has(toHex(part.whole.id))),

@@ -35,7 +35,7 @@ import {
   retractorsOf,
   waitingActs,
 } from '../../network/queries/request-status.ts'
-import { requireCurrent } from '../../network/require-version.ts'
+import { requireCurrentFor } from '../../network/require-version.ts'
 import type { SigningKey } from '../../network/session.ts'
 
 /** An act that a registrar wants in one election. */
@@ -58,7 +58,7 @@ export function planRequests<A extends WholeAct>(
 ): readonly RequestedChange<A>[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
   const records = recordsIn(wishes)
-  requireCurrent(records)
+  requireCurrentFor(wishes[0]?.change.kind, records)
   if (wishes.length === 0) return []
 
   const { record, change } = wishes[0]!

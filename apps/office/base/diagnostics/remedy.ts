@@ -117,6 +117,15 @@ export type Remedy =
   | 'choose-holder'
   | 'accept-difference'
   | 'give-lot'
+  // Disposals
+  | 'upgrade-protocol'
+  | 'declare-first'
+  | 'give-evidence'
+  | 'save-dossier'
+  | 'add-archives'
+  | 'retract-first'
+  | 'fill-seats'
+  | 'lift-by-measure'
   // Drafts and rolls
   | 'compare-people'
   | 'compare-exchanges'

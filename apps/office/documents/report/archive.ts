@@ -56,7 +56,8 @@ export function loadArchiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts
   }
 }
 
-function hashArchive(source: ByteSource): string {
+/** Returns the SHA-256 of a file, in hexadecimal. */
+export function hashArchive(source: ByteSource): string {
   const hash = createHash('sha256')
   for (const piece of piecesOf(source)) hash.update(piece)
   return hash.digest('hex')

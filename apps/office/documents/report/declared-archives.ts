@@ -1,14 +1,20 @@
-/** Checks that archives are those of certified records. An audit then shows whether their counts are right. */
+/** Checks that archives are those of certified records, and audits their counts. */
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { createBoardCheck } from '../../../../client/index.ts'
+import { companionFileOf, createBoardCheck } from '../../../../client/index.ts'
 import { flatMapAsync } from '../../../../core/base/index.ts'
 import { archiveParts, type ByteSource } from '../../../../core/election/index.ts'
 import { archiveTimestamp, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { startAuditThreads } from '../../audit/audit-threads.ts'
 import { type NamedArchive, openArchives, sourceOfShared } from '../../audit/file-source.ts'
+import { requireSound } from '../../audit/require-sound.ts'
+import { runTimedAudit } from '../../audit/timed-audit.ts'
+import { auditFailure, describeFailure } from '../../audit/verify.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { loadArchiveFacts } from './archive.ts'
+import type { ReportContent } from './figures.ts'
 
 export interface MatchedArchive extends NamedArchive {
   /** Undefined if the archive is that of none of the records. */
@@ -21,11 +27,16 @@ export function isDirectory(path: string): boolean {
 
 /** Opens an archive, or those of a dossier or directory. */
 export async function openArchivesAt(path: string): Promise<readonly NamedArchive[]> {
-  if (!isDirectory(path)) return openArchives(path)
+  return await flatMapAsync(listArchivePaths(path), (file) => openArchives(file))
+}
+
+/** Returns the archives in a directory, or else the path itself. */
+export function listArchivePaths(path: string): readonly string[] {
+  if (!isDirectory(path)) return [path]
   const names = readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.bel'),
   )
-  return await flatMapAsync(names.sort(), (name) => openArchives(join(path, name)))
+  return names.sort().map((name) => join(path, name))
 }
 
 /** Returns the uuid of an archive's election; undefined if that cannot be read. */
@@ -65,7 +76,8 @@ function otherBoard(message: string): OfficeError {
   return new OfficeError('other-board', message)
 }
 
-function findBoardFault(archive: ByteSource, record: ElectionRecord): string | undefined {
+/** Says how an archive differs from the certified board; undefined if it does not. */
+export function findBoardFault(archive: ByteSource, record: ElectionRecord): string | undefined {
   const check = createBoardCheck(record.board!, archiveTimestamp(record))
   for (const part of archiveParts(archive)) {
     const taken = part.ok ? check.take(part.value) : part
@@ -73,4 +85,32 @@ function findBoardFault(archive: ByteSource, record: ElectionRecord): string | u
   }
   const end = check.end()
   return end.ok ? undefined : end.error.detail
+}
+
+/** Audits each archive, with the companion that came with it or else that of its record. */
+export async function auditArchives(
+  archives: readonly MatchedArchive[],
+  reporter: Reporter,
+  threads?: number,
+): Promise<ReadonlyMap<string, ReportContent['board']>> {
+  const boards = new Map<string, ReportContent['board']>()
+  for (const { name, archive, record, ...own } of archives) {
+    const { proofs, companion = record && companionFileOf(record) } = own
+    const workers = startAuditThreads(archive.length, threads)
+    const audit = await runTimedAudit(archive, reporter, workers, reporter.signal(), {
+      proofs,
+      companion,
+      ...(record && { record }),
+    })
+    requireSound(name, audit.report)
+    if (audit.companion.status === 'wrong')
+      throw new OfficeError('audit-failed', `the companion beside ${name} is not that of its election`)
+    const problem = record && describeFailure({ record }, audit)
+    if (problem !== undefined) throw auditFailure(problem)
+    boards.set(audit.report.election, {
+      facts: loadArchiveFacts(sourceOfShared(archive)),
+      audit: audit.report,
+    })
+  }
+  return boards
 }

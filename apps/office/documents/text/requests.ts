@@ -19,7 +19,7 @@ const ACTS = {
   release: 'The release of the count (psephos election release)',
   declare: 'The declaration of the result (psephos election declare)',
   succeed: 'A successor (psephos change list)',
-  dispose: 'The disposal of the records',
+  dispose: 'The disposal of the records (psephos election dispose)',
 }
 const FOLLOW_UPS = { 'spare-letter': 'hand out the spare letter', 'tell-voters': 'tell the voters' }
 

@@ -30,6 +30,7 @@ import {
   hasEndedWithoutResult,
   hasFinalTally,
   haveSameTexts,
+  isDisposed,
   madeChanges,
   membershipOf,
   NEWEST_VERSION,
@@ -40,7 +41,7 @@ import {
 import { writeBudget } from './budgets/write.ts'
 import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
 import { writtenEligible } from './eligible.ts'
-import { writtenDuration } from './provisions.ts'
+import { keepDaysOf, writtenDuration } from './provisions.ts'
 import { SWITCH_NAMES } from './schema.ts'
 import { COMPARISON_WORDS, QUORUM_WORDS, writtenBase, writtenVotes } from './shares.ts'
 import { selectTranslations, shortTexts } from './translations.ts'
@@ -119,6 +120,8 @@ export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boo
 export function whyUncorrectable(record: ElectionRecord): string | undefined {
   if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
   if (companionOf(record).series?.kind === 'meeting') return 'belongs to a meeting; word a new motion instead'
+  if (record.disposal?.scheduled)
+    return `${isDisposed(record) ? 'was' : 'will be'} disposed of; draft a new election instead`
   const member = membershipOf(record)
   if (member && choicesIn(member.series).includes(member.number))
     return 'is a ballot paper that voters choose, so a copy could give them two; draft new ballot papers instead'
@@ -176,6 +179,7 @@ export function contentFields(record: ElectionRecord): Fields {
     release: release ?? (paper ? false : undefined),
     ...(reconcile ? { reconcile } : { releaseWithin: releaseMs && writtenDuration(releaseMs) }),
     countWithin: countMs && writtenDuration(countMs),
+    keepDays: keepDaysOf(provisions),
     leastBallots,
     maker,
     translations: translations && withoutTelephone(translations, description, telephone),

@@ -4,6 +4,7 @@ import { type CodedError, objectFrom, ok, present, type Result } from '../../../
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import {
   type ClosingRange,
+  MAX_KEEP_MS,
   MAX_REOPEN_MS,
   MAX_SPARES,
   MAX_WAIT_MS,
@@ -24,6 +25,8 @@ export type WrittenProvisions = { readonly [Name in Field]?: unknown } & {
   readonly paperPlace?: string | undefined
 }
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { readonly now: number }
+
+const DAY_MS = 86_400_000
 
 /** The default of `leastVoters`. Fewer ballots are too often all alike, which reveals each vote. */
 export const DEFAULT_MIN_VOTERS = 10
@@ -46,6 +49,7 @@ export function writtenProvisions(
     ),
     ...parseReturnCodes(file, spares, draft),
     ...parseEnding(file, draft),
+    ...parseRetention(file, draft),
     ...(!isNo(file.maker ?? false) && { maker: true as const }),
   }
 }
@@ -88,6 +92,18 @@ function parseEnding(file: WrittenProvisions, draft: DraftField): Provisions {
     leastBallots: least === 1 ? undefined : least,
     reconcile: reconcile || undefined,
   })
+}
+
+function parseRetention({ keepDays }: WrittenProvisions, draft: DraftField): Provisions {
+  if (keepDays === undefined) return {}
+  const most = MAX_KEEP_MS / DAY_MS
+  const days = draft.at('keepDays').read(whole(keepDays, 1, most), 'keep-invalid', { most })
+  return days === undefined ? {} : { keepMs: days * DAY_MS }
+}
+
+/** Returns the days for which a draft's records must be kept, rounded up; undefined if it states none. */
+export function keepDaysOf({ keepMs }: Provisions): number | undefined {
+  return keepMs && Math.ceil(keepMs / DAY_MS)
 }
 
 /** Returns the provisions that `returnCodes` stands for. */

@@ -408,6 +408,11 @@ export const PROVISIONS = {
     typed(z.string()),
     'How long the count may take before it fails: up to `90d`. Default: `30d`.',
   ),
+  keepDays: optional(
+    typed(z.int().min(1)),
+    'For how many days after the end the records must be kept. Registrars cannot dispose of them earlier, and ' +
+      'nothing is deleted by itself. It needs protocol version 7.',
+  ),
   leastBallots: optional(
     typed(z.int().min(1)),
     'The fewest online ballots that are counted without an acceptance of the registrars. Commands and desk ' +
@@ -617,6 +622,7 @@ export const MEETING_FIELDS = [
   'weightScale',
   'oneBallot',
   'countEveryBallot',
+  'keepDays',
   'registrars',
   'registrarThreshold',
   'maker',

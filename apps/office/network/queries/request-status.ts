@@ -7,6 +7,7 @@ import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { equalBytes, groupBy, sha256Hex, toHex } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
+  anyRegistrarSeatOf,
   applies,
   areSameTotals,
   type ChangeRequest,
@@ -34,6 +35,7 @@ import {
   type WaitingRequest,
   type WholeAct,
   type WithStatus,
+  withoutEvidence,
 } from '../../../../core/ledger/index.ts'
 import { nameOf } from '../party-names.ts'
 import { type Decision, findLaterDecisions } from './later-decisions.ts'
@@ -116,7 +118,11 @@ export function pendingOf({ record, request, whole }: AnyRequested): Pending | u
 
 export function isSameRequested(a: AnyRequested['request'], b: AnyRequested['request']): boolean {
   const { change, reason, expiresAt } = a
-  return reason === b.reason && expiresAt === b.expiresAt && isSameRegistrarAct(change, b.change)
+  return (
+    reason === b.reason &&
+    expiresAt === b.expiresAt &&
+    isSameRegistrarAct(withoutEvidence(change), withoutEvidence(b.change))
+  )
 }
 
 /** Returns who has made a change or `unstrike` by this request, or any other act by any request. */
@@ -142,6 +148,15 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
     case 'totals': {
       const totals = agreedTotals(record)
       return totals && act.totals && areSameTotals(act.totals, totals) ? ending?.totals : undefined
+    }
+    case 'dispose': {
+      const { time = 0, signatures } = record.disposal?.scheduled ?? {}
+      return (
+        signatures && {
+          time,
+          signers: signatures.map(({ registrar }) => anyRegistrarSeatOf(record, registrar)),
+        }
+      )
     }
     case 'succeed':
       return successionsOf(record).find((succession) =>

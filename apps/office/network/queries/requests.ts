@@ -88,15 +88,18 @@ export function requestsOf(
   group: readonly ElectionRecord[] = records,
 ): readonly SignatureRequest[] {
   return records
-    .filter((record) => !isTooOld(record))
     .flatMap((record) =>
-      compact([
-        findRollRequest(record),
-        findKeyRequest(record),
-        findStrikesRequest(record, now),
-        ...listChangeRequests(record, now, group),
-        ...listEndingRequests(record, records, now),
-      ]),
+      isTooOld(record)
+        ? hasEnded(record)
+          ? listWaitingActs(record, now).filter(servesDisposal)
+          : []
+        : compact([
+            findRollRequest(record),
+            findKeyRequest(record),
+            findStrikesRequest(record, now),
+            ...listChangeRequests(record, now, group),
+            ...listEndingRequests(record, records, now),
+          ]),
     )
     .filter((request) => request.missing > 0 || (request.follows && isCurrent(request, now)))
 }
@@ -211,13 +214,7 @@ function listEndingRequests(
   records: readonly ElectionRecord[],
   now: number,
 ): readonly SignatureRequest[] {
-  const asked = waitingActs([record], now)
-    .filter((waiting) => !isChange(waiting))
-    .map((waiting) => {
-      const kind = waiting.request.change.kind as EndingKind
-      return { kind, id: idOf(waiting), record, waiting, ...lackingIn(waiting, now) }
-    })
-
+  const asked = listWaitingActs(record, now)
   const due = listDueActs(record, records, now).filter(
     (kind) => !asked.some((request) => request.kind === kind),
   )
@@ -228,6 +225,19 @@ function listEndingRequests(
       return { kind, id: `${kind}-${record.draft.uuid}`, record, ...signaturesOf(record, [], deadline) }
     }),
   ]
+}
+
+function listWaitingActs(record: ElectionRecord, now: number): readonly SignatureRequest[] {
+  return waitingActs([record], now)
+    .filter((waiting) => !isChange(waiting))
+    .map((waiting) => {
+      const kind = waiting.request.change.kind as EndingKind
+      return { kind, id: idOf(waiting), record, waiting, ...lackingIn(waiting, now) }
+    })
+}
+
+function servesDisposal({ kind }: SignatureRequest): boolean {
+  return kind === 'dispose' || kind === 'succeed'
 }
 
 /** Returns the acts for which an election waits. */

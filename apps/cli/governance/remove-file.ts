@@ -1,0 +1,103 @@
+/** Finds the file that a validator wants removed, and shows each approver all that the removal deletes. */
+
+import type { Client, RemovableFile } from '../../../client/index.ts'
+import { compact, toHex, unique, equalBytes, includesAny, shell } from '../../../core/base/index.ts'
+import { type FileReference, filesOf } from '../../../core/election/rules/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  type FileRemoval,
+  fileId,
+  isDisposed,
+  shownDraft,
+} from '../../../core/ledger/index.ts'
+import { electionName, fetchRecords, requireDisposals } from '../../office/acts/index.ts'
+import { OfficeError, oneLine } from '../../office/base/index.ts'
+import { nameKey } from '../../office/importing/index.ts'
+
+/** Names a part as an operator types it, such as `logo`, `document 2` or `picture 1.3`. */
+function labelOf({ kind, question, answer }: RemovableFile): string {
+  const numbers = [question, answer].flatMap((index) => (index === undefined ? [] : index + 1))
+  return `${kind} ${numbers.join('.')}`.trim()
+}
+
+/** Returns the candidate on a picture, or the title of a document. */
+function findPartName(
+  record: ElectionRecord,
+  { kind, question = 0, answer = 0 }: RemovableFile,
+): string | undefined {
+  if (kind === 'picture') return shownDraft(record).questions[question]!.answers.flat()[answer]
+  return kind === 'document'
+    ? companionOf(record).appearance?.questions?.[question]?.document?.name
+    : undefined
+}
+
+function partLine(record: ElectionRecord, part: RemovableFile): string {
+  const name = findPartName(record, part)
+  return `  ${labelOf(part)}${name === undefined ? '' : `: "${oneLine(name)}"`}${part.isRemoved ? ' (removed)' : ''}`
+}
+
+/** Finds the part of an election's files that has this label or name. Otherwise the error lists all parts. */
+export async function findRemovablePart(
+  client: Client,
+  id: string,
+  typed: string | undefined,
+): Promise<Pick<FileRemoval, 'uuid' | 'file'> & { readonly hashes: readonly string[] }> {
+  await requireDisposals(client)
+  const found: { record: ElectionRecord; part: RemovableFile }[] = []
+  const lines: string[] = []
+  for (const { record } of (await client.group(id)).selected) {
+    if (isDisposed(record))
+      throw new OfficeError('disposed', `${electionName(record)} was disposed of, with its files`)
+    const parts = await client.removableFiles(record)
+    if (parts.length > 0) lines.push(electionName(record), ...parts.map((part) => partLine(record, part)))
+    for (const part of parts) {
+      const names = [labelOf(part), findPartName(record, part) ?? []].flat().map(nameKey)
+      if (typed !== undefined && names.includes(nameKey(typed))) found.push({ record, part })
+    }
+  }
+  if (lines.length === 0) throw new OfficeError('usage', `${id} has no logo, picture, statement or document`)
+
+  // The electorates of a poll have the same files.
+  const [first] = found
+  const hashes = first && hashesOf(first.record, first.part)
+  if (hashes && found.every(({ record, part }) => hashesOf(record, part).join() === hashes.join()))
+    return { uuid: first.record.draft.uuid, file: first.part.file, hashes }
+
+  const fault =
+    typed === undefined ? '' : `${first ? 'several files are' : 'no file is'} called "${oneLine(typed)}"; `
+  throw new OfficeError(
+    'usage',
+    [`${fault}give an election's uuid, and one of its files in quotes:`, ...lines].join('\n'),
+  )
+}
+
+/** Returns the hashes of a part's pieces, in hexadecimal. */
+function hashesOf(record: ElectionRecord, part: RemovableFile): readonly string[] {
+  const file = listFiles(record).find((named) => equalBytes(fileId(named), part.file))!
+  return unique(part.pieces.map((index) => file.pieces[index]!))
+}
+
+function listFiles(record: ElectionRecord): readonly FileReference[] {
+  return isDisposed(record) ? [] : filesOf(companionOf(record).appearance)
+}
+
+/** Lists each part that a removal reaches. Its pieces go from every election that has them. */
+export async function fetchRemovalLines(client: Client, measure: FileRemoval): Promise<readonly string[]> {
+  const removed = measure.pieces.map(toHex)
+  const uuids = (await client.elections()).elections.map(({ uuid }) => uuid)
+  const lines: string[] = []
+  for (const record of compact([...(await fetchRecords(client, uuids)).values()])) {
+    if (!listFiles(record).some(({ pieces }) => includesAny(pieces, removed))) continue
+    const parts = await client.removableFiles(record)
+    const reached = parts.filter((part) => includesAny(hashesOf(record, part), removed))
+    lines.push(`From ${electionName(record)}, every node deletes:`, ...reached.map((part) => partLine(record, part)))
+  }
+
+  return [
+    ...lines,
+    `Public reason: "${oneLine(measure.reason)}"`,
+    'Ballots stay valid. The removal cannot be undone, and strangers may have kept copies.',
+    shell`To look at the files first: psephos election files ${measure.uuid} --out FOLDER --home DIR`,
+  ]
+}

@@ -1,0 +1,31 @@
+/** The tasks of a disposal. None exists until a registrar asks for one. */
+
+import { disposalDueAt, isDisposed } from '../../../../core/ledger/index.ts'
+import { mayHold } from '../../../office/acts/index.ts'
+import {
+  done,
+  type ElectionSnapshot,
+  jointRecords,
+  requestsIn,
+  signing,
+  type TaskRule,
+  todo,
+} from './task.ts'
+
+/** Returns the offices in which this desk's keys can hold the vote. */
+export function listHolderOffices(snapshot: ElectionSnapshot): readonly ('registrar' | 'administrator')[] {
+  return (['registrar', 'administrator'] as const).filter((office) => {
+    const key = office === 'registrar' && snapshot.isRemoved ? undefined : snapshot[office]
+    return key !== undefined && jointRecords(snapshot).some((record) => mayHold(record, office, key))
+  })
+}
+
+/** A scheduled disposal stays in sight of every officer, because each of them can stop it. */
+export const disposal: TaskRule = (snapshot) => {
+  const records = jointRecords(snapshot)
+  if (listHolderOffices(snapshot).length === 0) return undefined
+  if (records.some(isDisposed)) return done('disposal')
+  if (records.some((record) => disposalDueAt(record) !== undefined)) return todo('disposal-due')
+  const requests = requestsIn(snapshot, 'dispose')
+  return requests.length > 0 ? signing('disposal', requests, snapshot) : undefined
+}

@@ -1,0 +1,141 @@
+/** Reads the elections that are held and disposed of together, and says why they cannot be disposed of yet. */
+
+import { allRecords, type Client, unlessUnknown } from '../../../../client/index.ts'
+import { batchesOf, mapAsync, tabulate, unreachable } from '../../../../core/base/index.ts'
+import {
+  applies,
+  type DisposalError,
+  type ElectionRecord,
+  electorateUuid,
+  findDisposalError,
+  hasEndedWithoutResult,
+  isDraft,
+  listDisposalGroup,
+  listDisposalMembers,
+  MAX_ELECTORATES,
+} from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { fieldTime } from '../../base/format/local-time.ts'
+import { RECORDS_AT_ONCE } from '../../base/limits.ts'
+import type { NetworkConnection } from '../../network/connection.ts'
+import { versionIn } from '../../network/require-version.ts'
+import { timeAfter } from '../requests/send.ts'
+import { readDecisions, type ValidatorDecisions } from '../succession.ts'
+import { zoneOfElection } from '../view.ts'
+
+export interface DisposalGroup {
+  /** The id by which the officer has named it. */
+  readonly id: string
+  /** The elections that a request names. Empty once they are disposed of. */
+  readonly members: readonly ElectionRecord[]
+  /** Also has the elections that they correct, and all exchanges. */
+  readonly records: readonly ElectionRecord[]
+  /** Why the ledger would refuse a disposal now. */
+  readonly obstacle: DisposalError | undefined
+  /** The name of the election that is in the way. */
+  readonly obstacleName: string
+  readonly decisions: ValidatorDecisions
+}
+
+/** Fails with `wrong-version` if the network has no disposals. */
+export async function requireDisposals(client: Pick<Client, 'governance'>): Promise<void> {
+  const version = versionIn(await client.governance())
+  if (!applies('disposals', version))
+    throw new Refusal('wrong-version', say.disposal.refused.version({ version }), 'upgrade-protocol')
+}
+
+/** Reads the group of an election, poll or series by the ledger's own rule. */
+export async function readDisposalGroup(
+  connection: Pick<NetworkConnection, 'client' | 'trust'>,
+  id: string,
+): Promise<DisposalGroup> {
+  const { client } = connection
+  await requireDisposals(client)
+  const whole = await client.wholeGroup(id)
+  const { record: named, time } = whole.selected[0]!
+
+  const known = new Map<string, ElectionRecord | undefined>()
+  // No later draft can join a complete poll, so its further uuids need no reads.
+  if (whole.kind === 'poll' && named.ending?.electorates !== undefined)
+    for (const uuid of tabulate(MAX_ELECTORATES, (n) => electorateUuid(whole.id, n)))
+      known.set(uuid, undefined)
+  for (const record of [...allRecords(whole), named]) known.set(record.draft.uuid, record)
+
+  const unread = new Set<string>()
+  const find = (uuid: string): ElectionRecord | undefined => {
+    if (!known.has(uuid)) unread.add(uuid)
+    return known.get(uuid)
+  }
+  let records = listDisposalGroup(named, find)
+  while (unread.size > 0) {
+    for (const [uuid, record] of await fetchRecords(client, [...unread])) known.set(uuid, record)
+    unread.clear()
+    records = listDisposalGroup(named, find)
+  }
+
+  const drafts = records.some(hasEndedWithoutResult) ? await fetchDrafts(client) : []
+  const obstacle = findDisposalError(named, find, timeAfter(time), drafts)
+  const blocking = [...records, ...drafts].find(({ draft }) => draft.uuid === obstacle?.uuid) ?? named
+  return {
+    id,
+    members: listDisposalMembers(named, find),
+    records,
+    obstacle,
+    obstacleName: blocking.draft.name,
+    decisions: await readDecisions(connection),
+  }
+}
+
+/** Reads records by their uuids. That of an unknown election is undefined. */
+export async function fetchRecords(
+  client: Client,
+  uuids: readonly string[],
+): Promise<ReadonlyMap<string, ElectionRecord | undefined>> {
+  const records = new Map<string, ElectionRecord | undefined>()
+  for (const batch of batchesOf(uuids, RECORDS_AT_ONCE))
+    await mapAsync(batch, async (uuid) =>
+      records.set(uuid, (await unlessUnknown(client.election(uuid)))?.record),
+    )
+  return records
+}
+
+/** Reads all drafts, because an election does not name a copy that still waits for its roll. */
+async function fetchDrafts(client: Client): Promise<readonly ElectionRecord[]> {
+  const uuids = (await client.currentElections(1)).elections.filter(isDraft).map(({ uuid }) => uuid)
+  return [...(await fetchRecords(client, uuids)).values()].filter((record) => record !== undefined)
+}
+
+/** Returns the refusal of a disposal; undefined if it is possible, or was signed by enough registrars already. */
+export function findDisposalRefusal({
+  id,
+  records,
+  obstacle,
+  obstacleName,
+}: DisposalGroup): Refusal | undefined {
+  if (obstacle === undefined) return undefined
+  const t = say.disposal.refused
+  const name = [obstacleName]
+  const values = { id, election: obstacle.uuid }
+
+  switch (obstacle.code) {
+    case 'disposed':
+    case 'scheduled':
+      return undefined
+    case 'held':
+      return new Refusal('disposal-held', t.held({ reason: [obstacle.hold.reason] }), 'show-election', values)
+    case 'not-ended':
+      return new Refusal('disposal-early', t.running({ name }), 'show-election', values)
+    case 'live-copy':
+      return new Refusal('disposal-early', t.copy({ name }), 'show-election', values)
+    case 'undeclared':
+      return new Refusal('disposal-early', t.undeclared({ name }), 'declare-first', values)
+    case 'retained': {
+      const zone = zoneOfElection(records[0]!)
+      const time = `${fieldTime(obstacle.time, zone)} (${zone})`
+      return new Refusal('disposal-retained', t.retained({ name, time }), undefined, { until: obstacle.time })
+    }
+    default:
+      return unreachable(obstacle)
+  }
+}

@@ -1,0 +1,111 @@
+/** Plans the request to dispose of a vote's ballots, rolls and files. `signChange` signs the plan. */
+
+import { equalBytes, isSameValue } from '../../../../core/base/index.ts'
+import {
+  type DisposalAct,
+  disposalFigures,
+  type ElectionRecord,
+  listVacantSeatsAt,
+} from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { idOf, type RequestedChange } from '../../network/queries/request-status.ts'
+import type { SigningSession } from '../../network/session.ts'
+import { type ChangePlan, changePlan } from '../requests/plan.ts'
+import { planRequests, type RequestSigner } from '../requests/requests.ts'
+import { checkEvidence, type KeptEvidence, type VerifiedDossier } from './evidence.ts'
+import { type DisposalGroup, findDisposalRefusal, readDisposalGroup } from './group.ts'
+import { listSignatures, viewDisposal } from './view.ts'
+
+export type DisposalPlan = ChangePlan<DisposalAct>
+
+export interface DisposalInput {
+  /** Without it, the plan is refused. */
+  readonly evidence: KeptEvidence | undefined
+  /** Default: that of a waiting request. */
+  readonly reason?: string | undefined
+}
+
+/** Plans a signature with the signer's own evidence. The plan has no requests if the disposal is decided already. */
+export function planDisposal(
+  group: DisposalGroup,
+  signer: RequestSigner,
+  { evidence, reason }: DisposalInput,
+): DisposalPlan {
+  requireDisposable(group)
+  if (group.obstacle !== undefined) return changePlan([])
+  if (evidence === undefined)
+    throw new Refusal('evidence-missing', say.disposal.refused.evidence, 'give-evidence', { id: group.id })
+
+  const problems = checkEvidence(group.records, evidence)
+  const stated = evidence === 'none' ? evidence : evidence.hash
+  const requests = planDisposalRequests(group, signer, reason).map((part) => ({
+    ...part,
+    request: { ...part.request, change: { ...part.request.change, evidence: stated } },
+  }))
+  const own = listSignatures(requests).find(({ registrar }) => equalBytes(registrar, signer.publicKey))
+  if (own && !isSameValue(own.evidence, stated)) {
+    const values = { id: group.id, request: idOf(requests[0]!) }
+    throw new Refusal('already-signed', say.disposal.refused.otherEvidence, 'retract-first', values)
+  }
+
+  const plan = changePlan(requests)
+  return {
+    ...plan,
+    // A request's id covers neither the evidence nor the elections that go with its members.
+    content: [plan.content, stated, group.records.map(({ draft }) => draft.uuid)],
+    problems,
+    acts: undefined,
+    view: (viewer) => viewDisposal(group.records, requests, stated, viewer),
+  }
+}
+
+/** Fails if a disposal is neither possible nor decided. */
+export function requireDisposable(group: DisposalGroup): void {
+  const refusal = findDisposalRefusal(group)
+  if (refusal) throw refusal
+
+  const lacksSeats = (record: ElectionRecord): boolean => {
+    const { registrars, registrarThreshold } = record.draft
+    return (
+      registrars.length - listVacantSeatsAt(group.decisions, record, Infinity).length < registrarThreshold
+    )
+  }
+  const short = group.obstacle === undefined && group.members.find(lacksSeats)
+  if (short)
+    throw new Refusal('seats-vacant', say.disposal.refused.seats({ name: [short.draft.name] }), 'fill-seats')
+}
+
+function planDisposalRequests(
+  { members }: DisposalGroup,
+  signer: RequestSigner,
+  reason: string | undefined,
+): readonly RequestedChange<DisposalAct>[] {
+  const wishes = members.map((record) => ({
+    record,
+    change: { kind: 'dispose', figures: disposalFigures(record) } as const,
+  }))
+  return planRequests(wishes, reason, signer)
+}
+
+export interface NamedDisposal {
+  /** Verifies the signer's files against these records. */
+  readonly evidence: ((records: readonly ElectionRecord[]) => Promise<VerifiedDossier>) | 'none' | undefined
+  readonly reason?: string | undefined
+}
+
+/** Plans the disposal of the vote with this id. All other refusals come before the audit, which can take hours. */
+export async function planNamedDisposal(
+  session: SigningSession,
+  id: string,
+  { evidence, reason }: NamedDisposal,
+): Promise<DisposalPlan> {
+  const group = await readDisposalGroup(session, id)
+  if (typeof evidence !== 'function' || group.obstacle !== undefined)
+    return planDisposal(group, session.key, { evidence: evidence === 'none' ? evidence : undefined, reason })
+
+  requireDisposable(group)
+  planDisposalRequests(group, session.key, reason)
+  const verified = await evidence(group.records)
+  return planDisposal(await readDisposalGroup(session, id), session.key, { evidence: verified, reason })
+}

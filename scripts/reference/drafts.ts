@@ -68,7 +68,7 @@ export function draftsPage(schema: JsonSchema): string {
   return page(
     'Draft files',
     paragraph(`A draft file is YAML or JSON with the fields of ${valueText(schema)}. Any other field is an error.
-      Paths are relative to the draft file, and the files that they name stay public for good.`),
+      Paths are relative to the draft file, and the files that they name become public.`),
     '## In an editor',
     editorAdvice('draft.schema.json', 'psephos election draft'),
     '## Fields',

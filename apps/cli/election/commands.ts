@@ -361,7 +361,7 @@ and all voters must have the same weight. In rankings and grades, registrars dra
 Ties can instead go by tieOrder: [all answers in the order in which they win], or with lot: false to the
 first answer. With ties: "earlier-rounds", those rounds decide first.
 
-These fields are optional, too. Paths count from FILE. The files stay public for good:
+These fields are optional, too. Paths count from FILE. The files become public:
   organiser                {name: "Town of Marathon", colour: "#1d4f91", logo: "logo.png"}
   in a question            randomOrder: true, and document: "Notice.pdf" (at most 4 MB)
   as an answer or list     {name: "Ada", statement: "I will ...", picture: "ada.jpg"} (JPEG, PNG or WebP)

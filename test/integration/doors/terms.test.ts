@@ -70,6 +70,12 @@ const ROWS: readonly Row[] = [
     terms: USUAL,
   },
   {
+    title: 'a time of retention',
+    file: { ...PLAIN, keepDays: 400 },
+    typed: { keepDays: '400' },
+    terms: { ...USUAL, keepMs: 400 * DAY_MS },
+  },
+  {
     title: 'log-ins',
     file: { ...PLAIN, logIn: true },
     typed: { access: 'log-in', 'has-spares': '', 'has-maker': '' },

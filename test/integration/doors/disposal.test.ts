@@ -1,5 +1,6 @@
 /** Takes disposals and holds through the desk, the command and the library. All three must show and refuse the same. */
 
+import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/ledger/exchanges.ts'
 import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
@@ -248,6 +249,21 @@ describe('a disposal at desk, command and library', () => {
       const copy = await run(scene, 'election', 'copy', uuid, '--out', join(scene.folder, 'copy.yaml'))
       assert.match(copy.stderr, /will be disposed of/)
     }))
+
+  it('takes the exchanges with their election', () =>
+    atADesk(
+      async (desk) => {
+        const { chain } = desk
+        const { election, exchanges } = draftExchanges(chain)
+        const voters = exchangingVoters(exchanges[0]!, 3)
+        openExchange(chain, exchanges[0]!, voters)
+        holdExchange(chain, exchanges[0]!, voters)
+        for (const time of [election.opensAt, election.closesAt, Date.now()]) extend(chain, [], time)
+        await withFrontEnds(desk, (ends) => disposeAtDoors({ ...desk, ...ends }, election.uuid))
+        for (const { uuid } of [election, ...exchanges]) assert.deepEqual(evidenceIn(chain, uuid), ['none', 'none'])
+      },
+      { registrars: 3, trustees: 3 },
+    ))
 
   it('takes an election of protocol version 4 after the upgrade, and names the upgrade before it', () =>
     atADesk(async (desk) => {

@@ -1,11 +1,11 @@
 /** Implements `psephos governance hold`, `governance propose lift-hold` and `remove-file`. */
 
-import type { GovernanceState } from './decisions.ts'
-import { fromHex, without, equalBytes, ok, toHex } from '../../../core/base/index.ts'
-import { MAX_REMOVED_PIECES,
+import { equalBytes, fromHex, ok, toHex, without } from '../../../core/base/index.ts'
+import {
   countHoldsOf,
   findStandingHold,
   type HoldLifting,
+  MAX_REMOVED_PIECES,
   removalsAt,
 } from '../../../core/ledger/index.ts'
 import { checkedReason, listHolds, readHeldRecords, requireDisposals } from '../../office/acts/index.ts'
@@ -13,6 +13,7 @@ import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
 import { nameOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type HoldOptions, signHold } from '../election/disposal.ts'
+import type { GovernanceState } from './decisions.ts'
 import type { DecideOptions } from './effects.ts'
 import { withValidator } from './governance.ts'
 import { type ProposeOptions, proposeAs } from './propose.ts'
@@ -82,7 +83,10 @@ export function runProposeRemoveFile(
     if (options.reason === undefined) throw usageError('a removal needs a public --reason')
     const reason = checkedReason(options.reason)
     const listKept = ({ read }: GovernanceState, height: number): readonly string[] =>
-      without(hashes, removalsAt(read.amendments, height).flatMap(({ pieces }) => pieces.map(toHex)))
+      without(
+        hashes,
+        removalsAt(read.amendments, height).flatMap(({ pieces }) => pieces.map(toHex)),
+      )
 
     const kept = listKept(session.state, options.at ?? Number.POSITIVE_INFINITY)
     if (kept.length > MAX_REMOVED_PIECES)

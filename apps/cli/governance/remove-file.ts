@@ -1,13 +1,12 @@
 /** Finds the file that a validator wants removed, and shows each approver all that the removal deletes. */
 
 import type { Client, RemovableFile } from '../../../client/index.ts'
-import { compact, toHex, unique, equalBytes, includesAny, shell } from '../../../core/base/index.ts'
+import { compact, includesAny, shell, toHex } from '../../../core/base/index.ts'
 import { type FileReference, filesOf } from '../../../core/election/rules/index.ts'
 import {
   companionOf,
   type ElectionRecord,
   type FileRemoval,
-  fileId,
   isDisposed,
   shownDraft,
 } from '../../../core/ledger/index.ts'
@@ -60,8 +59,8 @@ export async function findRemovablePart(
 
   // The electorates of a poll have the same files.
   const [first] = found
-  const hashes = first && hashesOf(first.record, first.part)
-  if (hashes && found.every(({ record, part }) => hashesOf(record, part).join() === hashes.join()))
+  const hashes = first && hashesOf(first.part)
+  if (hashes && found.every(({ part }) => hashesOf(part).join() === hashes.join()))
     return { uuid: first.record.draft.uuid, file: first.part.file, hashes }
 
   const fault =
@@ -72,10 +71,8 @@ export async function findRemovablePart(
   )
 }
 
-/** Returns the hashes of a part's pieces, in hexadecimal. */
-function hashesOf(record: ElectionRecord, part: RemovableFile): readonly string[] {
-  const file = listFiles(record).find((named) => equalBytes(fileId(named), part.file))!
-  return unique(part.pieces.map((index) => file.pieces[index]!))
+function hashesOf({ pieces }: RemovableFile): readonly string[] {
+  return pieces.map(toHex)
 }
 
 function listFiles(record: ElectionRecord): readonly FileReference[] {
@@ -90,8 +87,11 @@ export async function fetchRemovalLines(client: Client, measure: FileRemoval): P
   for (const record of compact([...(await fetchRecords(client, uuids)).values()])) {
     if (!listFiles(record).some(({ pieces }) => includesAny(pieces, removed))) continue
     const parts = await client.removableFiles(record)
-    const reached = parts.filter((part) => includesAny(hashesOf(record, part), removed))
-    lines.push(`From ${electionName(record)}, every node deletes:`, ...reached.map((part) => partLine(record, part)))
+    const reached = parts.filter((part) => includesAny(hashesOf(part), removed))
+    lines.push(
+      `From ${electionName(record)}, every node deletes:`,
+      ...reached.map((part) => partLine(record, part)),
+    )
   }
 
   return [

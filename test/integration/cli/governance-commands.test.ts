@@ -1,19 +1,20 @@
 /** What validators decide by commands, against peers on real connections whose chain is the test's. */
-import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
-import { aDeclaredElection, aHold } from '../../support/ledger/disposals.ts'
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fromHex, toHex, utf8 } from '../../../core/base/index.ts'
-import { listRemovedFiles, standingHoldsOf,
+import {
   checkTransaction,
   genesisAt,
   genesisFile,
   governance,
+  listRemovedFiles,
   NEWEST_VERSION,
   OLDEST_VERSION,
   type Party,
   type RejectionCode,
+  standingHoldsOf,
   transactionId,
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
@@ -24,7 +25,9 @@ import { createHome, deriveTrusteePublicKey, loadHomeWithKeys } from '../../../n
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
+import { aDeclaredElection, aHold } from '../../support/ledger/disposals.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aChange,
@@ -33,7 +36,7 @@ import {
   anApproval,
   withAddresses,
 } from '../../support/ledger/governance-builders.ts'
-import { recordOf,
+import {
   aChain,
   aDraft,
   aGenesis,
@@ -41,6 +44,7 @@ import { recordOf,
   extend,
   keyOf,
   privateKeyOf,
+  recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { anInstitution, anOffice } from '../../support/node/founders.ts'
@@ -682,7 +686,10 @@ describe('validators and the records of an election', () => {
       const at = chain.state.head.height + 20
       const propose = (name: string, ...args: readonly string[]): Promise<CommandRun> =>
         run(name, 'propose', 'remove-file', uuid, ...args, '--reason', 'Court order', '--at', `${at}`)
-      assert.match((await propose('validator 1', 'Eve')).stderr, /no file is called "Eve".*logo.*picture 1\.2: "Candidate 2"/s)
+      assert.match(
+        (await propose('validator 1', 'Eve')).stderr,
+        /no file is called "Eve".*logo.*picture 1\.2: "Candidate 2"/s,
+      )
       assert.match((await propose('validator 1', 'candidate 2')).stderr, /nothing was signed.*--yes/)
 
       const { motion } = JSON.parse((await propose('validator 1', 'candidate 2', '--yes', '--json')).stdout)
@@ -700,7 +707,8 @@ describe('validators and the records of an election', () => {
   it("hold a disposal alone, and lift another party's hold together", () =>
     inTown(async ({ chain, run }) => {
       const uuid = aDeclaredElection(chain)
-      const reasons = (): readonly string[] => standingHoldsOf(recordOf(chain, uuid)).map(({ reason }) => reason)
+      const reasons = (): readonly string[] =>
+        standingHoldsOf(recordOf(chain, uuid)).map(({ reason }) => reason)
       extend(chain, [aHold(chain, uuid, 'registrar 3')])
       await run('validator 1', 'hold', uuid, '--reason', 'A doubt', '--yes')
       assert.deepEqual(reasons(), ['A court case', 'A doubt'])

@@ -1,6 +1,5 @@
 /** Takes disposals and holds through the desk, the command and the library. All three must show and refuse the same. */
 
-import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../../support/ledger/exchanges.ts'
 import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
@@ -23,6 +22,12 @@ import { plainText } from '../../support/doors/words.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aDeclaredElection, aHold, disposeOf, scheduleDisposal } from '../../support/ledger/disposals.ts'
 import { agreeOn, CANCEL, castVotes, declaring, decryptBy } from '../../support/ledger/endings.ts'
+import {
+  draftExchanges,
+  exchangingVoters,
+  holdExchange,
+  openExchange,
+} from '../../support/ledger/exchanges.ts'
 import { aChange, changeOffices, upgradeTo } from '../../support/ledger/governance-builders.ts'
 import {
   anOpenElection,
@@ -73,11 +78,23 @@ async function exportArchive(scene: Scene, uuid: string, name: string): Promise<
 /** Sends the desk's form. Without `file`, the clerk keeps no dossier. */
 async function askAtDesk({ browser }: Scene, election: string, file?: string): Promise<DeskReply> {
   const dossier = file && [new File([await readFile(file)], basename(file))]
-  return browser.post('disposal', { election, reason, keeps: file ? 'yes' : 'no', ...(dossier && { dossier }) })
+  return browser.post('disposal', {
+    election,
+    reason,
+    keeps: file ? 'yes' : 'no',
+    ...(dossier && { dossier }),
+  })
 }
 
 function disposing(id: string, file?: string): readonly string[] {
-  return ['election', 'dispose', id, '--reason', reason, ...(file ? ['--dossier', file] : ['--keep-no-dossier'])]
+  return [
+    'election',
+    'dispose',
+    id,
+    '--reason',
+    reason,
+    ...(file ? ['--dossier', file] : ['--keep-no-dossier']),
+  ]
 }
 
 function planAtLibrary({ registrar }: Scene, id: string, file?: string) {
@@ -85,7 +102,13 @@ function planAtLibrary({ registrar }: Scene, id: string, file?: string) {
 }
 
 /** Fails unless all doors refuse with this code and these words. */
-async function assertRefused(scene: Scene, id: string, file: string | undefined, code: string, words: RegExp) {
+async function assertRefused(
+  scene: Scene,
+  id: string,
+  file: string | undefined,
+  code: string,
+  words: RegExp,
+) {
   const blocks = scene.chain.blocks.length
   await assert.rejects(planAtLibrary(scene, id, file), { code, message: words })
   const command = await scene.sign(...disposing(id, file), '--yes', '--json')
@@ -125,7 +148,12 @@ describe('a disposal at desk, command and library', () => {
             const page = await askAtDesk(scene, uuid, kept)
             const command = commandPreview(await scene.decline(...disposing(uuid, kept)))
             const facts = [fact, reason, 'Encrypted ballots: 3', 'Strangers may have kept copies', '30 days']
-            assertSameFacts(await planAtLibrary(scene, uuid, kept), ends.warnings, [deskPreview(page), command], facts)
+            assertSameFacts(
+              await planAtLibrary(scene, uuid, kept),
+              ends.warnings,
+              [deskPreview(page), command],
+              facts,
+            )
             if (kept) await scene.browser.sign(page)
           }
         }
@@ -135,7 +163,8 @@ describe('a disposal at desk, command and library', () => {
           const plan = await registrar.planDisposal(uuid, { keepNoDossier: true })
           assert.match(plan.text, new RegExp(`registrar 1: has verified .* ${hash}`))
           await assert.rejects(plan.sign(), { code: 'not-accepted' })
-          for (const _ of ['signs', 'repeats']) assert.ok((await plan.sign({ accept: ['no-dossier'] })).isMade)
+          for (const _ of ['signs', 'repeats'])
+            assert.ok((await plan.sign({ accept: ['no-dossier'] })).isMade)
         })
         assert.deepEqual(evidenceIn(desk.chain, uuid), [hash, 'none'])
       },
@@ -189,14 +218,19 @@ describe('a disposal at desk, command and library', () => {
         return save(scene, 'flipped.zip', good.with(at, good[at]! ^ 1))
       }
       const { 'election.bel': _, ...rest } = unzipSync(good)
-      const refuses = (file: string, code: string, words: RegExp) => assertRefused(scene, uuid, file, code, words)
+      const refuses = (file: string, code: string, words: RegExp) =>
+        assertRefused(scene, uuid, file, code, words)
       await refuses(other, 'dossier-foreign', /other\.bel belongs to another election: .The pool/)
       await refuses(early, 'dossier-outdated', /went on after it was saved/)
       await refuses(provisional, 'dossier-outdated', /lacks the declaration/)
       await refuses(await flip('"signature"'), 'dossier-damaged', /election\.bel is damaged/)
       await refuses(await flip('These files prove'), 'dossier-damaged', /README\.txt is damaged/)
       await refuses(await save(scene, 'cut.zip', good.subarray(0, -99)), 'dossier-damaged', /cut off/)
-      await refuses(await save(scene, 'part.zip', zipSync(rest)), 'dossier-incomplete', /archive of .The bridge/)
+      await refuses(
+        await save(scene, 'part.zip', zipSync(rest)),
+        'dossier-incomplete',
+        /archive of .The bridge/,
+      )
       await refuses(await save(scene, 'a.html', rest['declaration.html']!), 'wrong-file', /is no dossier/)
     }))
 
@@ -213,7 +247,9 @@ describe('a disposal at desk, command and library', () => {
   it('waits for the end, the declaration, the time that the draft states, and the lifting of a hold', () =>
     atThreeDoors(async (scene) => {
       const { chain, restart } = scene
-      const uuid = anOpenElection(chain, { draft: aDraftWith({ provisions: { keepMs: 86_400_000 * 36_000 } }) })
+      const uuid = anOpenElection(chain, {
+        draft: aDraftWith({ provisions: { keepMs: 86_400_000 * 36_000 } }),
+      })
       const refuses = async (code: string, words: RegExp) =>
         assertRefused({ ...scene, browser: await restart() }, uuid, undefined, code, words)
       castVotes(chain, uuid, 0, 1, 2)
@@ -260,30 +296,36 @@ describe('a disposal at desk, command and library', () => {
         holdExchange(chain, exchanges[0]!, voters)
         for (const time of [election.opensAt, election.closesAt, Date.now()]) extend(chain, [], time)
         await withFrontEnds(desk, (ends) => disposeAtDoors({ ...desk, ...ends }, election.uuid))
-        for (const { uuid } of [election, ...exchanges]) assert.deepEqual(evidenceIn(chain, uuid), ['none', 'none'])
+        for (const { uuid } of [election, ...exchanges])
+          assert.deepEqual(evidenceIn(chain, uuid), ['none', 'none'])
       },
       { registrars: 3, trustees: 3 },
     ))
 
   it('takes an election of protocol version 4 after the upgrade, and names the upgrade before it', () =>
-    atADesk(async (desk) => {
-      const { chain } = desk
-      const uuid = anOpenElection(chain)
-      castVotes(chain, uuid, 0, 1, 2)
-      closeElection(chain, uuid)
-      decryptBy(chain, uuid)
-      for (const version of [5, 6]) upgradeTo(chain, version)
-      extend(chain, [])
-      await withFrontEnds(desk, (ends) => assertRefused({ ...desk, ...ends }, uuid, undefined, 'wrong-version', /need version 7/))
-      upgradeTo(chain, 7)
-      wake(chain)
-      await withFrontEnds(desk, async (ends) => {
-        const scene = { ...desk, ...ends }
-        await disposeAtDoors(scene, uuid, await saveDossier(scene, uuid))
-        assert.equal((await duePages(scene.browser, uuid))[0], 'disposal')
-      })
-      assert.equal(evidenceIn(chain, uuid)?.length, 2)
-    }, { registrars: 3, protocolVersion: 4 }))
+    atADesk(
+      async (desk) => {
+        const { chain } = desk
+        const uuid = anOpenElection(chain)
+        castVotes(chain, uuid, 0, 1, 2)
+        closeElection(chain, uuid)
+        decryptBy(chain, uuid)
+        for (const version of [5, 6]) upgradeTo(chain, version)
+        extend(chain, [])
+        await withFrontEnds(desk, (ends) =>
+          assertRefused({ ...desk, ...ends }, uuid, undefined, 'wrong-version', /need version 7/),
+        )
+        upgradeTo(chain, 7)
+        wake(chain)
+        await withFrontEnds(desk, async (ends) => {
+          const scene = { ...desk, ...ends }
+          await disposeAtDoors(scene, uuid, await saveDossier(scene, uuid))
+          assert.equal((await duePages(await scene.restart(), uuid))[0], 'disposal')
+        })
+        assert.equal(evidenceIn(chain, uuid)?.length, 2)
+      },
+      { registrars: 3, protocolVersion: 4 },
+    ))
 
   it('asks for successors if too many registrars have left a declared election', () =>
     atThreeDoors(async (scene) => {
@@ -306,17 +348,26 @@ describe('a hold at desk, command and library', () => {
       wake(chain)
       scheduleDisposal(chain, uuid)
       assert.equal((await duePages(browser, uuid))[0], 'disposal')
-      assert.match(plainText((await browser.open('elections')).text), /The bridge.*Check the scheduled disposal/)
+      assert.match(
+        plainText((await browser.open('elections')).text),
+        /The bridge.*Check the scheduled disposal/,
+      )
 
       const why = 'Case 12/27'
-      const holders = (): readonly string[] => standingHoldsOf(recordOf(chain, uuid)).map(({ reason }) => reason)
+      const holders = (): readonly string[] =>
+        standingHoldsOf(recordOf(chain, uuid)).map(({ reason }) => reason)
       const page = await browser.post('disposal-hold', { election: uuid, why, lift: 'no' })
       const command = commandPreview(await decline('election', 'hold', uuid, '--reason', why))
       const plan = await registrar.planHold(uuid, { reason: why })
       // Each front end writes times in its own form.
       const parts = plan.view.parts.filter((part) => !/20\d\d/.test(JSON.stringify(part)))
       const facts = [why, 'stops the scheduled disposal', 'registrar 2: keeps no dossier']
-      assertSameFacts({ ...plan, view: { ...plan.view, parts } }, warnings, [deskPreview(page), command], facts)
+      assertSameFacts(
+        { ...plan, view: { ...plan.view, parts } },
+        warnings,
+        [deskPreview(page), command],
+        facts,
+      )
 
       assert.match(plainText((await browser.sign(page)).text), /registrar 1 has held the records/)
       assert.deepEqual([holders(), disposalDueAt(recordOf(chain, uuid))], [[why], undefined])
@@ -347,7 +398,10 @@ describe('an election that was disposed of', () => {
       assert.match(succeeded(await scene.sign(...disposing(uuid))), state)
       assert.match(plainText((await browser.open(`election?election=${uuid}`)).text), state)
       const { disposal } = JSON.parse(succeeded(await run(scene, 'election', 'show', uuid, '--json')))
-      assert.deepEqual([disposal.state, disposal.signatures[1]], ['disposed', { registrar: 'registrar 2', dossier: null }])
+      assert.deepEqual(
+        [disposal.state, disposal.signatures[1]],
+        ['disposed', { registrar: 'registrar 2', dossier: null }],
+      )
       await assert.rejects(registrar.planHold(uuid, { reason }), { code: 'disposed' })
       await assertVerifies(scene, dossier)
 

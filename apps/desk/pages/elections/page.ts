@@ -1,7 +1,5 @@
 /** The page that lists the network's elections and this desk's drafts. */
 
-import { isExchange } from '../../../office/acts/index.ts'
-import { isToDo } from '../../model/tasks/index.ts'
 import {
   compact,
   countDistinct,
@@ -20,6 +18,7 @@ import {
   isUpcoming,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
+import { isExchange } from '../../../office/acts/index.ts'
 import { type Html, html, userText } from '../../../office/base/index.ts'
 import { nameOf, requestsOf } from '../../../office/network/index.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
@@ -30,6 +29,7 @@ import { readPlace } from '../../model/members.ts'
 import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
 import { findOldVotes } from '../../model/old-votes.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
+import { isToDo } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type CurrentElection, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
@@ -195,7 +195,9 @@ async function loadBusyVotes(
   const scheduled = (await desk.network!.scheduledDisposals()).filter((one) => !isExchange(one))
   for (const { draft } of [...busy, ...scheduled]) await load(draft.uuid).catch(ignoreError)
   const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
-    isRegistrar(snapshot) || isToDo(snapshot, 'disposal-due') || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
+    isRegistrar(snapshot) ||
+    isToDo(snapshot, 'disposal-due') ||
+    corrections.some(({ original }) => isAdministratorOf(original, snapshot))
   return compact([...loaded.values()]).filter(isConcerned)
 }
 

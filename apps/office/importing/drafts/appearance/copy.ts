@@ -40,7 +40,7 @@ export async function copyWithFiles(
     return present({
       ...addProfiles(question, profiles),
       randomOrder,
-      document: document && { ...document, file },
+      document: document && published.documents[i] && { ...document, file },
     })
   })
 

@@ -33,12 +33,15 @@ export function documentLine(name: string, bytes: number): string {
 }
 
 /** Returns the lines below an answer. A bar before each line of a statement keeps it from posing as an answer. */
-export function profileLines({ statement = '', picture }: Profile = {}): readonly string[] {
+export function profileLines(profile: Profile = {}): readonly string[] {
+  const { statement = '', picture, isPictureRemoved, isStatementRemoved } = profile
   const lines = plainProse(statement)
     .split('\n')
     .filter((line) => line.trim() !== '')
   return compact([
     picture && `       picture: ${picture.width} × ${picture.height}, ${sizeText(picture.bytes.length)}`,
+    isPictureRemoved && '       picture: removed by the validators',
+    isStatementRemoved && '       statement: removed by the validators',
     ...lines.map((line) => `       | ${oneLine(line)}`),
   ])
 }

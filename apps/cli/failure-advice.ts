@@ -16,7 +16,8 @@ const EXPECTED_FILES: Readonly<Record<string, string>> = {
 
 /** Returns the line that follows an error, if there is one. */
 export function adviceFor(failure: CommandFailure, command: Command): string | undefined {
-  if (failure.code === 'disposed') return 'A saved dossier still passes psephos verify, and a receipt psephos receipt verify.'
+  if (failure.code === 'disposed')
+    return 'A saved dossier still passes psephos verify, and a receipt psephos receipt verify.'
   const { home, peer } = command.opts()
   // A trustee can run without a node.
   const hasOwnNode = home !== undefined && peer === undefined && command.parent?.name() !== 'trustee'

@@ -229,20 +229,24 @@ describe('a node whose chain has disposed of an election', () => {
     await network.stopAll()
   })
 
-  it('erases it again after it has caught up from an older backup', async () => {
-    const { heights, ballotHeight } = model()
-    const network = aNetwork()
-    const databases: ChainDatabase[] = []
-    for (const [index, height] of [heights.disposed, heights.disposed - 3].entries()) {
-      databases.push(await writeChainContent(await contentAt(height), aDisk().database))
-      await startAt(network, heights.disposed, { database: databases[index]! }, index)
-    }
-    assert.ok(ballotHeight < heights.disposed - 3)
-
-    await untilErased(network, databases[1]!, 1)
-    assert.deepEqual(await listFoundIn(databases[1]!), ALL.slice(1))
-    await network.stopAll()
-  })
+  for (const [what, heightOf] of Object.entries({
+    'its ballots': () => model().heights.disposed - 3,
+    'only its roll': () => model().ballotHeight - 1,
+  }))
+    it(`erases it after a restore from a backup with ${what}, when its peer has erased it already`, async () => {
+      const { disposed } = model().heights
+      const network = aNetwork()
+      for (const [index, height] of [disposed, heightOf()].entries()) {
+        const database = await writeChainContent(await contentAt(height), aDisk().database)
+        const { node, failures } = await startAt(network, disposed, { database }, index)
+        await untilErased(network, database, 1)
+        const countMissing = ({ history } = node.diagnostics()): number =>
+          history ? history.missingBlocks + history.missingElections : 0
+        await network.runUntil(() => countMissing() === 0, 60_000, 'the history')
+        assert.deepEqual([await listFoundIn(database), failures], [ALL.slice(1), []])
+      }
+      await network.stopAll()
+    })
 
   it('notes nothing while a block is damaged, and ends when a peer has sent it', async () => {
     const { heights, ballotHeight } = model()

@@ -23,7 +23,16 @@ import { aCouncilDraft } from '../../../support/ledger/appearance.ts'
 import { aFileRemoval, disposeOf, enact } from '../../../support/ledger/disposals.ts'
 import { agreeOn, declaring, decryptBy } from '../../../support/ledger/endings.ts'
 import * as build from '../../../support/ledger/ledger-builders.ts'
-import { aDisk, aNodeNetwork, heedless, type NodeNetwork } from '../../../support/node/node-network.ts'
+import { assertSound } from '../../../support/node/gaps.ts'
+import {
+  aDisk,
+  aNodeNetwork,
+  heedless,
+  type NodeNetwork,
+  nameOf,
+  peerIdOf,
+  publishedAddresses,
+} from '../../../support/node/node-network.ts'
 import type { TestPorts } from '../../../support/node/start-node.ts'
 import { changeRecord } from '../../../support/storage/damaged-blocks.ts'
 import { aChainDatabase, readChainContent, writeChainContent } from '../../../support/storage/memory-chain.ts'
@@ -31,7 +40,8 @@ import { storeBlocks } from '../../../support/storage/stored-chain.ts'
 import { findTraces, findTracesInFolder, listTraces, type Traces } from '../../../support/storage/traces.ts'
 
 const DAY_MS = 86_400_000
-const aNetwork = (): NodeNetwork => aNodeNetwork(2, undefined, undefined, { noticeBlocks: 2 })
+const aNetwork = (): NodeNetwork =>
+  aNodeNetwork(2, undefined, undefined, { noticeBlocks: 2, addresses: publishedAddresses(2) })
 
 /** Adds two declared elections in the same blocks. Each has its own voters and document, and both have `Common`. */
 function holdElections(chain: build.TestChain) {
@@ -128,7 +138,8 @@ const contentAt = memoize(String, async (height: number) =>
 /** Starts an observer whose clock shows the time of this height, plus `offsetMs`. */
 function startAt(network: NodeNetwork, height: number, ports: Partial<TestPorts>, index = 0, offsetMs = 0) {
   network.clock.jump(model().chain.blocks[height - 1]!.header.time + offsetMs - network.clock.now())
-  return network.start(index, { lastSigned: heedless(aDisk().lastSigned), ...ports }, { keys: {} })
+  const transport = network.hub.transport(peerIdOf(nameOf(index)))
+  return network.start(index, { transport, lastSigned: heedless(aDisk().lastSigned), ...ports }, { keys: {} })
 }
 
 /** Lets time pass until a database has noted this many subjects. Real files need real time as well. */
@@ -244,6 +255,7 @@ describe('a node whose chain has disposed of an election', () => {
           history ? history.missingBlocks + history.missingElections : 0
         await network.runUntil(() => countMissing() === 0, 60_000, 'the history')
         assert.deepEqual([await listFoundIn(database), failures], [ALL.slice(1), []])
+        await assertSound(database, network)
       }
       await network.stopAll()
     })

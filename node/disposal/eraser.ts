@@ -181,7 +181,12 @@ export class Eraser {
     const isWhole = gaps.length + lists.size + blocks.listDamagedHeights().length === 0
     const before = isWhole ? Math.min(head.time, clock.now()) - limits.SET_ASIDE_MS : 0
 
-    const paths = (await removeLeftovers?.(before)) ?? []
+    // Another user may own such a copy, which is no reason to stop the node.
+    const warn = (error: unknown): undefined =>
+      void logger.warn('an old copy may hold disposed records: delete it yourself', {
+        reason: reasonOf(error),
+      })
+    const paths = (await removeLeftovers?.(before).catch(warn)) ?? []
     if (paths.some((path) => !this.#staying.includes(path)))
       logger.warn('old copies may hold disposed records: the node deletes them 30 days after their repair', {
         paths,

@@ -280,6 +280,17 @@ describe('a node whose chain has disposed of an election', () => {
     await network.stopAll()
   })
 
+  it('goes on if it may not delete an old copy', async () => {
+    const { disposed } = model().heights
+    const database = await writeChainContent(await contentAt(disposed), aDisk().database)
+    const network = aNetwork()
+    const removeLeftovers = () => Promise.reject(new Error('EACCES'))
+    const { failures } = await startAt(network, disposed, { database, removeLeftovers })
+    await network.run(5000)
+    assert.deepEqual([await listFoundIn(database), failures], [ALL.slice(1), []])
+    await network.stopAll()
+  })
+
   it('deletes old copies in its home, but not within 30 days of their repair, nor a running backup', () =>
     inTemporaryDirectory(async (home) => {
       const { heights, chain } = model()

@@ -5,7 +5,7 @@
  */
 
 import { assert, concat } from '../core/base/index.ts'
-import type { ChainDatabase, Database, DatabaseMaintenance } from './types.ts'
+import type { ChainDatabase, Database, DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 /** The version of the layout below. */
 export const SCHEMA_VERSION = 7
@@ -116,6 +116,16 @@ export function decodeUint64(bytes: Uint8Array): number | undefined {
 export async function loadUint64(database: Database, bucket: KeyBucket): Promise<number | undefined> {
   const stored = await database.get(buildBucketKey(bucket))
   return stored && decodeUint64(stored)
+}
+
+/** Reads all entries of a range, and leaves no iterator open. */
+export async function readEntries(
+  database: Database,
+  range: DatabaseRange,
+): Promise<readonly (readonly [key: Uint8Array, value: Uint8Array])[]> {
+  const entries: (readonly [Uint8Array, Uint8Array])[] = []
+  for await (const entry of database.entries(range)) entries.push(entry)
+  return entries
 }
 
 /** Visits the entries of a range in order, by the faster `scan` if the database has it. */

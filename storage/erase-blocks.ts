@@ -91,7 +91,8 @@ export async function* eraseBlocks(erasure: BlockErasure, open: number): AsyncGe
 async function* surveySegments(database: Database): AsyncGenerator<number, ReadonlyMap<number, Usage>> {
   const usages = new Map<number, Usage>()
   for await (const [height, { segment, length }] of iterateLocations(database, 1)) {
-    const usage = usages.getOrInsertComputed(segment, () => ({ bytes: 0, runs: [] }))
+    const usage = usages.get(segment) ?? { bytes: 0, runs: [] }
+    usages.set(segment, usage)
     usage.bytes += length
     const run = usage.runs.at(-1)
     if (run?.to === height - 1) run.to = height

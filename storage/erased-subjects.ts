@@ -3,13 +3,13 @@
  * noted only when no file of the database has its data any more, so the note is also true of each later copy.
  */
 import { toHex } from '../core/base/index.ts'
-import { BUCKET, buildBucketKey, keyRangeOfBucket } from './buckets.ts'
+import { BUCKET, buildBucketKey, keyRangeOfBucket, readEntries } from './buckets.ts'
 import type { Database } from './types.ts'
 
 /** Loads the erased subjects in hexadecimal. The database may have any schema version. */
 export async function loadErasedSubjects(database: Database): Promise<ReadonlySet<string>> {
-  const entries = database.entries(keyRangeOfBucket(BUCKET.erased))
-  return new Set(await Array.fromAsync(entries, ([key]) => toHex(key.subarray(1))))
+  const entries = await readEntries(database, keyRangeOfBucket(BUCKET.erased))
+  return new Set(entries.map(([key]) => toHex(key.subarray(1))))
 }
 
 /** Notes subjects durably. */

@@ -23,7 +23,7 @@ type Entry = readonly [key: Uint8Array, value: Uint8Array]
 
 export interface Erasure extends BlockCutter {
   /** The keys of the saved state that go. They must belong to the history (`history-digest.ts`). */
-  readonly stateRanges: Iterable<Range>
+  readonly stateRanges: readonly Range[]
 }
 
 export type ErasureProgress =
@@ -65,7 +65,7 @@ export async function* eraseFromStore(
   }
 
   const toStoredKey = (key: Uint8Array): Uint8Array => buildBucketKey(BUCKET.state, key)
-  const ranges = Iterator.from(erasure.stateRanges).map(({ from, to }) => ({
+  const ranges = erasure.stateRanges.map(({ from, to }) => ({
     from: toStoredKey(from),
     to: toStoredKey(to),
   }))
@@ -121,7 +121,7 @@ function shortenEntries(
 }
 
 /** Yields the entries of ranges in parts. No iterator stays open in between, and an empty range counts as an entry. */
-async function* readInSteps(database: Database, ranges: Iterable<Range>): AsyncGenerator<readonly Entry[]> {
+async function* readInSteps(database: Database, ranges: readonly Range[]): AsyncGenerator<readonly Entry[]> {
   let step = { entries: [] as Entry[], items: 0, bytes: 0 }
   const isFull = (): boolean => step.items >= ERASURE_STEP_ITEMS || step.bytes >= ERASURE_STEP_BYTES
 

@@ -11,6 +11,7 @@ import { open, rename } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Mutex } from '../core/base/index.ts'
 import { assertDatabaseBatch } from './argument-checks.ts'
+import { readEntries } from './buckets.ts'
 import { StorageError } from './errors.ts'
 import { createPrivateDirectory, openWriteAndSync, systemFiles, withStorageErrors } from './files.ts'
 import { MAX_FILE_DATABASE_BYTES, MAX_KEY_BYTES } from './limits.ts'
@@ -52,10 +53,11 @@ export async function openAppendOnlyFileDatabase(
   }
 
   const replaceFile = async (): Promise<void> => {
-    const entries = memory.entries({ from: Uint8Array.of(0), to: new Uint8Array(MAX_KEY_BYTES).fill(255) })
-    const records = await Array.fromAsync(entries, ([key, value]) =>
-      encodeBatchOperation({ type: 'put', key, value }),
-    )
+    const entries = await readEntries(memory, {
+      from: Uint8Array.of(0),
+      to: new Uint8Array(MAX_KEY_BYTES).fill(255),
+    })
+    const records = entries.map(([key, value]) => encodeBatchOperation({ type: 'put', key, value }))
     const bytes = encodeWalFile(0, records)
     await openWriteAndSync(`${path}.new`, 'w', bytes)
 

@@ -13,7 +13,15 @@
  * for each id that is to match a given one.
  */
 import { assert, concat, concatAll } from '../core/base/index.ts'
-import { BUCKET, buildBucketKey, decodeUint32, encodeUint32, keyRangeOfBucket, scanRange } from './buckets.ts'
+import {
+  BUCKET,
+  buildBucketKey,
+  decodeUint32,
+  encodeUint32,
+  keyRangeOfBucket,
+  readEntries,
+  scanRange,
+} from './buckets.ts'
 import { createDamagedDatabaseError } from './errors.ts'
 import type { HistoryBatch } from './history-digest.ts'
 import { MIN_CHUNK_IDS, STORE_SIZES } from './limits.ts'
@@ -69,7 +77,7 @@ export class IdIndex {
 
   /** Like `append`, but removes entries from the recent list. Those in pages need only {@link dropEntries}. */
   async dropRecent(isDropped: IsDropped, batch: HistoryBatch): Promise<() => void> {
-    const chunks = await Array.fromAsync(this.#database.entries(keyRangeOfBucket(BUCKET.recentIds)))
+    const chunks = await readEntries(this.#database, keyRangeOfBucket(BUCKET.recentIds))
     const before = concatAll(chunks.map(([, entries]) => entries))
     const entries = dropEntries(before, isDropped)
     if (entries.length === before.length) return () => {}

@@ -42,6 +42,7 @@ import {
   encodeUint32s,
   encodeUint64,
   keyRangeOfBucket,
+  readEntries,
 } from './buckets.ts'
 import { createDamagedDatabaseError } from './errors.ts'
 import type { HistoryBatch } from './history-digest.ts'
@@ -281,8 +282,7 @@ export async function* iterateLocations(
 ): AsyncIterable<readonly [height: number, location: RecordLocation]> {
   const { to } = keyRangeOfBucket(BUCKET.location)
   for (let from = buildLocationKey(fromHeight); ;) {
-    const chunk: (readonly [Uint8Array, Uint8Array])[] = []
-    for await (const entry of database.entries({ from, to, limit: SCAN_ENTRIES })) chunk.push(entry)
+    const chunk = await readEntries(database, { from, to, limit: SCAN_ENTRIES })
     for (const [key, value] of chunk) {
       const [height, location] = [decodeUint64(key.subarray(1)), decodeLocation(value)]
       if (height !== undefined && location !== undefined) yield [height, location]

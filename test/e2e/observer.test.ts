@@ -132,9 +132,10 @@ async function firstStart(town: RunningTown, home: string): Promise<NodeProcess>
     assert.equal(existsSync(join(home, name)), false, name)
   const status = await statusOf(home)
   assert.deepEqual([status.role, status.isTrustee, status.name], ['observer', false, 'observer'])
-  await until('the proofs are verified', async () => {
-    const { height, proofsVerifiedTo } = await statusOf(home)
-    return height === proofsVerifiedTo ? true : undefined
+  await until('it has the history, and has verified the proofs', async () => {
+    const { height, proofsVerifiedTo, history } = await statusOf(home)
+    const isWhole = !history?.missingBlocks && !history?.missingElections
+    return isWhole && height === proofsVerifiedTo ? true : undefined
   })
   return observer
 }

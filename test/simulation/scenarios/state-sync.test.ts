@@ -301,6 +301,24 @@ describe('state sync', () => {
     assert.equal(joiner.node.chain.installedHeight(), 0)
   })
 
+  it('stops with a fork if another peer proves another block of the same height', async () => {
+    const second = aNodeNetwork(1)
+    const handlers = new Map<Protocol, RequestHandler>()
+    const transport = withFaults(second.hub.transport(nameOf(0)), {})
+    await second.run(500)
+    await second.start(0, { transport: { ...transport, handle: (...handler) => handlers.set(...handler) } })
+    await growTo(second, 2 * MIN_LAG_OF_EMPTY)
+    const started = await aLoneValidator({}, 1)
+    network = started.network
+    await growTo(network)
+    started.peers[1]!.light = () => handlers.get('light')!
+
+    const joiner = await network.start(JOINER, aDisk())
+    assert.equal(await awaitFailure(network, joiner), 'fork')
+    assert.equal(joiner.node.chain.installedHeight(), 0)
+    await second.stopAll()
+  })
+
   describe('after a change of validators', () => {
     const CHANGE = 12
     async function admitSecond(): Promise<string> {

@@ -1,12 +1,12 @@
 /**
  * Measures how long a validator with an empty home takes to sign on a network in its tenth year (`aged-network.ts`),
  * and its memory until then: by state sync, by a replay, and by state sync if the ended elections have ten times the
- * ballots. `--scale` is the age in percent. Below 10, the chain is so short that a node replays it anyway.
+ * ballots. `--scale` is the age in percent.
  *
  * The time runs from the start of the process until another validator has heard it. The other three meanwhile
  * finalise a few ballots a second. Its key has signed the made blocks, so it also recovers as a restored validator.
  */
-import { rm } from 'node:fs/promises'
+import { rm, writeFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { withClient } from '../../../apps/office/network/connection.ts'
 import { assert, toHex } from '../../../core/base/index.ts'
@@ -95,9 +95,13 @@ async function upgradeAndEmptyLast(aged: AgedNetwork): Promise<AgedNetwork> {
 
   const network = { ...aged, head }
   for (const [index, node] of network.nodes.entries()) {
-    const { data, journal, lastSigned } = dataPaths(node.home)
+    const { data, journal, lastSigned, cleanStop } = dataPaths(node.home)
     for (const path of index === 0 ? [journal, lastSigned] : [data]) await rm(path, { recursive: true })
-    if (index < network.nodes.length - 1) await prepareHome(network, node)
+    if (index === network.nodes.length - 1) continue
+
+    await prepareHome(network, node)
+    // After an unclean stop, the three would wait two minutes for the fourth.
+    await writeFile(cleanStop, JSON.stringify({ height: head.height, copies: {} }))
   }
   return network
 }

@@ -2,11 +2,9 @@
 import { compareBytes, equalBytes } from '../../core/base/index.ts'
 import {
   type Change,
-  countDisposals,
   type ElectionState,
   electionRecord,
   isElectionDisposed,
-  iterateBoardIds,
   iterateUnprovedVoters,
   type KeyRange,
   listElectionBriefs,
@@ -18,26 +16,32 @@ import { MAX_PIECES_PER_REQUEST, type PeerName } from '../../network/index.ts'
 import { fetchSnapshotPieces } from '../block-sync/fetch-piece.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import { markHistory } from '../chain/history.ts'
+import { hasWrongCut } from './mend-cuts.ts'
 import type { FillContext } from './types.ts'
 
 /**
- * Asks for the lists of each lacking election once, the newest first. Returns whether some have come. Calls
- * `onWrongCut` if a stored block lacks one of an election's ballots.
+ * Asks for the lists of each lacking election once, the newest first. Returns whether some are stored. If a cut
+ * block lacks one of an election's transactions, it calls `onWrongCut`, and the election stays lacking.
  */
 export async function fillLists(context: FillContext, onWrongCut: () => void): Promise<boolean> {
   const { chain, store, onProgress, signal } = context
   const briefs = listElectionBriefs(chain.state())
+  const missing = [...store.missingHistory().lists].sort((a, b) => b - a)
   let hasFetched = false
-  for (const index of [...store.missingHistory().lists].sort((a, b) => b - a)) {
-    const { uuid } = briefs[index]!
+  for (const index of missing) {
+    // The store has a new state a moment before the chain has it.
+    const uuid = briefs[index]?.uuid
+    if (uuid === undefined || store.missingHistory().gaps.length > 0) break
+
     const isDisposed = (): boolean => isElectionDisposed(chain.state(), uuid)
     const fetched = isDisposed() ? undefined : await fetchLists(uuid, context)
+    const isCut = fetched !== undefined && (await hasWrongCut(fetched.lists, context))
     if (signal.aborted) break
-    if (fetched === undefined && !isDisposed()) continue
-    if (fetched !== undefined && !(await hasAllBallots(fetched.lists, context))) onWrongCut()
 
-    await store.fillLists(index, isDisposed() ? [] : fetched!.entries.map(markHistory))
-    hasFetched = true
+    if (isDisposed()) await store.fillLists(index, [])
+    else if (isCut) onWrongCut()
+    else if (fetched !== undefined) await store.fillLists(index, fetched.entries.map(markHistory))
+    hasFetched ||= !store.missingHistory().lists.has(index)
     onProgress()
   }
   return hasFetched
@@ -109,16 +113,6 @@ async function checkUnprovedVoters(
     if (ballot === undefined || signal.aborted) return undefined
     if (!equalBytes(ballot.credential, credential)) return false
     await clock.pause()
-  }
-  return true
-}
-
-/** Whether the index has each ballot of a board. That is in doubt only if the chain can have cut blocks. */
-async function hasAllBallots(lists: ElectionState, { chain, store, signal }: FillContext): Promise<boolean> {
-  if (countDisposals(chain.state()) === 0) return true
-  for (const id of iterateBoardIds(lists)) {
-    if (signal.aborted) break
-    if ((await store.findTransactionLocations(id)).length === 0) return false
   }
   return true
 }

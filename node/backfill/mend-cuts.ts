@@ -4,7 +4,17 @@
  * asks for each of its cut blocks again.
  */
 import { equalBytes, toHex, unwrap } from '../../core/base/index.ts'
-import { blockId, decodeBlock, isCutBlock, mergeCutBlocks } from '../../core/ledger/index.ts'
+import {
+  blockId,
+  countDisposals,
+  decodeBlock,
+  type ElectionState,
+  isCutBlock,
+  iterateBoardIds,
+  listDisposedPieces,
+  mergeCutBlocks,
+  REMOVED_PIECE,
+} from '../../core/ledger/index.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import { indexBlock } from '../chain/indexed-block.ts'
 import { encodeKeptBlock } from '../chain/old-block.ts'
@@ -34,4 +44,21 @@ export async function mendCutBlocks(context: FillContext): Promise<number> {
     mended++
   }
   return mended
+}
+
+/** Whether the index lacks a ballot or a file's piece of a kept election. The chain must have no gap. */
+export async function hasWrongCut(
+  election: ElectionState,
+  { chain, store, signal }: FillContext,
+): Promise<boolean> {
+  const state = chain.state()
+  if (countDisposals(state) === 0) return false
+
+  const pieces = (election.record.pieces?.ids ?? [])
+    .filter((id) => id !== undefined)
+    .filter((id) => !equalBytes(id, REMOVED_PIECE) && !listDisposedPieces(state).has(toHex(id)))
+  for (const ids of [pieces, iterateBoardIds(election)])
+    for (const id of ids)
+      if (signal.aborted || (await store.findTransactionLocations(id)).length === 0) return true
+  return false
 }

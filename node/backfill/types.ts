@@ -13,7 +13,7 @@ export interface FillContext extends CommonDependencies {
   readonly ballots: Pick<BoardArchive, 'loadBallot' | 'forget'>
   readonly peers: PeerOrder
   readonly fetcher: OldBlockFetcher
-  /** Is called after each write. */
+  /** Is called after each step. */
   readonly onProgress: () => void
   readonly signal: AbortSignal
 }

@@ -492,10 +492,11 @@ describe('a node that fills a gap after a disposal', () => {
     await runUntil(() => joiner.history().missingBlocks === 0)
     await clock.advance(10_000)
     const archive = encodeArchiveRequest({ uuid: kept, hasLimitProofs: true })
+    assert.equal(joiner.history().missingElections, 1)
     await assert.rejects(joiner.ask('archive', archive), LACKING)
 
     const peer = await start(nameOf(1), await whole())
-    await clock.advance(RECOMPARE_CUTS_MS + MAX_BACKFILL_RETRY_MS)
+    await runUntil(joiner.isComplete, RECOMPARE_CUTS_MS + 3 * MAX_BACKFILL_RETRY_MS)
     assert.deepEqual(await joiner.ask('archive', archive), await peer.ask('archive', archive))
     const acts = encodeActsRequest({ uuid: gone, from: 1 })
     assert.deepEqual(await joiner.ask('acts', acts), await peer.ask('acts', acts))

@@ -195,7 +195,8 @@ class DatabaseChainStore implements RewritableChainStore {
     this.#segments = segments
     this.#index = new IdIndex(database)
     this.#height = stored.height
-    this.#verifiedTo = stored.verifiedTo
+    // A mark that was under way during an installation may have been written after it.
+    this.#verifiedTo = Math.max(stored.verifiedTo, stored.installed.height)
     this.#digest = stored.digest
     this.#missing = stored.missing
     this.#installed = stored.installed
@@ -392,11 +393,10 @@ class DatabaseChainStore implements RewritableChainStore {
 
   async markProofsVerified(height: number): Promise<void> {
     assert(height <= this.#height, 'only stored blocks have verified proofs')
-    await this.#writes.runExclusive(async () => {
-      if (height <= this.#verifiedTo) return
-      await this.#database.write([{ type: 'put', key: VERIFIED_KEY, value: encodeUint64(height) }])
-      this.#verifiedTo = height
-    })
+    if (height <= this.#verifiedTo) return
+
+    await this.#database.write([{ type: 'put', key: VERIFIED_KEY, value: encodeUint64(height) }])
+    this.#verifiedTo = Math.max(height, this.#verifiedTo)
   }
 
   async loadBlock(

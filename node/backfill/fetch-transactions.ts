@@ -5,7 +5,7 @@
 import { batchesOf, toHex } from '../../core/base/index.ts'
 import { decodeWithId, type Transaction } from '../../core/ledger/index.ts'
 import { encodeIds, MAX_IDS_PER_REQUEST, type PeerName } from '../../network/index.ts'
-import { readResponse } from '../block-sync/read-response.ts'
+import { collectResponse } from '../block-sync/collect-response.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { sleep } from '../system/time/clock.ts'
@@ -32,7 +32,7 @@ export async function fetchTransactionsById(
     for (const batch of batchesOf([...wanted.values()], MAX_IDS_PER_REQUEST)) {
       const query = { protocol: 'transactions', request: encodeIds(batch) } as const
       const limits = { chunks: batch.length, idleMs: LOOKUP_TIMEOUT_MS }
-      const { chunks, error } = await readResponse(peer, query, limits, dependencies, done.signal)
+      const { chunks, error } = await collectResponse(peer, query, limits, dependencies, done.signal)
       for (const chunk of chunks) {
         const decoded = decodeWithId(chunk)
         if (!decoded.ok) break

@@ -1,7 +1,7 @@
 /** Fetches the headers in a gap at which the validators change, because each new light client asks for them. */
 import { MAX_AMENDMENTS, setEnds } from '../../core/ledger/index.ts'
 import { encodeLightRequest } from '../../network/index.ts'
-import { readResponse } from '../block-sync/read-response.ts'
+import { collectResponse } from '../block-sync/collect-response.ts'
 import { LOOKUP_TIMEOUT_MS } from './limits.ts'
 import type { FillContext } from './types.ts'
 
@@ -20,7 +20,7 @@ export async function fillHeaders(context: FillContext): Promise<boolean> {
       } as const
       for (const peer of peers.list()) {
         const limits = { chunks: 1, idleMs: LOOKUP_TIMEOUT_MS }
-        const [sent] = (await readResponse(peer, query, limits, context, signal)).chunks
+        const [sent] = (await collectResponse(peer, query, limits, context, signal)).chunks
         if (signal.aborted) return hasFetched
         if (sent !== undefined && blocks.decodeSetEnd(sent, height) !== undefined) {
           await store.saveHeader(height, sent)

@@ -21,8 +21,8 @@ import { type BlockImportOptions, verifyOldBlock } from '../chain/block-import.t
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { OldBlock } from '../chain/old-block.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
+import { collectResponse } from './collect-response.ts'
 import { BLOCKS_TIMEOUT_MS, CUT_PATIENCE_MS } from './limits.ts'
-import { readResponse } from './read-response.ts'
 
 /** The heights `from` to `to`, both included. `id` is that of the block at `to`, in hexadecimal. */
 export interface OldRange {
@@ -101,7 +101,7 @@ export class OldBlockFetcher {
       const [next, count] = [from + chunks.length, to - from + 1 - chunks.length]
       const query = { protocol: 'blocks', request: encodeBlocksRequest({ from: next, count }) } as const
       const limits = { chunks: count, idleMs: BLOCKS_TIMEOUT_MS }
-      const response = await readResponse(peer, query, limits, this.#dependencies, signal)
+      const response = await collectResponse(peer, query, limits, this.#dependencies, signal)
       if (response.error !== undefined) logger.debug('a peer sent no blocks', { peer, code: response.error })
       if (response.error !== undefined && response.error !== 'refused') return 'silent'
       if (response.chunks.length === 0) return 'lacking'

@@ -10,7 +10,7 @@ export interface PartialResponse {
 }
 
 /** Reads up to `limits.chunks` chunks, and waits `limits.idleMs` for each. */
-export async function readResponse(
+export async function collectResponse(
   peer: PeerName,
   { protocol, request }: { readonly protocol: Protocol; readonly request: Uint8Array },
   limits: { readonly chunks: number; readonly idleMs: number },

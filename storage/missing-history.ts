@@ -63,8 +63,9 @@ export function addMissingHistory(batch: HistoryBatch, before: MissingHistory, a
   if (before.lists === after.lists) return
   const listKeyOf = (election: number): Uint8Array =>
     buildBucketKey(BUCKET.missingLists, encodeUint32(election))
-  for (const election of before.lists.difference(after.lists)) remove(listKeyOf(election), NO_VALUE)
-  for (const election of after.lists.difference(before.lists)) batch.add(listKeyOf(election), NO_VALUE)
+  for (const election of before.lists) if (!after.lists.has(election)) remove(listKeyOf(election), NO_VALUE)
+  for (const election of after.lists)
+    if (!before.lists.has(election)) batch.add(listKeyOf(election), NO_VALUE)
 }
 
 /** Returns the record without these heights, which must descend from the top of a gap. */

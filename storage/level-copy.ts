@@ -104,7 +104,7 @@ async function tryStageLevelFiles(from: string, staging: string): Promise<boolea
     const after = await readLevelManifestNameAndSize(from)
     if (after.manifest !== before.manifest || after.size !== before.size) return false
 
-    for (const name of segments.union(await listSegments(from)))
+    for (const name of new Set([...segments, ...(await listSegments(from))]))
       await linkOrCopy(join(from, name), join(staging, name))
     return true
   } catch (error) {
@@ -113,8 +113,8 @@ async function tryStageLevelFiles(from: string, staging: string): Promise<boolea
   }
 }
 
-async function listSegments(directory: string): Promise<ReadonlySet<string>> {
-  return new Set((await fs.readdir(directory)).filter((name) => SEGMENT_NAME.test(name)))
+async function listSegments(directory: string): Promise<readonly string[]> {
+  return (await fs.readdir(directory)).filter((name) => SEGMENT_NAME.test(name))
 }
 
 interface ManifestState {

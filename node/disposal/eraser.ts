@@ -34,7 +34,7 @@ import type { RemoveLeftovers } from './leftovers.ts'
 import * as limits from './limits.ts'
 
 export interface EraserDependencies extends Omit<CommonDependencies, 'transport'> {
-  readonly store: Pick<RewritableChainStore, 'rewrite' | 'height' | 'missingHistory' | 'staging'>
+  readonly store: Pick<RewritableChainStore, 'rewrite' | 'height' | 'staging'>
   readonly database: Database
   readonly blocks: StoredBlocks
   readonly ballots: { forget(): void }
@@ -51,7 +51,6 @@ export class Eraser {
   /** The `countDisposals` of the last state that is erased. */
   #erasedCount = 0
   #restedAt = 0
-  #staying: readonly string[] = []
 
   constructor(dependencies: EraserDependencies) {
     this.#dependencies = dependencies
@@ -112,7 +111,12 @@ export class Eraser {
       return false
     }
 
-    await this.#removeLeftovers(state)
+    // Another user may own such a copy, which is no reason to stop the node.
+    await this.#dependencies
+      .removeLeftovers?.()
+      .catch((error: unknown) =>
+        logger.warn('an old copy may hold disposed records: delete it yourself', { reason: reasonOf(error) }),
+      )
     if (due.length === 0) return true
     // An unfinished state sync may hold lists of an earlier state.
     for await (const _ of store.staging.entries()) return false
@@ -172,26 +176,6 @@ export class Eraser {
     if (clock.monotonic() - this.#restedAt < limits.ERASURE_SLICE_MS) return
     await sleep(clock, limits.ERASURE_SLICE_MS, this.#stopping.signal)
     this.#restedAt = clock.monotonic()
-  }
-
-  /** A copy that was set aside may have the only sound blocks, so it stays while this chain lacks any. */
-  async #removeLeftovers({ head }: State): Promise<void> {
-    const { removeLeftovers, store, blocks, clock, logger } = this.#dependencies
-    const { gaps, lists } = store.missingHistory()
-    const isWhole = gaps.length + lists.size + blocks.listDamagedHeights().length === 0
-    const before = isWhole ? Math.min(head.time, clock.now()) - limits.SET_ASIDE_MS : 0
-
-    // Another user may own such a copy, which is no reason to stop the node.
-    const warn = (error: unknown): undefined =>
-      void logger.warn('an old copy may hold disposed records: delete it yourself', {
-        reason: reasonOf(error),
-      })
-    const paths = (await removeLeftovers?.(before).catch(warn)) ?? []
-    if (paths.some((path) => !this.#staying.includes(path)))
-      logger.warn('old copies may hold disposed records: the node deletes them 30 days after their repair', {
-        paths,
-      })
-    this.#staying = paths
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Deletes the old copies of chain data in a home. They cannot be cut, because they are damaged or belong to
- * another chain, so they go as a whole.
+ * Deletes the copies of chain data that killed commands have left in a home. What a repair has set aside stays,
+ * because it may be the only evidence of a fork. `psephos status` names it, as it names old backups.
  */
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,11 +10,8 @@ import { listFolder } from '../system/files/folders.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { MAX_BACKUP_MS } from './limits.ts'
 
-/** Deletes the copies that were set aside before a time, and all others. Returns the paths of those that stay. */
-export type RemoveLeftovers = (setAsideBefore: number) => Promise<readonly string[]>
+export type RemoveLeftovers = () => Promise<void>
 
-/** Matches the names that `../offline/repair.ts` gives to a database and a WAL. */
-const SET_ASIDE = /^(?:chain|journal)\.set-aside-([\d-]+T\d\d)-(\d\d)-/
 /** Matches the folders with the links of a backup that runs, or was killed. */
 const BACKUP_LINKS = /^backup-\d+$/
 
@@ -27,20 +24,13 @@ export function createLeftoverRemover(home: string, clock: Pick<Clock, 'now'>): 
     ...['trial', 'preview', 'preview-links'].map((ending) => `${database}.${ending}`),
   ]
 
-  return async (setAsideBefore) => {
+  return async () => {
     for (const path of unused) await removeRecursively(path)
 
-    const staying: string[] = []
     for (const name of await listFolder(data)) {
       const path = join(data, name)
       const staged = BACKUP_LINKS.test(name) ? await stat(path).catch(() => undefined) : undefined
       if (staged !== undefined && staged.mtimeMs < clock.now() - MAX_BACKUP_MS) await removeRecursively(path)
-
-      const [, hour, minute] = SET_ASIDE.exec(name) ?? []
-      if (hour === undefined) continue
-      if (Date.parse(`${hour}:${minute}Z`) < setAsideBefore) await removeRecursively(path)
-      else staying.push(path)
     }
-    return staying
   }
 }

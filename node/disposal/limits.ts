@@ -22,8 +22,5 @@ export const ERASURE_PROGRESS_MS = 30_000
  */
 export const MAX_CHAIN_LEAD_MS: number = 600_000
 
-/** How long a database or WAL that a repair has set aside stays at least, so that the operator can examine it. */
-export const SET_ASIDE_MS: number = 30 * 86_400_000
-
 /** How long a backup can take. Older links to the database's files are those of a backup that was killed. */
 export const MAX_BACKUP_MS: number = 86_400_000

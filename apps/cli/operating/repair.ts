@@ -194,12 +194,9 @@ async function offerRepair(repair: Repair, home: string, context: CommandContext
   const outcome = await repair.carryOut()
   if ('refusal' in outcome) return refuse(outcome.refusal)
   const { setAside } = outcome
-  const keptText = setAside.length === 0 ? '' : ` ${KEPT_UNTIL}\n${indent(setAside.join('\n'))}`
+  const keptText =
+    setAside.length === 0 ? '' : ` Kept, until you no longer need it:\n${indent(setAside.join('\n'))}`
   const idle = plan.next === 'start' ? `\n${describeSoundHome(conditions)}` : ''
   sayAdvice(context, steps.length === 0 ? idle : `\nDone.${keptText}`, ...advice.way)
   context.end({ ...result, done: steps.length > 0, setAside })
 }
-
-const KEPT_UNTIL =
-  'These are kept for you. If the network disposes of records, the node deletes an old database or journal ' +
-  'after 30 days:'

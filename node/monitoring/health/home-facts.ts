@@ -1,9 +1,10 @@
 /** Reads the facts in a home from which its operator's tasks follow (`operator-tasks.ts`). */
-import { stat } from 'node:fs/promises'
+import { readdir, stat } from 'node:fs/promises'
+import { join } from 'node:path'
 import { present } from '../../../core/base/index.ts'
 import { isBackupGone } from '../../home/backup-presence.ts'
 import { checkpointPath } from '../../home/checkpoint.ts'
-import { listKeySetFiles, listKeySetNumbers, type PublicHome } from '../../home/home.ts'
+import { dataPaths, listKeySetFiles, listKeySetNumbers, type PublicHome } from '../../home/home.ts'
 import { type HomeNotes, loadBackupFolder, loadHomeNote, type NotedBackup } from '../../home/notes.ts'
 import { listOutdatedSettings } from '../../home/running-settings.ts'
 import { detectStartStopCommands } from '../../home/service.ts'
@@ -31,6 +32,7 @@ export async function loadHomeFacts({
     backup,
     isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
     keptBackups: await listKeptBackups(backup),
+    setAside: await listSetAsideChains(directory).catch(() => []),
     backupFolder: await loadBackupFolder(directory),
     changedAt: genesis.practice === true ? undefined : await readKeyChangeTime(directory),
     hasLaterKeys: (await listKeySetNumbers(directory).catch(() => [])).length > 1,
@@ -50,6 +52,13 @@ async function listKeptBackups({
   for (const backup of [...older, good, keyless])
     if (backup !== undefined && !(await isBackupGone(backup))) kept.set(backup.place, backup)
   return [...kept.values()]
+}
+
+/** Lists the databases and WALs that `psephos repair` has set aside. */
+async function listSetAsideChains(directory: string): Promise<readonly string[]> {
+  const { data } = dataPaths(directory)
+  const names = (await readdir(data)).filter((name) => /^(?:chain|journal)\.set-aside-/.test(name))
+  return names.map((name) => join(data, name))
 }
 
 /** Lists the decryptions that wait for the operator. A stopped trustee still lists those that are allowed. */

@@ -66,6 +66,8 @@ export interface HomeFacts {
   readonly isBackupGone?: boolean
   /** The noted backups that are not known to be gone, the oldest first. */
   readonly keptBackups?: readonly NotedBackup[]
+  /** The paths of the databases and WALs that a repair has set aside. */
+  readonly setAside?: readonly string[]
   /** The folder for backups that `psephos setup` was given. */
   readonly backupFolder?: string | undefined
   /** When a key or the checkpoint last changed. Absent if the home has nothing that needs a backup. */
@@ -386,16 +388,29 @@ function describeBackupProblem(
 }
 
 function listOldBackupTasks({ home, network, atHome }: Facts): Tasks {
+  const disposals = network?.disposals ?? 0
+  const tasks: Tasks[number][] = []
   const places = (home?.keptBackups ?? [])
-    .filter(({ height, erased = 0 }) => height > 0 && erased < (network?.disposals ?? 0))
+    .filter(({ height, erased = 0 }) => height > 0 && erased < disposals)
     .map(({ place }) => place)
-  const [oldest] = places
-  if (oldest === undefined) return []
+  if (places[0] !== undefined) {
+    const text =
+      `These backups can still hold disposed elections or removed files: ${listText(places)}. Nightly backups ` +
+      'with --keep replace them in time. Otherwise make a new backup, and then delete them and their copies.'
+    tasks.push({
+      urgency: 'soon',
+      text,
+      command: shell`psephos backup ${atHome} --into ${dirname(places[0])}`,
+    })
+  }
 
-  const text =
-    `These backups can still hold disposed elections or removed files: ${listText(places)}. Nightly backups with ` +
-    '--keep replace them in time. Otherwise make a new backup, and then delete them and their copies.'
-  return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${dirname(oldest)}` }]
+  if (disposals > 0 && home?.setAside?.length) {
+    const text =
+      'What a repair has set aside can hold disposed records. Delete it, unless it is evidence of a fork, or ' +
+      'the node still lacks blocks:'
+    tasks.push({ urgency: 'soon', text, command: shell`rm -r ${home.setAside}` })
+  }
+  return tasks
 }
 
 function listDisposalTasks({ node, now, atHome }: Facts): Tasks {

@@ -3,12 +3,11 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
-import { isoTime, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { ballotId, publicCredential } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { createLeftoverRemover } from '../../../../node/disposal/leftovers.ts'
-import { SET_ASIDE_MS } from '../../../../node/disposal/limits.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
 import {
   type ChainDatabase,
@@ -291,20 +290,12 @@ describe('a node whose chain has disposed of an election', () => {
     await network.stopAll()
   })
 
-  it('deletes old copies in its home, but not within 30 days of their repair, nor a running backup', () =>
+  it('deletes what killed commands have left, but no running backup, and nothing that a repair has set aside', () =>
     inTemporaryDirectory(async (home) => {
       const { heights, chain } = model()
       const { time } = chain.blocks[heights.disposed - 1]!.header
-      const setAside = (name: string, agoMs: number): string =>
-        `${name}.set-aside-${isoTime(time - agoMs).replaceAll(/[:.]/g, '-')}`
-      const old = [setAside('chain', SET_ASIDE_MS + DAY_MS), setAside('journal', SET_ASIDE_MS + DAY_MS)]
-      const going = [...old, 'chain/lost', 'chain.trial', 'chain.preview', 'backup-1']
-      const staying = [
-        setAside('chain', SET_ASIDE_MS - DAY_MS),
-        setAside('last-signed', 99 * DAY_MS),
-        'backup-2',
-        'chain',
-      ]
+      const going = ['chain/lost', 'chain.trial', 'chain.preview', 'backup-1']
+      const staying = ['chain.set-aside-2020-01-01T00-00-00-000Z', 'backup-2', 'chain']
       const pathOf = (name: string): string => join(dataPaths(home).data, name)
       for (const name of [...going, ...staying]) mkdirSync(pathOf(name), { recursive: true })
       for (const days of [0, 2])

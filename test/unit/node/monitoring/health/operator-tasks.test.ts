@@ -121,6 +121,8 @@ describe("the operator's tasks", () => {
       ['old-backups soon', { disposals: 1, home: { keptBackups: [GOOD] } }],
       ['', { disposals: 1, home: { keptBackups: [{ ...GOOD, erased: 1 }] } }],
       ['old-backups soon', { disposals: 2, home: { keptBackups: [{ ...GOOD, erased: 1 }] } }],
+      ['', { home: { setAside: ['/srv/city/data/chain.set-aside-1'] } }],
+      ['old-backups soon', { disposals: 1, home: { setAside: ['/srv/city/data/chain.set-aside-1'] } }],
       ['', { home: { certificate: {} } }],
       ['certificate now', { home: { certificate: { problem: PROBLEM } } }],
       ['certificate soon', certificate(90, 30 * DAY_MS, PROBLEM)],

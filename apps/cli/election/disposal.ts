@@ -8,7 +8,7 @@ import {
   HOLD_ACT,
   planNamedDisposal,
   planNamedHold,
-  readHeldRecords,
+  fetchHeldRecords,
   viewDisposalState,
 } from '../../office/acts/index.ts'
 import { usageError } from '../../office/base/index.ts'
@@ -47,7 +47,7 @@ export async function runDispose(
     const plan = await planNamedDisposal(session, id, { evidence: keepNoDossier ? 'none' : verify, reason })
     const reported = await confirmAndSign(session, plan, context)
 
-    const records = await readHeldRecords(client, id)
+    const records = await fetchHeldRecords(client, id)
     const genesis = await client.genesis()
     if (reported.made)
       context.say(

@@ -8,7 +8,7 @@ import {
   MAX_REMOVED_PIECES,
   removalsAt,
 } from '../../../core/ledger/index.ts'
-import { checkedReason, listHolds, readHeldRecords, requireDisposals } from '../../office/acts/index.ts'
+import { checkedReason, listHolds, fetchHeldRecords, requireDisposals } from '../../office/acts/index.ts'
 import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
 import { nameOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
@@ -40,7 +40,7 @@ export function runProposeLiftHold(
   return withValidator(options, context, async (session) => {
     const { client } = session.connection
     await requireDisposals(client)
-    const records = await readHeldRecords(client, id)
+    const records = await fetchHeldRecords(client, id)
     const holds = listHolds(records).map(({ office, holder }) => ({
       holder,
       name: nameOf(session.state.genesis, office, holder),

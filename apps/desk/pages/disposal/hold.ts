@@ -2,7 +2,7 @@
 
 import { type ElectionRecord, findStandingHold } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { HOLD_ACT, planHold, readHeldRecords, reasonError } from '../../../office/acts/index.ts'
+import { HOLD_ACT, planHold, fetchHeldRecords, reasonError } from '../../../office/acts/index.ts'
 import { type Html, isFailure, say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { listHolderOffices } from '../../model/tasks/disposal.ts'
@@ -22,7 +22,7 @@ export const holdPage: DeskPage = actPage(
     const { texts, network } = request
     const { uuid, snapshot } = election
     if (form === undefined || !election.slowest) return goToPage('disposal', uuid)
-    const records = await readHeldRecords(await network!.client(), uuid)
+    const records = await fetchHeldRecords(await network!.client(), uuid)
     const office = findHolder(election, records)?.office
     if (office === undefined) return goToPage('disposal', uuid)
 

@@ -2,7 +2,7 @@
 
 import { flatMapAsync } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isDisposed } from '../../../../core/ledger/index.ts'
-import { readHeldRecords } from '../../../office/acts/index.ts'
+import { fetchHeldRecords } from '../../../office/acts/index.ts'
 import { deleteBallotCopies, findBallotCopies } from '../../model/disposal.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { uuidsOf } from '../../model/members.ts'
@@ -31,7 +31,7 @@ export const copiesPage: DeskPage = actPage('disposal-copies', async (request, e
   const { texts, network } = request
   const { uuid } = election
   const t = texts.disposal
-  const records = election.slowest ? await readHeldRecords(await network!.client(), uuid) : []
+  const records = election.slowest ? await fetchHeldRecords(await network!.client(), uuid) : []
   const ids = listFolderIds(election, records)
   const paths = records.length > 0 && records.every(isDisposed) ? findBallotCopies(request, ids) : []
   if (form && paths.length > 0) await deleteBallotCopies(request, ids)

@@ -7,7 +7,7 @@ import {
   type KeptEvidence,
   listSignatures,
   planDisposal,
-  readDisposalGroup,
+  fetchDisposalGroup,
   requireDisposable,
   viewDisposalState,
   viewSignatures,
@@ -59,7 +59,7 @@ async function answer(
 
   try {
     const connection = { client: await network!.client(), trust: network!.trust }
-    const visit = { request, election, group: await readDisposalGroup(connection, election.uuid) }
+    const visit = { request, election, group: await fetchDisposalGroup(connection, election.uuid) }
     if (!canSign(visit)) return await drawOverview(visit)
     if (form?.names.includes('evidence')) return await signStated(visit, form)
     if (form) return await takeEvidence(visit, form)

@@ -46,7 +46,7 @@ export async function requireDisposals(client: Pick<Client, 'governance'>): Prom
 }
 
 /** Reads the group of an election, poll or series by the ledger's own rule. */
-export async function readDisposalGroup(
+export async function fetchDisposalGroup(
   connection: Pick<NetworkConnection, 'client' | 'trust'>,
   id: string,
 ): Promise<DisposalGroup> {

@@ -95,11 +95,11 @@ export async function planNamedHold(
   input: HoldInput,
 ): Promise<HoldPlan> {
   await requireDisposals(client)
-  return planHold(await readHeldRecords(client, id), key, input)
+  return planHold(await fetchHeldRecords(client, id), key, input)
 }
 
 /** Reads the elections of a vote, the named one first. */
-export async function readHeldRecords(
+export async function fetchHeldRecords(
   client: SigningSession['client'],
   id: string,
 ): Promise<readonly ElectionRecord[]> {

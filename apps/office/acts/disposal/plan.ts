@@ -14,7 +14,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { checkEvidence, type KeptEvidence, type VerifiedDossier } from './evidence.ts'
-import { type DisposalGroup, findDisposalRefusal, readDisposalGroup } from './group.ts'
+import { type DisposalGroup, findDisposalRefusal, fetchDisposalGroup } from './group.ts'
 import { listSignatures, viewDisposal } from './view.ts'
 
 export type DisposalPlan = ChangePlan<DisposalAct>
@@ -100,12 +100,12 @@ export async function planNamedDisposal(
   id: string,
   { evidence, reason }: NamedDisposal,
 ): Promise<DisposalPlan> {
-  const group = await readDisposalGroup(session, id)
+  const group = await fetchDisposalGroup(session, id)
   if (typeof evidence !== 'function' || group.obstacle !== undefined)
     return planDisposal(group, session.key, { evidence: evidence === 'none' ? evidence : undefined, reason })
 
   requireDisposable(group)
   planDisposalRequests(group, session.key, reason)
   const verified = await evidence(group.records)
-  return planDisposal(await readDisposalGroup(session, id), session.key, { evidence: verified, reason })
+  return planDisposal(await fetchDisposalGroup(session, id), session.key, { evidence: verified, reason })
 }

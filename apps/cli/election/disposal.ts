@@ -5,10 +5,10 @@ import type { ElectionRecord, HolderOffice } from '../../../core/ledger/index.ts
 import {
   disposalFields,
   englishLines,
+  fetchHeldRecords,
   HOLD_ACT,
   planNamedDisposal,
   planNamedHold,
-  fetchHeldRecords,
   viewDisposalState,
 } from '../../office/acts/index.ts'
 import { usageError } from '../../office/base/index.ts'

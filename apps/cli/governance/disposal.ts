@@ -8,7 +8,7 @@ import {
   MAX_REMOVED_PIECES,
   removalsAt,
 } from '../../../core/ledger/index.ts'
-import { checkedReason, listHolds, fetchHeldRecords, requireDisposals } from '../../office/acts/index.ts'
+import { checkedReason, fetchHeldRecords, listHolds, requireDisposals } from '../../office/acts/index.ts'
 import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
 import { nameOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'

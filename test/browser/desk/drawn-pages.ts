@@ -1,4 +1,5 @@
 /** Draws the pages of the desk on chains in memory, in all phases of an election. */
+
 import assert from 'node:assert/strict'
 import { readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
@@ -37,6 +38,7 @@ import { bringList, strike, takeOver } from '../../support/desk/registrar.ts'
 import { aCouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
 import { LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { someEvidence } from '../../support/enrolment/server-evidence.ts'
+import { aDeclaredElection, disposeOf } from '../../support/ledger/disposals.ts'
 import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import {
   aDecryption,
@@ -243,6 +245,20 @@ function drawOneElection(album: Album): Promise<void> {
   )
 }
 
+function drawDisposal(album: Album): Promise<void> {
+  return atADesk(
+    async ({ browser, chain, restart }) => {
+      const election = aDeclaredElection(chain)
+      await browser.send('result', { election })
+      await album.open(browser, `disposal?election=${election}`)
+      await album.post(browser, 'disposal-hold', { election, why: 'A court case', lift: 'no' })
+      disposeOf(chain, election)
+      await album.openAll(await restart(), election, ['disposal', 'disposal-copies'])
+    },
+    { registrars: 3 },
+  )
+}
+
 function drawMails(album: Album): Promise<void> {
   return withMail(
     'Name,Email\nAda,ada@club.example\nBen,ben@club.example\n',
@@ -432,6 +448,7 @@ const SCENES = [
   // The reason of a change is tried first at a meeting, where the desk proposes one.
   drawMeeting,
   drawChanges,
+  drawDisposal,
   drawLot,
   drawHalfStrike,
   drawSuccessor,

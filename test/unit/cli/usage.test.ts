@@ -57,7 +57,7 @@ describe('the command line', () => {
     [['waltz'], /unknown command 'waltz'; see psephos --help/],
     [
       ['election'],
-      /a command is missing: draft, withdraw, copy, list, show, files, result, paper, release, declare; see psephos election --help/,
+      /a command is missing: draft, withdraw, copy, list, show, files, result, paper, release, declare, dispose, hold; see psephos election --help/,
     ],
     [['result', 'UUID', '--wait'], /unknown command 'result'; type psephos election result$/m],
     [['help', 'result'], /unknown command 'result'; type psephos election result$/m],

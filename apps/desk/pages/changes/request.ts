@@ -100,7 +100,10 @@ export function requestHtml(
       : remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
     selectOpen('sign', outcomes, snapshot).length > 0 && buttonParagraph(to('sign'), t.check),
     selectOpen('retract', outcomes, snapshot).length > 0 && [
-      !outdatedBy && foldedText(texts, `text-${id}`, askThem, t.message({ election: name, until })),
+      // The message leads to the page of changes, which an ended election lacks.
+      !outdatedBy &&
+        asked.change.kind !== 'dispose' &&
+        foldedText(texts, `text-${id}`, askThem, t.message({ election: name, until })),
       buttonParagraph(to('retract'), t.retract, 'secondary'),
     ],
   ])

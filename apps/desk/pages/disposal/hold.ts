@@ -2,7 +2,7 @@
 
 import { type ElectionRecord, findStandingHold } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { HOLD_ACT, planHold, fetchHeldRecords, reasonError } from '../../../office/acts/index.ts'
+import { fetchHeldRecords, HOLD_ACT, planHold, reasonError } from '../../../office/acts/index.ts'
 import { type Html, isFailure, say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { listHolderOffices } from '../../model/tasks/disposal.ts'

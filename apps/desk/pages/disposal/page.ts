@@ -4,10 +4,10 @@ import { toHex } from '../../../../core/base/index.ts'
 import { isDisposed } from '../../../../core/ledger/index.ts'
 import {
   type DisposalGroup,
+  fetchDisposalGroup,
   type KeptEvidence,
   listSignatures,
   planDisposal,
-  fetchDisposalGroup,
   requireDisposable,
   viewDisposalState,
   viewSignatures,

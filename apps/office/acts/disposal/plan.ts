@@ -14,7 +14,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { checkEvidence, type KeptEvidence, type VerifiedDossier } from './evidence.ts'
-import { type DisposalGroup, findDisposalRefusal, fetchDisposalGroup } from './group.ts'
+import { type DisposalGroup, fetchDisposalGroup, findDisposalRefusal } from './group.ts'
 import { listSignatures, viewDisposal } from './view.ts'
 
 export type DisposalPlan = ChangePlan<DisposalAct>

@@ -43,6 +43,7 @@ export {
   unlessUnknown,
 } from './error.ts'
 export * from './governance/intent.ts'
+export { lastHeightOfMotion, summariseMeasure } from './governance/measure-summary.ts'
 export * from './governance/vacancy.ts'
 export {
   checkpointHeadOrGenesis,

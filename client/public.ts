@@ -83,6 +83,7 @@ export type {
   ListedElection,
   LoggedIn,
   LogInVoter,
+  MeasureSummary,
   MemberDecision,
   NamedAnswer,
   NetworkEvent,

@@ -1,16 +1,17 @@
 /** Connects a command to the network that its options name, and opens the key of its office. */
 
-import type { ClientDependencies, TrustRoot } from '../../client/index.ts'
+import type { TrustRoot } from '../../client/index.ts'
 import { shell } from '../../core/base/index.ts'
 import { isWebAddress } from '../../network/index.ts'
-import { isWebSocket, omitWebSocketsIfPossible } from '../../network/multiaddrs.ts'
+import { omitWebSocketsIfPossible } from '../../network/multiaddrs.ts'
 import { type PublicHome, readHome } from '../../node/home/index.ts'
 import { loadHomeWithKeys, loadKey } from '../../node/keys/index.ts'
 import { isFailure, OfficeError } from '../office/base/index.ts'
 import {
   type ConnectionOptions,
+  choosePeers,
   findBypass,
-  knownPeers,
+  type MoreOptions,
   type NetworkConnection,
   openSession,
   type SigningOffice,
@@ -29,21 +30,18 @@ import { keysIn } from './wording.ts'
 export async function loadNetwork(
   options: ConnectionOptions,
   prompter: Pick<Prompter, 'passphrase'>,
-): Promise<{
-  readonly trust: TrustRoot
-  readonly peers: readonly string[]
-  readonly ownPeers: readonly string[]
-}> {
+): Promise<
+  ReturnType<typeof choosePeers> & { readonly trust: TrustRoot; readonly ownPeers: readonly string[] }
+> {
   if (options.home === undefined || options.genesis !== undefined) {
     const trust = await trustOf(options)
-    return { trust, peers: options.peer ?? knownPeers(trust), ownPeers: [] }
+    return { trust, ...choosePeers(trust, options.peer), ownPeers: [] }
   }
 
   const home = await readHome(options.home)
   const trust = await trustOf(options)
   const ownPeers = await loadOwnAddresses(home, prompter)
-  const addresses = [...ownPeers, ...home.settings.peers, ...knownPeers(trust)]
-  return { trust, peers: options.peer ?? addresses, ownPeers }
+  return { trust, ...choosePeers(trust, options.peer, [...ownPeers, ...home.settings.peers]), ownPeers }
 }
 
 /** Like {@link loadNetwork}, but has web addresses only if `--peer` names them. */
@@ -52,32 +50,29 @@ export async function loadLibp2pNetwork(
   prompter: Pick<Prompter, 'passphrase'>,
 ): ReturnType<typeof loadNetwork> {
   const network = await loadNetwork(options, prompter)
-  return { ...network, peers: options.peer ?? network.peers.filter((address) => !isWebAddress(address)) }
+  if (options.peer !== undefined) return network
+  const canDial = (address: string): boolean => !isWebAddress(address) && network.canDial!(address)
+  return { ...network, peers: network.peers.filter((address) => !isWebAddress(address)), canDial }
 }
-
-type Dependencies = Pick<ClientDependencies, 'shelf' | 'inLineMs'>
 
 /** Connects, and runs `use`. The client dials no address against which `findObstacle` has a reason. */
 export async function withNetwork<T>(
   options: ConnectionOptions,
   prompter: Prompter,
   use: (connection: NetworkConnection) => Promise<T>,
-  more: Dependencies = {},
+  more: Omit<MoreOptions, 'canDial'> = {},
   findObstacle?: (address: string) => string | undefined,
 ): Promise<T> {
-  const { trust, peers: all } = await loadNetwork(options, prompter)
+  const { trust, peers: all, canDial: follows } = await loadNetwork(options, prompter)
   const isAllowed = (address: string): boolean => findObstacle?.(address) === undefined
   const peers = all.filter(isAllowed)
   const example = all.find(isWebAddress) ?? all[0]
   if (peers.length === 0 && example !== undefined)
     throw new OfficeError('no-peer', `${findObstacle!(example)}. Nothing was sent`)
 
-  // With `canDial`, the client may also ask validators that joined later. Leave it unset if the user names
-  // peers, so that the client asks only those peers.
-  const canDial =
-    options.peer === undefined ? (address: string) => !isWebSocket(address) && isAllowed(address) : undefined
+  const canDial = follows && ((address: string) => follows(address) && isAllowed(address))
   try {
-    return await withClient(trust, peers, prompter, use, { ...more, ...(canDial && { canDial }) })
+    return await withClient(trust, peers, prompter, use, { ...more, canDial })
   } catch (error) {
     if (error instanceof OfficeError) {
       const message = withRemedy(error.message, error.remedy, error.values)

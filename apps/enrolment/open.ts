@@ -12,7 +12,7 @@ import { openLevelDatabase } from '../../storage/index.ts'
 import { interrupted, makePrivateDirectory, OfficeError, type Reporter } from '../office/base/index.ts'
 import { readVoters, rescaleList, unclearText, type VoterList } from '../office/importing/index.ts'
 import { loadSecretFile } from '../office/mail/index.ts'
-import { knownPeers, readTrust, withClient } from '../office/network/index.ts'
+import { choosePeers, readTrust, withClient } from '../office/network/index.ts'
 import { findMissingColumn } from './entries/people.ts'
 import { readEnrolmentKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
@@ -148,9 +148,8 @@ export function withNodes<T>(
   { signal }: Pick<Reporter, 'signal'>,
   use: (client: Client) => Promise<T>,
 ): Promise<T> {
-  return withClient(trust, peers ?? knownPeers(trust), { signal, warn: () => {} }, ({ client }) =>
-    use(client),
-  )
+  const { peers: addresses, ...following } = choosePeers(trust, peers)
+  return withClient(trust, addresses, { signal, warn: () => {} }, ({ client }) => use(client), following)
 }
 
 /** Returns the list with its weights in the scale of the election and its exchanges. */

@@ -2,7 +2,7 @@
 
 /**
  * Which events a listener gets. An event must match one value of each given filter. With a filter, there are no
- * events of offices or of the protocol.
+ * events of offices, motions, addresses or the protocol.
  */
 export interface EventOptions {
   /** The cursor of the last event that was handled, or `now`. Default: all events since the genesis. */
@@ -29,9 +29,37 @@ export type NetworkEvent = {
       readonly name: string
     }
   | { readonly type: 'upgraded'; readonly version: number }
+  /** A validator has proposed a change to the network. `psephos governance approve` takes the id `motion`. */
+  | {
+      readonly type: 'proposed'
+      readonly motion: string
+      readonly proposer: string
+      readonly measure: MeasureSummary
+    }
+  /** A quorum has approved a motion. This ends all open motions. */
+  | { readonly type: 'decided'; readonly measure: MeasureSummary }
+  /** A motion has ended without a decision. Without `motion`, a decision was dropped before it took effect. */
+  | { readonly type: 'lapsed'; readonly motion?: string; readonly measure: MeasureSummary }
+  /** The validator with the public key `subject` has published new addresses. */
+  | { readonly type: 'moved'; readonly name: string; readonly addresses: readonly string[] }
   /** The validators have removed a picture or another file of the election `subject`. Delete your copy of it. */
   | { readonly type: 'file-removed'; readonly reason: string }
 )
+
+/** A change to the network on which the validators decide. Later releases may add kinds. */
+export type MeasureSummary =
+  | { readonly kind: 'upgrade'; readonly version: number }
+  | { readonly kind: 'parameters'; readonly values: { readonly [name: string]: number } }
+  | {
+      readonly kind: 'offices'
+      readonly changes: readonly {
+        readonly office: 'validator' | 'administrator' | 'registrar' | 'trustee'
+        readonly leaving?: { readonly name: string; readonly publicKey: string }
+        readonly joining?: { readonly name: string; readonly publicKey: string }
+      }[]
+    }
+  /** Removes a file of the election `uuid`, or lifts a hold on its disposal. */
+  | { readonly kind: 'removeFile' | 'liftHold'; readonly uuid: string; readonly reason: string }
 
 /** What happened to an election. */
 export type ElectionEvent =

@@ -55,7 +55,8 @@ import {
   type PlacedEvent,
 } from './event-cursor.ts'
 import { canEndCount, hasEndedByCountWork, listElectionEvents, placeOfLateFailure } from './events.ts'
-import { NetworkEvents, type UnsentEvent } from './network-events.ts'
+import type { UnsentEvent } from './motion-events.ts'
+import { NetworkEvents } from './network-events.ts'
 
 /** What has happened since the last read. */
 export interface EventBatch {

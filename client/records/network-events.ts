@@ -1,17 +1,14 @@
-/** Derives the events of offices and of removed files from the certified amendments, and those of the protocol from headers. */
-import { equalBytes, toHex } from '../../core/base/index.ts'
+/** Derives the events of offices and of removed files from the certified amendments, and those of the protocol from headers. It also places those of `motion-events.ts`. */
+import { equalBytes, sortBy, toHex } from '../../core/base/index.ts'
 import { applies, type BlockHeader, removalsAt } from '../../core/ledger/index.ts'
-import type { NetworkEvent } from '../api.ts'
 import { isVacancy } from '../governance/vacancy.ts'
 import { readHeader } from '../queries/blocks.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { certifiedGenesis, readGovernance } from '../queries/offices.ts'
 import type { CertifiedGovernance } from '../types.ts'
 import type { EventSelection, PlacedEvent } from './event-cursor.ts'
+import { listMotionEvents, type MotionEvent, type UnsentEvent } from './motion-events.ts'
 import { findFirstBlock } from './proving-block.ts'
-
-type Unsent<Event> = Event extends unknown ? Omit<Event, 'time' | 'cursor'> : never
-export type UnsentEvent = Unsent<NetworkEvent>
 
 /** The ranks of offices begin after those of the protocol's versions. */
 const FIRST_OFFICE_RANK = 1000
@@ -19,8 +16,10 @@ const FIRST_REMOVAL_RANK = 1_000_000_000
 
 export class NetworkEvents {
   readonly #reader: ChainReader
-  /** The time of each event, by its rank. */
-  readonly #times = new Map<number, number>()
+  /** The time of each event, by its rank, or by its height and rank. */
+  readonly #times = new Map<number | string, number>()
+  /** The events of motions that a read has shown, until the cursor has passed them. */
+  readonly #motions = new Map<string, MotionEvent>()
   #decisions: { readonly hash: Uint8Array | undefined; readonly governance: CertifiedGovernance } | undefined
 
   readonly #wants: EventSelection['wants']
@@ -47,7 +46,7 @@ export class NetworkEvents {
     const { genesis } = reader.trust
     if (!this.#wants([]) && !applies('disposals', header.version ?? 1)) return []
     if (!hash || !this.#decisions?.hash || !equalBytes(hash, this.#decisions.hash))
-      this.#decisions = { hash, governance: await readGovernance({ ...reader, minHeight: header.height }) }
+      await this.#readDecisions(header, hash)
 
     const placed: PlacedEvent<UnsentEvent>[] = []
     /** Returns whether earlier events can be wanted. */
@@ -56,14 +55,15 @@ export class NetworkEvents {
       rank: number,
       find: () => Promise<{ header: BlockHeader }>,
       names: readonly string[] = [],
+      key: number | string = rank,
     ) => {
-      const time = this.#times.get(rank) ?? (await find()).header.time
-      this.#times.set(rank, time)
+      const time = this.#times.get(key) ?? (await find()).header.time
+      this.#times.set(key, time)
       placed.push({ place: [time, 0, rank], event, names })
       return time >= since
     }
 
-    const removals = removalsAt(this.#decisions.governance.amendments, Number.POSITIVE_INFINITY)
+    const removals = removalsAt(this.#decisions!.governance.amendments, Number.POSITIVE_INFINITY)
     for (const [i, { uuid, reason, from }] of removals.entries()) {
       const [event, names] = [{ type: 'file-removed', subject: uuid, reason } as const, this.#namesOf(uuid)]
       if (from <= header.height && this.#wants(names))
@@ -79,7 +79,29 @@ export class NetworkEvents {
     }
     for (const [i, { event, height }] of [...this.#listOfficeEvents(header.height).entries()].reverse())
       if (!(await place(event, FIRST_OFFICE_RANK + i, () => readHeader(reader, height)))) break
+
+    let isWanted = true
+    for (const [key, { event, height, rank }] of sortBy([...this.#motions], ([, { height }]) => -height)) {
+      if (height > header.height) continue
+      isWanted &&= await place(event, rank, () => readHeader(reader, height), [], key)
+      if (isWanted) continue
+      this.#motions.delete(key)
+      this.#times.delete(key)
+    }
     return placed
+  }
+
+  async #readDecisions(header: BlockHeader, hash: Uint8Array | undefined): Promise<void> {
+    const before = this.#decisions?.governance
+    const minHeight = Math.max(header.height, before?.height ?? 0)
+    const governance = await readGovernance({ ...this.#reader, minHeight })
+    // If a motion is newer than the header, its lapse brings the header's hash back.
+    const isAhead = governance.governance.motions.some(({ height }) => height > header.height)
+    this.#decisions = { hash: isAhead ? undefined : hash, governance }
+
+    if (!this.#wants([])) return
+    for (const one of listMotionEvents(this.#reader.trust, governance, before))
+      this.#motions.set(`${one.height} ${one.rank}`, one)
   }
 
   #listOfficeEvents(upTo: number): readonly { readonly event: UnsentEvent; readonly height: number }[] {

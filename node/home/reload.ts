@@ -8,7 +8,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { Mutex, reasonOf } from '../../core/base/index.ts'
-import type { RootLogger } from '../system/log/logger.ts'
+import { LOG_LEVELS, type RootLogger } from '../system/log/logger.ts'
 import { type PublicHome, readSettings } from './home.ts'
 import { removeHomeNote, saveHomeNote } from './notes.ts'
 import { hashSettings } from './running-settings.ts'
@@ -57,10 +57,12 @@ export async function createSettingsReloader(
     )
     const needRestart = changed.filter((name) => !taken.includes(name))
 
-    if (taken.includes('logLevel')) logger.setLevel(next.logLevel)
     if (taken.includes('peers')) keepPeers?.(next.peers)
-    if (needRestart.length === 0) logger.info('new settings are in use', { taken })
-    else logger.warn('some new settings are in use, the others need a restart', { taken, needRestart })
+    // The more talkative of both levels applies to the line about the outcome.
+    const isQuieter = LOG_LEVELS.indexOf(next.logLevel) < LOG_LEVELS.indexOf(current.logLevel)
+    if (taken.includes('logLevel') && !isQuieter) logger.setLevel(next.logLevel)
+    logOutcome(logger, taken, needRestart)
+    if (taken.includes('logLevel')) logger.setLevel(next.logLevel)
 
     current = { ...current, logLevel: next.logLevel, peers: keepPeers ? next.peers : current.peers }
     await note()
@@ -68,4 +70,11 @@ export async function createSettingsReloader(
 
   const reloads = new Mutex()
   return () => reloads.runExclusive(reload)
+}
+
+function logOutcome(logger: RootLogger, taken: readonly string[], needRestart: readonly string[]): void {
+  if (needRestart.length === 0)
+    logger.info(taken.length > 0 ? 'new settings are in use' : 'the settings have not changed', { taken })
+  else if (taken.length === 0) logger.warn('nothing changes until a restart', { taken, needRestart })
+  else logger.warn('some new settings are in use, the others need a restart', { taken, needRestart })
 }

@@ -1,4 +1,6 @@
 # Each rule of alerts.yml fires for what it is there for, and none of them when all is well: promtool test rules alerts.test.yml
+# The nodes lack `network_id`, as in 0.10. test/interop/prometheus.test.ts repeats each test with that label, in another job,
+# and beside the healthy network of the first test.
 rule_files:
   - alerts.yml
 evaluation_interval: 1m
@@ -7,32 +9,38 @@ tests:
   - name: A healthy network wakes nobody
     interval: 1m
     input_series:
-      - { series: 'up{job="psephos",instance="a"}', values: '1x120' }
-      - { series: 'process_start_time_seconds{job="psephos",instance="a"}', values: '1000x120' }
-      - { series: 'psephos_consensus_head_age_seconds{job="psephos",instance="a"}', values: '0.9x120' }
-      - { series: 'psephos_consensus_head_age_limit_seconds{job="psephos",instance="a"}', values: '9x120' }
-      - { series: 'psephos_consensus_validator_up{job="psephos",instance="a",validator="town"}', values: '1x120' }
-      - { series: 'psephos_consensus_validators{job="psephos",instance="a"}', values: '4x120' }
-      - { series: 'psephos_consensus_quorum{job="psephos",instance="a"}', values: '3x120' }
-      - { series: 'psephos_consensus_missing_validators{job="psephos",instance="a"}', values: '0x120' }
-      - { series: 'psephos_consensus_byzantine_validators{job="psephos",instance="a"}', values: '0x120' }
-      - { series: 'psephos_consensus_validator_missed_blocks_total{job="psephos",instance="a",validator="town"}', values: '0x120' }
-      - { series: 'psephos_consensus_blocks_total{job="psephos",instance="a"}', values: '0+60x120' }
-      - { series: 'psephos_consensus_rounds_total{job="psephos",instance="a"}', values: '0+61x120' }
-      - { series: 'psephos_network_peers{job="psephos",instance="a"}', values: '3x120' }
-      - { series: 'psephos_sync_blocks_behind{job="psephos",instance="a"}', values: '0 1 0 0x118' }
-      - { series: 'psephos_process_clock_offset_seconds{job="psephos",instance="a"}', values: '-0.01x120' }
-      - { series: 'psephos_process_event_loop_lag_seconds{job="psephos",instance="a"}', values: '0.02 1 0.02x118' }
-      - { series: 'psephos_queue_length{job="psephos",instance="a",queue="mailbox"}', values: '3x120' }
-      - { series: 'psephos_queue_limit{job="psephos",instance="a",queue="mailbox"}', values: '4096x120' }
-      - { series: 'psephos_verification_dropped_total{job="psephos",instance="a"}', values: '0x120' }
-      - { series: 'psephos_verification_queue_length{job="psephos",instance="a"}', values: '90x120' }
-      - { series: 'psephos_pool_transactions_total{job="psephos",instance="a",outcome="ballot-invalid"}', values: '0+1x120' }
-      - { series: 'psephos_elections_waiting_for_trustees{job="psephos",instance="a"}', values: '1x20 0x100' }
-      - { series: 'psephos_process_disk_free_bytes{job="psephos",instance="a"}', values: '50e9-1e5x120' }
-      - { series: 'psephos_process_disk_bytes{job="psephos",instance="a"}', values: '99e9x120' }
-      - { series: 'psephos_storage_write_seconds_bucket{job="psephos",instance="a",le="0.05"}', values: '0+60x120' }
-      - { series: 'psephos_storage_write_seconds_bucket{job="psephos",instance="a",le="+Inf"}', values: '0+60x120' }
+      - { series: 'up{job="psephos",instance="a"}', values: '1x180' }
+      - { series: 'process_start_time_seconds{job="psephos",instance="a"}', values: '1000x180' }
+      - { series: 'psephos_consensus_head_age_seconds{job="psephos",instance="a"}', values: '0.9x180' }
+      - { series: 'psephos_consensus_head_age_limit_seconds{job="psephos",instance="a"}', values: '9x180' }
+      - { series: 'psephos_consensus_validator_up{job="psephos",instance="a",validator="town"}', values: '1x180' }
+      - { series: 'psephos_consensus_validators{job="psephos",instance="a"}', values: '4x180' }
+      - { series: 'psephos_consensus_quorum{job="psephos",instance="a"}', values: '3x180' }
+      - { series: 'psephos_consensus_missing_validators{job="psephos",instance="a"}', values: '0x110 1 0x68' }
+      - { series: 'psephos_consensus_byzantine_validators{job="psephos",instance="a"}', values: '0x180' }
+      - { series: 'psephos_consensus_validator_missed_blocks_total{job="psephos",instance="a",validator="town"}', values: '0x180' }
+      - { series: 'psephos_consensus_blocks_total{job="psephos",instance="a"}', values: '0+600x180' }
+      - { series: 'psephos_consensus_rounds_total{job="psephos",instance="a"}', values: '0+610x180' }
+      - { series: 'psephos_network_peers{job="psephos",instance="a"}', values: '3x180' }
+      - { series: 'psephos_sync_blocks_behind{job="psephos",instance="a"}', values: '0 1 0 0x178' }
+      - { series: 'psephos_process_clock_offset_seconds{job="psephos",instance="a"}', values: '-0.01x180' }
+      - { series: 'psephos_process_event_loop_lag_seconds{job="psephos",instance="a"}', values: '0.02 1 0.02x178' }
+      - { series: 'psephos_queue_length{job="psephos",instance="a",queue="mailbox"}', values: '3x180' }
+      - { series: 'psephos_queue_limit{job="psephos",instance="a",queue="mailbox"}', values: '4096x180' }
+      - { series: 'psephos_verification_dropped_total{job="psephos",instance="a"}', values: '0x180' }
+      - { series: 'psephos_verification_queue_length{job="psephos",instance="a"}', values: '90x180' }
+      - { series: 'psephos_pool_transactions_total{job="psephos",instance="a",outcome="ballot-invalid"}', values: '0+1x180' }
+      - { series: 'psephos_elections_waiting_for_trustees{job="psephos",instance="a"}', values: '1x20 0x160' }
+      - { series: 'psephos_process_disk_free_bytes{job="psephos",instance="a"}', values: '50e9-1e5x180' }
+      - { series: 'psephos_process_disk_bytes{job="psephos",instance="a"}', values: '99e9x180' }
+      - { series: 'psephos_storage_write_seconds_bucket{job="psephos",instance="a",le="0.05"}', values: '0+60x180' }
+      - { series: 'psephos_storage_write_seconds_bucket{job="psephos",instance="a",le="+Inf"}', values: '0+60x180' }
+      - { series: 'psephos_consensus_height{job="psephos",instance="a"}', values: '0+600x180' }
+      - { series: 'psephos_elections{job="psephos",instance="a",phase="open"}', values: '1x180' }
+      - { series: 'psephos_failure_tolerance{job="psephos",instance="a",bound="at-most"}', values: '1x180' }
+      - { series: 'psephos_health_situation{job="psephos",instance="a",code="low-tolerance"}', values: '0x180' }
+      - { series: 'psephos_ballot_wait_seconds_count{job="psephos",instance="a",origin="client"}', values: '0+9000x180' }
+      - { series: 'psephos_ballot_wait_seconds_bucket{job="psephos",instance="a",origin="client",le="2"}', values: '0+8990x180' }
     promql_expr_test:
       - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 30m, exp_samples: [] }
       - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 2h, exp_samples: [] }
@@ -197,6 +205,7 @@ tests:
     interval: 1m
     input_series:
       - { series: 'up{job="psephos",instance="a"}', values: '0x60' }
+      - { series: 'psephos_consensus_height{job="psephos",instance="a"}', values: '7' }
       - { series: 'psephos_consensus_validators{job="psephos",instance="a"}', values: '4x60' }
       - { series: 'psephos_network_peers{job="psephos",instance="a"}', values: '0x60' }
       - { series: 'psephos_sync_blocks_behind{job="psephos",instance="a"}', values: '500x60' }
@@ -241,3 +250,21 @@ tests:
           - { labels: '{alertname="PsephosDiskFull"}', value: 1 }
           - { labels: '{alertname="PsephosSlowDisk"}', value: 1 }
           - { labels: '{alertname="PsephosPagesBusy"}', value: 1 }
+
+  - name: Slow ballots count by their share (a, and b with the buckets of Prometheus 3), but not if they are few (c) or came by gossip (d)
+    interval: 1m
+    input_series:
+      - { series: 'psephos_ballot_wait_seconds_count{job="a",instance="a",origin="client"}', values: '0+100x30' }
+      - { series: 'psephos_ballot_wait_seconds_bucket{job="a",instance="a",origin="client",le="2"}', values: '0+90x30' }
+      - { series: 'psephos_ballot_wait_seconds_count{job="b",instance="b",origin="client"}', values: '0+100x30' }
+      - { series: 'psephos_ballot_wait_seconds_bucket{job="b",instance="b",origin="client",le="2.0"}', values: '0+90x30' }
+      - { series: 'psephos_ballot_wait_seconds_count{job="c",instance="c",origin="client"}', values: '0x14 3x15' }
+      - { series: 'psephos_ballot_wait_seconds_bucket{job="c",instance="c",origin="client",le="2"}', values: '0x30' }
+      - { series: 'psephos_ballot_wait_seconds_count{job="d",instance="d",origin="gossip"}', values: '0+100x30' }
+      - { series: 'psephos_ballot_wait_seconds_bucket{job="d",instance="d",origin="gossip",le="2"}', values: '0x30' }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS)
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="PsephosSlowBallots",job="a"}', value: 1 }
+          - { labels: '{alertname="PsephosSlowBallots",job="b"}', value: 1 }

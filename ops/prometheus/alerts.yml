@@ -1,5 +1,6 @@
 # What should wake somebody, or wait for the morning (severity: critical or warning). Each description says what to do.
-# Several nodes of one institution may be scraped: what is said of the network then takes them together.
+# Each node sets the label `network_id`. An alert about a network takes all its nodes in one job together.
+# Nodes of 0.10 lack that label, and are judged apart. If they are of several networks, give their targets the label `network`.
 # Check it with: promtool check rules alerts.yml && promtool test rules alerts.test.yml
 groups:
   - name: network
@@ -21,7 +22,7 @@ groups:
 
       - alert: PsephosNetworkHalted
         expr: >-
-          min by (job) (psephos_consensus_head_age_seconds - psephos_consensus_head_age_limit_seconds
+          min by (job, network, network_id) (psephos_consensus_head_age_seconds - psephos_consensus_head_age_limit_seconds
           unless on (job, instance) ALERTS{alertname="PsephosNoPeers"}) > 0
         for: 30s
         labels: { severity: critical }
@@ -33,7 +34,7 @@ groups:
 
       - alert: PsephosValidatorDown
         expr: >-
-          max by (job, validator) (psephos_consensus_validator_up
+          max by (job, network, network_id, validator) (psephos_consensus_validator_up
           unless on (job, instance) ALERTS{alertname="PsephosNoPeers"}) == 0
         for: 1m
         labels: { severity: warning }
@@ -45,9 +46,9 @@ groups:
 
       - alert: PsephosNoSpareValidator
         expr: >-
-          min by (job) (psephos_failure_tolerance{bound="at-most"}
+          min by (job, network, network_id) (psephos_failure_tolerance{bound="at-most"}
           and on (job, instance) psephos_health_situation{code="low-tolerance"} == 1) <= 0
-          and max by (job) (psephos_elections{phase=~"open|sorting|decrypting"}) > 0
+          and max by (job, network, network_id) (psephos_elections{phase=~"open|sorting|decrypting"}) > 0
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -57,7 +58,7 @@ groups:
             no node unless `psephos status --can-stop` allows it.
 
       - alert: PsephosLowTolerance
-        expr: max by (job) (psephos_health_situation{code="low-tolerance"}) == 1
+        expr: max by (job, network, network_id) (psephos_health_situation{code="low-tolerance"}) == 1
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -68,9 +69,9 @@ groups:
 
       - alert: PsephosValidatorMissesBlocks
         expr: >-
-          max by (job, validator) (increase(psephos_consensus_validator_missed_blocks_total[1h]))
-          > on (job) group_left 0.05 * max by (job) (increase(psephos_consensus_blocks_total[1h]))
-          and max by (job, validator) (increase(psephos_consensus_validator_missed_blocks_total[1h])) > 1.5
+          max by (job, network, network_id, validator) (increase(psephos_consensus_validator_missed_blocks_total[1h]))
+          > on (job, network, network_id) group_left 0.05 * max by (job, network, network_id) (increase(psephos_consensus_blocks_total[1h]))
+          and max by (job, network, network_id, validator) (increase(psephos_consensus_validator_missed_blocks_total[1h])) > 1.5
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -81,8 +82,8 @@ groups:
       # The round of an absent proposer is skipped at once, and PsephosValidatorDown names that validator.
       - alert: PsephosManyRounds
         expr: >-
-          max by (job) (increase(psephos_consensus_rounds_total[15m]) / (increase(psephos_consensus_blocks_total[15m]) > 5)) > 1.3
-          unless max by (job) (max_over_time(psephos_consensus_missing_validators[15m])) > 0
+          max by (job, network, network_id) (increase(psephos_consensus_rounds_total[15m]) / (increase(psephos_consensus_blocks_total[15m]) > 5)) > 1.3
+          unless max by (job, network, network_id) (max_over_time(psephos_consensus_missing_validators[15m])) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -92,7 +93,7 @@ groups:
             the links between them.
 
       - alert: PsephosContradiction
-        expr: max by (job) (psephos_consensus_byzantine_validators) > 0
+        expr: max by (job, network, network_id) (psephos_consensus_byzantine_validators) > 0
         labels: { severity: critical }
         annotations:
           summary: A validator signed two statements that contradict each other; the proof is on the chain.
@@ -125,8 +126,12 @@ groups:
 
   - name: node
     rules:
+      # `up` has no label of the node. So a target counts as a node if it has answered as one, or has this alert already.
+      # In the job `psephos`, it also counts if it has never answered.
       - alert: PsephosNodeDown
-        expr: up{job="psephos"} == 0
+        expr: >-
+          up == 0 and on (job, instance) (last_over_time(psephos_consensus_height[1d])
+          or last_over_time(ALERTS{alertname="PsephosNodeDown"}[1d]) or up{job="psephos"})
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -164,7 +169,7 @@ groups:
             It has too little of a processor. Find out what else runs on the machine, and lower `verifierThreads` in node.yaml so that one core stays free.
 
       - alert: PsephosNodeRestarts
-        expr: changes(process_start_time_seconds{job="psephos"}[1h]) > 2
+        expr: changes(process_start_time_seconds[1h]) > 2 and on (job, instance) last_over_time(psephos_consensus_height[1h])
         labels: { severity: warning }
         annotations:
           summary: The node at {{ $labels.instance }} was restarted {{ $value }} times within an hour.
@@ -193,7 +198,7 @@ groups:
             Voters' programs are told to come again and try other nodes, so that no ballot is lost. Give the node more cores, or raise `verifierThreads` where cores are idle.
 
       - alert: PsephosBallotBacklog
-        expr: max by (job) (psephos_health_situation{code="backlog"}) == 1
+        expr: max by (job, network, network_id) (psephos_health_situation{code="backlog"}) == 1
         for: 2m
         labels: { severity: warning }
         annotations:
@@ -202,8 +207,22 @@ groups:
             Ask all operators whether `psephos status` reports a slow disk or too little CPU time. Start any validator that is down, because each block then needs
             all the others, including the slowest.
 
+      # Prometheus 3 stores the bucket as 2.0. A few slow ballots are no reason for an alert.
+      - alert: PsephosSlowBallots
+        expr: >-
+          (sum by (job, network, network_id) (increase(psephos_ballot_wait_seconds_count{origin="client"}[10m])
+          - ignoring (le) increase(psephos_ballot_wait_seconds_bucket{origin="client",le=~"2|2.0"}[10m])) > 5)
+          / sum by (job, network, network_id) (increase(psephos_ballot_wait_seconds_count{origin="client"}[10m])) > 0.05
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: More than one ballot in twenty waits over two seconds for its receipt.
+          description: >-
+            Run `psephos status --home DIR`: it names the stage at which ballots wait, and the validator if one is the cause. The dashboard "psephos: ballots"
+            shows since when.
+
       - alert: PsephosInvalidBallots
-        expr: sum by (job, instance) (rate(psephos_pool_transactions_total{outcome=~"ballot-invalid|bad-signature|malformed"}[5m])) > 1
+        expr: sum without (outcome) (rate(psephos_pool_transactions_total{outcome=~"ballot-invalid|bad-signature|malformed"}[5m])) > 1
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -213,7 +232,7 @@ groups:
             attacks, then the node sorts out by itself who sends them.
 
       - alert: PsephosTrusteesMissing
-        expr: max by (job) (psephos_elections_waiting_for_trustees) > 0
+        expr: max by (job, network, network_id) (psephos_elections_waiting_for_trustees) > 0
         for: 1h
         labels: { severity: warning }
         annotations:
@@ -256,7 +275,7 @@ groups:
   - name: pages
     rules:
       - alert: PsephosPagesBusy
-        expr: sum by (job, instance) (rate(psephos_pages_requests_total{outcome="busy"}[5m])) > 1
+        expr: sum without (kind, outcome) (rate(psephos_pages_requests_total{outcome="busy"}[5m])) > 1
         for: 10m
         labels: { severity: warning }
         annotations:

@@ -14,7 +14,8 @@ rule_files:
 #         - targets: ['localhost:9093']
 
 scrape_configs:
-  # The alerts and dashboards look for this name of the job.
+  # Any name works, and a job may have nodes of several networks. Only under this name does a node
+  # that has never answered raise PsephosNodeDown.
   - job_name: psephos
     # httpListen of each node.yaml. Where it is not on loopback, the node wants the token of httpTokenFile:
     # authorization:

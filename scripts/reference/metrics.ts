@@ -49,7 +49,8 @@ export async function metricsPage(): Promise<string> {
     'Metrics and alerts',
     paragraph(`A node serves its metrics for Prometheus at \`/metrics\` if it has the [setting](settings.md)
       \`httpListen\`, and an enrolment server if it has \`metrics\`. They reveal nothing about single
-      voters or connections.`),
+      voters or connections. Each series of a node has the label \`network_id\`, with the first 16 digits of
+      its network's id.`),
     '## A node',
     ownTable(await nodeRegistry()),
     "## A node's libraries",

@@ -18,6 +18,7 @@ export const OPERATIONS: Readonly<Record<string, readonly [id: string, summary: 
   '/api/head.json': ['getHead', 'Read the newest header'],
   '/api/blocks/{height}.json': ['getBlock', 'Read a block'],
   '/api/validators/{height}.json': ['getValidators', 'List the validators of a height'],
+  '/api/motions.json': ['listMotions', 'List the open motions'],
   '/livez': ['getLiveness', 'Check that the process works'],
   '/readyz': ['getReadiness', 'Check that the node is ready'],
   '/status': ['getStatus', "Read the node's status"],

@@ -78,7 +78,9 @@ describe('an intruder in the web server', () => {
   const fetchStatus = (): Promise<Status> => psephosJson(['status', '--home', home])
   const fetchMetric = async (): Promise<string | undefined> => {
     const listen = /^httpListen: *"?([\d.:]+)/m.exec(readFileSync(join(home, 'node.yaml'), 'utf8'))![1]
-    return /^psephos_pages_confined (\d)/m.exec(await (await fetch(`http://${listen}/metrics`)).text())?.[1]
+    return /^psephos_pages_confined\S* (\d)/m.exec(
+      await (await fetch(`http://${listen}/metrics`)).text(),
+    )?.[1]
   }
 
   it('reaches neither keys, passphrase, database nor the node, also with the Landlock of older kernels', () =>

@@ -61,7 +61,7 @@ describe('keys at rest', () => {
       await until('the node finalises', height)
       const { httpListen } = (await loadHomeWithKeys(home, async () => PASSPHRASE)).settings
       const metrics = await (await fetch(`http://${httpListen}/metrics`)).text()
-      assert.match(metrics, /^psephos_consensus_height [1-9]/m)
+      assert.match(metrics, /^psephos_consensus_height\{\S+ [1-9]/m)
       for (const secret of await secrets()) assert.ok(!metrics.includes(secret), 'T38')
     } finally {
       assert.equal(await node.stop(), 0)

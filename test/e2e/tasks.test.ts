@@ -86,7 +86,7 @@ describe('the release of a node', () => {
         await untilHeard('7.1.0')
         assert.match(log, /"release":"7\.0\.0".*"msg":"started"|"msg":"started".*"release":"7\.0\.0"/)
         const metrics = await (await fetch(`${http[0]}/metrics`)).text()
-        assert.match(metrics, /^psephos_release_info\{release="7\.0\.0"\} 1$/m)
+        assert.match(metrics, /^psephos_release_info\{release="7\.0\.0",\S+ 1$/m)
 
         // The restart is too quick for a status request to fail.
         await daemons[1]!.stop()

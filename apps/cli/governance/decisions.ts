@@ -9,6 +9,7 @@ import {
   certifiedGenesis,
   heightText,
   isVacancy,
+  lastHeightOfMotion,
 } from '../../../client/index.ts'
 import {
   durationText,
@@ -30,11 +31,9 @@ import {
   amendedAt,
   type Conviction,
   canTakeEffectEarly,
-  changesValidators,
   findOvertakenAmendments,
   holdersOf,
   isSame,
-  lastChance,
   type Measure,
   newestOf,
   noticeBlocks,
@@ -136,23 +135,18 @@ function decidedView({ measure, decided, isAccepted }: Amendment, state: Governa
 
 function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceState) {
   const { read, genesis, convictions } = state
-  const { keys, amendments, height } = read
+  const { keys } = read
   const isConvicted = (key: Uint8Array): boolean =>
     convictions.some(({ validator }) => equalBytes(validator, key))
   const named = (hasApproved: boolean): readonly string[] =>
     keys.flatMap((key, i) =>
       approvals.includes(i) === hasApproved && !isConvicted(key) ? nameOf(genesis, 'validator', key) : [],
     )
-  // A change of the validator set ends all open motions.
-  const next = amendments.find(
-    (amendment) => changesValidators(amendment.measure) && amendment.measure.from > height + 1,
-  )
-  const endOfSet = next === undefined ? Number.POSITIVE_INFINITY : next.measure.from - 1
 
   return {
     id: toHex(id),
     ...measureView(measure, state),
-    until: Math.min(lastChance(genesis.next, measure), endOfSet),
+    until: lastHeightOfMotion(measure, genesis.next, read),
     approved: named(true),
     missing: named(false),
   }

@@ -302,11 +302,12 @@ async function withLight(
     readonly client: Client
   }) => Promise<void>,
 ): Promise<void> {
-  const { trust, peers } = await loadNetwork(options, context)
+  const { trust, peers, canDial } = await loadNetwork(options, context)
   const trustingPeriodMs = options.trustingPeriod && options.trustingPeriod * DAY_MS
   await withStore(trust, options.store, context, (store) =>
     withClient(trust, peers, context, ({ client }) => use({ trust, store, client }), {
       store,
+      canDial,
       wallClock: () => Date.now(),
       ...present({ trustingPeriodMs }),
     }),

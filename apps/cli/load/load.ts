@@ -5,7 +5,12 @@ import { equalBytes, sumOf, toHex } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
 import { type Clock, systemClock, tryEnableNativeHasher } from '../../../node/system/index.ts'
 import { localTime, OfficeError, ofFile, pairs, readInput, table } from '../../office/base/index.ts'
-import { type ConnectionOptions, withClient } from '../../office/network/index.ts'
+import {
+  type ConnectionOptions,
+  genesisPeers,
+  type NetworkConnection,
+  withClient,
+} from '../../office/network/index.ts'
 import { loadLibp2pNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
@@ -33,13 +38,15 @@ export async function runLoadRun(
   const signal = context.signal()
   await spareProcessors()
   const { ballots, ...purpose } = await loadBallots(uuid, options)
-  const { trust, peers } = await loadLibp2pNetwork(options, context)
+  const { trust, peers, canDial } = await loadLibp2pNetwork(options, context)
 
-  const outcome = await withClient(trust, peers, context, async ({ client, transport }) => {
+  const cast = async ({ client, transport }: NetworkConnection): Promise<LoadOutcome> => {
     const { record, height } = await client.election(uuid)
-    const { blockIntervalMs } = (await client.genesis()).next.parameters
+    const { next } = await client.genesis()
+    const { blockIntervalMs } = next.parameters
     requirePurpose(purpose, record, trust.networkId, options)
-    const takers = await reachTargets(transport, peers, context)
+    const published = canDial ? genesisPeers(next).filter(canDial) : []
+    const takers = await reachTargets(transport, [...peers, ...published], context)
     context.show(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
     return runLoad(
       { ...options, ballots },
@@ -47,7 +54,8 @@ export async function runLoadRun(
       { clock: steadyClock, signal },
       (book, due) => context.progress(`load: ${due} due, ${book.settled()} final or refused`),
     )
-  })
+  }
+  const outcome = await withClient(trust, peers, context, cast, { canDial })
 
   if (signal.aborted)
     throw new OfficeError('interrupted', 'stopped on request; accepted ballots still become final')

@@ -194,13 +194,17 @@ export async function reachTargets(
   context: Pick<CommandContext, 'warn'>,
 ): Promise<readonly SubmitTarget[]> {
   const names = new Set<string>()
+  const failures = new Map<string, string>()
   await mapAsync(unique(addresses), async (address) => {
     try {
       names.add(await transport.dial(address))
     } catch (error) {
-      context.warn(`${address} gets no ballots: ${reasonOf(error)}`)
+      failures.set(address, reasonOf(error))
     }
   })
+  // A peer needs only one address that works.
+  for (const [address, reason] of failures)
+    if (!names.has(address.split('/p2p/').at(-1)!)) context.warn(`${address} gets no ballots: ${reason}`)
   if (names.size === 0)
     throw new OfficeError(
       'no-peer',

@@ -2,7 +2,6 @@
 
 import * as z from 'zod'
 import { ignoreError, present, without } from '../../../core/base/index.ts'
-import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { loadKey } from '../../../node/keys/index.ts'
 import { hasStableCode } from '../../../node/system/index.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
@@ -16,7 +15,7 @@ import type { Remedy } from '../base/diagnostics/refusal.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../base/error.ts'
 import { FINALITY_TIMEOUT_S } from '../base/limits.ts'
-import { knownPeers, openClient, readTrust } from '../network/connection.ts'
+import { choosePeers, openClient, readTrust } from '../network/connection.ts'
 import { openSession, type SigningOffice, type SigningSession } from '../network/session.ts'
 import { pollUntil } from '../network/transactions.ts'
 import type * as api from './api.ts'
@@ -77,10 +76,8 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
     warn: (line: string) => (onWarning ?? process.emitWarning)(line),
     signal: () => closing.signal,
   }
-  const more = peers ? {} : { canDial: (address: string) => !isWebSocket(address) }
-  const connection = await openClient(trust, peers ?? knownPeers(trust), reporter, more).catch(
-    rethrowAsOfficeError,
-  )
+  const { peers: addresses, ...following } = choosePeers(trust, peers)
+  const connection = await openClient(trust, addresses, reporter, following).catch(rethrowAsOfficeError)
 
   const requireUnstopped = (cause?: unknown): void => {
     if (signal?.aborted)

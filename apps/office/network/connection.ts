@@ -14,7 +14,7 @@ import {
   wrapReader,
 } from '../../../client/index.ts'
 import { interleaveValidatorAddresses, type Transport } from '../../../network/index.ts'
-import { omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
+import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
 import {
   accessNamedPath,
   loadCheckpoint,
@@ -157,4 +157,17 @@ function listAllAddresses(validators: AddressedValidators): readonly string[] {
 /** Lists the libp2p and web addresses of the validators of the checkpoint, or else of the founders. */
 export function knownPeers(trust: TrustRoot): readonly string[] {
   return listAllAddresses(checkpointOrGenesisValidators(trust))
+}
+
+/**
+ * Chooses the peers of a connection. If the user has named peers, the client asks only those. Otherwise it begins
+ * with `first` and the known validators, and `canDial` lets it follow validators that have moved or joined.
+ */
+export function choosePeers(
+  trust: TrustRoot,
+  named: readonly string[] | undefined,
+  first: readonly string[] = [],
+): { readonly peers: readonly string[]; readonly canDial?: (address: string) => boolean } {
+  if (named !== undefined) return { peers: named }
+  return { peers: [...first, ...knownPeers(trust)], canDial: (address) => !isWebSocket(address) }
 }

@@ -7,6 +7,7 @@
 import { prometheusMetrics } from '@libp2p/prometheus-metrics'
 import { collectDefaultMetrics, Registry } from 'prom-client'
 import { MAX_HEIGHT } from '../../../consensus/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { listElectionBriefs } from '../../../core/ledger/index.ts'
 import type { Libp2pOptions, Transport } from '../../../network/index.ts'
 import type { ChainDatabase } from '../../../storage/index.ts'
@@ -26,6 +27,9 @@ import { type RunningHistory, startMetricsHistory } from './history.ts'
 import { Instruments } from './instruments.ts'
 import type { MonitoredNode } from './monitored-node.ts'
 import { createGaugeUpdater, createMissedBlockCounter } from './readings.ts'
+
+/** The number of digits of the network's id in the label `network_id`. An event's cursor begins with the same. */
+const NETWORK_LABEL_DIGITS = 16
 
 interface CountedPorts {
   readonly database: ChainDatabase
@@ -77,6 +81,10 @@ export function createMetrics(): Metrics {
     }),
     startHistory: (node, clock) => startMetricsHistory({ node, registry, hostRegistry, clock }),
     createEndpoint: (node, { keyHolder }, loadHome) => {
+      // The name `network` would clash with a label that operators give their targets.
+      const labels = { network_id: toHex(node.chain.state().networkId).slice(0, NETWORK_LABEL_DIGITS) }
+      for (const labelled of [registry, hostRegistry]) labelled.setDefaultLabels(labels)
+
       const updateGauges = createGaugeUpdater(instruments)
       const countMissed = createMissedBlockCounter(instruments)
       registerBlockMetrics(node.chain, instruments)

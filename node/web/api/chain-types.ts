@@ -1,5 +1,5 @@
 /** The responses of the HTTP API about blocks, validators and ballots. `types.ts` has their addresses. */
-import type { FinalTransaction } from '../../../client/api.ts'
+import type { FinalTransaction, MeasureSummary } from '../../../client/api.ts'
 import type { Standing } from '../../../client/index.ts'
 import type { ElectionStatus, TransactionKind } from '../../../core/ledger/index.ts'
 
@@ -13,7 +13,7 @@ export interface HeaderCertificate {
 
 /** Proves a response, so that you need not trust the server. */
 export interface ApiCertificate extends HeaderCertificate {
-  /** The proof that the election or the ballot is in the state of that block, in Base64. */
+  /** The proof that the election, the ballot or the motions are in the state of that block, in Base64. */
   readonly proof: string
 }
 
@@ -67,6 +67,32 @@ export interface ListedValidator {
   readonly publicKey: string
   /** Its name in the genesis file, or in the motion that admitted it. The header does not prove the name. */
   readonly name?: string
+}
+
+export interface MotionList {
+  /** The number of approvals that decide a motion. */
+  readonly quorum: number
+  /** The open motions, oldest first. */
+  readonly motions: readonly ListedMotion[]
+  /** The height of the block at which the node read this. */
+  readonly height: number
+  /** The time of that block. */
+  readonly time: string
+  /** The proof of the motions. */
+  readonly certificate: ApiCertificate
+}
+
+export interface ListedMotion {
+  /** The id that `psephos governance approve` takes. */
+  readonly id: string
+  /** What it would change. */
+  readonly measure: MeasureSummary
+  /** The height at which that would take effect, at the latest. */
+  readonly from: number
+  /** The last height at which it can be decided. It lapses sooner if another motion is decided. */
+  readonly until: number
+  /** The validators that have approved it. The first one has proposed it. */
+  readonly approved: readonly ListedValidator[]
 }
 
 export interface BallotDetails

@@ -10,8 +10,10 @@ import {
   decodeSignedHead,
   describeTransaction,
   encodeSignedHead,
+  lastHeightOfMotion,
   type SignedHead,
   type Standing,
+  summariseMeasure,
   type VerifiedBlock,
 } from '../../../client/index.ts'
 import { assert, isoTime, present, quorum, toBase64, toHex, unwrap } from '../../../core/base/index.ts'
@@ -28,6 +30,7 @@ import type {
   HeaderCertificate,
   HeaderDetails,
   ListedValidator,
+  MotionList,
   ValidatorList,
 } from './chain-types.ts'
 
@@ -58,6 +61,24 @@ export async function fetchValidatorList(read: ApiReader, heightText: string): P
   }
   if (!changesValidatorSet(block)) return list
   return { ...list, nextValidators: nameValidators(block.nextValidators, height + 1) }
+}
+
+export async function fetchMotionList(read: ApiReader): Promise<MotionList> {
+  const { value, answerTo } = await read((client) => asResult(client.governance()))
+  const { value: offices } = await read((client) => asResult(client.genesis()))
+  const { keys, governance, height, time } = value
+
+  const motions = governance.motions.map(({ id, measure, approvals, height: proposedAt }) => ({
+    id: toHex(id),
+    measure: summariseMeasure(measure, offices, proposedAt),
+    from: measure.from,
+    until: lastHeightOfMotion(measure, offices.next, value),
+    approved: approvals.map((index) =>
+      present({ publicKey: toHex(keys[index]!), name: offices.nameOf('validator', keys[index]!) }),
+    ),
+  }))
+  const certificate = buildCertifiedProofJson(firstChunkOf(answerTo('governance')))
+  return { quorum: quorum(keys.length), motions, height, time: isoTime(time), certificate }
 }
 
 /** Says whether the ballot that an address names is on the board, and whether it counts. */

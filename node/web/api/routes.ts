@@ -22,7 +22,13 @@ import { DATA_HEADERS } from '../headers.ts'
 import { API_QUEUES, API_SECONDS, MAX_API_BYTES, RETRY_AFTER_S } from '../limits.ts'
 import { ResponseCache } from '../response-cache.ts'
 import type { ReadyFile } from '../static.ts'
-import { fetchBallotDetails, fetchBlockDetails, fetchNewestHeader, fetchValidatorList } from './chain.ts'
+import {
+  fetchBallotDetails,
+  fetchBlockDetails,
+  fetchMotionList,
+  fetchNewestHeader,
+  fetchValidatorList,
+} from './chain.ts'
 import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
 import type { ApiErrorCode, ApiFailure, ApiResponses, ArchiveDownload, CsvRows } from './types.ts'
 import {
@@ -85,6 +91,7 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiRespon
   'head.json': fetchNewestHeader,
   'blocks/{height}.json': fetchBlockDetails,
   'validators/{height}.json': fetchValidatorList,
+  'motions.json': fetchMotionList,
 }
 
 function fetchElection(read: ApiReader, uuid: string): Promise<ProvenValue<CertifiedElection>> {

@@ -23,6 +23,7 @@ import type {
   BlockDetails,
   HeaderCertificate,
   HeaderDetails,
+  MotionList,
   ValidatorList,
 } from './chain-types.ts'
 
@@ -81,6 +82,8 @@ export interface ApiResponses {
   readonly 'blocks/{height}.json': BlockDetails
   /** The validators of a height, with the header that names them. */
   readonly 'validators/{height}.json': ValidatorList
+  /** The changes to the network that wait for the validators' approvals. */
+  readonly 'motions.json': MotionList
 }
 
 export type ApiErrorCode =

@@ -161,7 +161,7 @@ describe('clients and nodes', () => {
     assert.deepEqual(accepted(compareArchives(halfWay, archive)), [])
     await network.stopAll()
 
-    assert.ok(readings.at(-1)?.includes('psephos_elections_ballots 3\n'))
+    assert.match(readings.at(-1) ?? '', /^psephos_elections_ballots\{\S+ 3$/m)
     assert.ok(!readings.join('').includes(uuid), 'T36 no election by name in the metrics')
     const log = [...lines, ...readings].join('')
     assert.ok(log.includes('finalised'))

@@ -17,6 +17,11 @@ import {
   viewOf,
 } from './certified-peers.ts'
 
+/** Leaves out the events that a late listener may miss, because the state forgets them. */
+export function withoutMotions(events: readonly NetworkEvent[]): NetworkEvent[] {
+  return events.filter(({ type }) => !['proposed', 'decided', 'lapsed', 'moved'].includes(type))
+}
+
 export class RecordedChain {
   readonly chain: TestChain
   /** The height that the peers show. By default, they show the newest. */
@@ -85,7 +90,7 @@ export class RecordedChain {
 
   /**
    * Listens from the first block to the last, with `step` blocks between two reads. Before each event, `isCut` may
-   * end the listener, and a new one goes on from the cursor. Checks each turnout, and returns the other events.
+   * end the listener, and a new one goes on from the cursor. Checks each turnout, and returns the other events without motions.
    */
   async replay(
     step: () => number,
@@ -100,7 +105,7 @@ export class RecordedChain {
       const state = this.#states[this.shown]!
       for (let events = await read(); events.length > 0;) {
         const event = events.shift()!
-        if (event.type !== 'turnout') heard.push(event)
+        if (event.type !== 'turnout') heard.push(...withoutMotions([event]))
         else
           assert.equal(event.voted, ledger.electionRecord(state, event.subject)!.voted, 'a turnout is false')
         after = event.cursor

@@ -38,7 +38,9 @@ export function expressionsIn(text: string): readonly string[] {
   }
   return panels
     .flatMap(({ targets }) => targets.map(({ expr }) => expr))
-    .map((expression) => expression.replaceAll('$__rate_interval', '1m').replaceAll('$instance', '.*'))
+    .map((expression) =>
+      expression.replaceAll('$__rate_interval', '1m').replaceAll(/\$(?:job|instance|network)/g, '.*'),
+    )
 }
 
 /** Returns the metrics that an expression names. Ignores strings and names of labels. */

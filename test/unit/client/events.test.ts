@@ -11,7 +11,7 @@ import {
   type RecordRangeProof,
 } from '../../../core/ledger/index.ts'
 import { flipped, type PeerLies } from '../../support/client/certified-peers.ts'
-import { RecordedChain } from '../../support/client/listeners.ts'
+import { RecordedChain, withoutMotions } from '../../support/client/listeners.ts'
 import { agreed, atSecond, frozenPoll, frozenWith, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import * as ends from '../../support/ledger/endings.ts'
@@ -74,7 +74,7 @@ describe('the events of a network', () => {
     const heard = await hearAll(recorded)
 
     assert.equal(typesOf(heard), 'drafted opened left joined closed changed opened closed counted declared')
-    assert.deepEqual(await (await recorded.listen())(), heard)
+    assert.deepEqual(withoutMotions(await (await recorded.listen())()), heard)
     const { acts, blocks } = await readRecords(await recorded.connect({}), uuid)
     const timeOf = (kind: string) =>
       blocks.find(({ height }) => height === acts.find((act) => act.kind === kind)?.height)?.time
@@ -139,7 +139,7 @@ describe('the events of a network', () => {
       () => true,
     )
     assert.equal(typesOf(heard), 'drafted opened upgraded upgraded closed counted')
-    assert.deepEqual(await (await recorded.listen())(), heard)
+    assert.deepEqual(withoutMotions(await (await recorded.listen())()), heard)
     const upgrades = chain.blocks.filter(
       ({ header }, i) => header.version !== chain.blocks[i - 1]?.header.version,
     )
@@ -193,7 +193,7 @@ describe('the events of a network', () => {
         heard.flatMap((event) => (event.type === 'counted' ? event.voted : [])),
         [0, 2],
       )
-      assert.deepEqual(await (await recorded.listen())(), heard)
+      assert.deepEqual(withoutMotions(await (await recorded.listen())()), heard)
     })
 
   it('go on after sealed paper ballots are opened, although the count does not begin again', async () => {

@@ -28,8 +28,9 @@ describe('dashboards and alerts', () => {
     for (const { alert, expr } of allAlerts()) assert.deepEqual(unknownIn(expr), [], alert)
   })
 
-  it('show only the nodes that the reader chooses', () => {
-    const unfiltered = /\b(?:psephos|process|nodejs|libp2p)_\w+\b(?!\{job="psephos",instance=~"\.\*")/
+  it('show only the network and the nodes that the reader chooses', () => {
+    const unfiltered =
+      /\b(?:up|(?:psephos|process|nodejs|libp2p)_\w+)\b(?!\{job=~"\.\*",instance=~"\.\*",network_id=~"\.\*\|")/
     assert.match('rate(psephos_pool_size[1m])', unfiltered)
     for (const [name, text] of DASHBOARD_FILES)
       for (const expression of expressionsIn(text)) assert.doesNotMatch(expression, unfiltered, name)

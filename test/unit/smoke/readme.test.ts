@@ -146,7 +146,7 @@ async function watch({ first, second, next, screens }: Reader): Promise<void> {
   await second.interrupt()
   for (const url of addresses(first, 'dashboard')) {
     await served(url, /<title>Dashboard/)
-    await served(`${url}metrics`, /^psephos_elections_ballots 3$/m)
+    await served(`${url}metrics`, /^psephos_elections_ballots\{\S+ 3$/m)
   }
   for (const url of addresses(first, 'pages')) await served(url, /<title>Vote/)
 }

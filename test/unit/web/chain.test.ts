@@ -4,9 +4,16 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { gunzipSync } from 'node:zlib'
-import { genesisFile } from '../../../core/ledger/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import {
+  decodeGovernanceProof,
+  genesisFile,
+  transactionId,
+  verifyGovernance,
+} from '../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError } from '../../../network/index.ts'
 import { openApiReader } from '../../../node/web/api/chain-reader.ts'
+import type { MotionList } from '../../../node/web/api/chain-types.ts'
 import { sendGzippedElectionArchive } from '../../../node/web/api/download.ts'
 import { type Api, type ApiResponse, createPublicApiHandler } from '../../../node/web/api/routes.ts'
 import { API_QUEUES } from '../../../node/web/limits.ts'
@@ -15,7 +22,15 @@ import { WebRpc } from '../../../node/web/rpc.ts'
 import { refuseApiWhileBehind } from '../../../node/web-host/catching-up.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
-import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
+import {
+  aChain,
+  aDraft,
+  aGenesis,
+  extend,
+  keyOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
 import { aBridge } from '../../support/node/bridge.ts'
 
@@ -58,6 +73,37 @@ describe('api/ of a node that is behind', () => {
     assert.deepEqual(new Set(await outcomes()), new Set(['unavailable']))
     isBehind = false
     assert.deepEqual(await outcomes(), [200, 200, 'unknown-block', 'unknown-election'])
+  })
+})
+
+describe('api/motions.json', () => {
+  it('lists an open motion with its approvals, and no decided one', async () => {
+    const chain = aChain(aGenesis({ noticeBlocks: 2 }))
+    const list = async (): Promise<MotionList> => {
+      const { file } = (await (await anApi(chain))('motions.json', true)) as ApiResponse
+      return JSON.parse(Buffer.from(file.content).toString())
+    }
+    const changes = [aChange('registrar', { leaving: 'registrar 1' })]
+    const motion = aMotionFor(chain, 'validator 2', { kind: 'offices', changes, from: 50 })
+    extend(chain, [motion])
+
+    const named = (name: string) => ({ name, publicKey: toHex(keyOf(name)) })
+    const { motions, quorum, certificate } = await list()
+    assert.deepEqual(motions, [
+      {
+        id: toHex(transactionId(motion)),
+        measure: { kind: 'offices', changes: [{ office: 'registrar', leaving: named('registrar 1') }] },
+        from: 50,
+        until: 48,
+        approved: [named('validator 2')],
+      },
+    ])
+    assert.equal(quorum, 2)
+    const proof = unwrap(decodeGovernanceProof(new Uint8Array(Buffer.from(certificate.proof, 'base64'))))
+    assert.ok(verifyGovernance(chain.blocks.at(-1)!.header, proof).ok)
+
+    extend(chain, [anApproval(chain, 'validator 1', motion)])
+    assert.deepEqual((await list()).motions, [])
   })
 })
 

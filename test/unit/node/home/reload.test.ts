@@ -61,6 +61,19 @@ describe('settings that change while a node runs', () => {
       assert.ok(!writes('info'))
     }))
 
+  it('are reported as they were taken, also if the new level hides such lines', () =>
+    withHome(async ({ change }) => {
+      const said = async (changes: Partial<NodeSettings>) => (await change(changes)).map(({ msg }) => msg)
+      assert.deepEqual(await said({}), ['the settings have not changed'])
+      assert.deepEqual(await said({ listen: ['/ip4/127.0.0.1/tcp/7001'] }), [
+        'nothing changes until a restart',
+      ])
+      assert.deepEqual(await said({ logLevel: 'error' }), ['new settings are in use'])
+      assert.deepEqual(await said({ name: 'Town' }), [
+        'some new settings are in use, the others need a restart',
+      ])
+    }))
+
   it('get a warning if YAML cuts a text', () =>
     withHome(async ({ write }) => {
       const [line] = await write('name: City #2\nlisten: []\n')

@@ -19,10 +19,17 @@ describe('/metrics', () => {
     assert.deepEqual(new Set(namesIn(text).map(rowOf)), new Set(rows))
   })
 
+  it('names the network in each series', () => {
+    const ids = new Set(readSamples(text).map(({ labels }) => labels.network_id))
+    assert.equal(ids.size, 1)
+    assert.match([...ids][0] ?? '', /^[0-9a-f]{16}$/)
+  })
+
   it('has labels of which there are few values, and none for an election, a voter or a connection (T38)', () => {
     const labels = new Set(readSamples(text).flatMap((sample) => Object.keys(sample.labels)))
     const few = [
       'le',
+      'network_id',
       'validator',
       'check',
       'code',

@@ -389,6 +389,8 @@ describe('an election that was disposed of', () => {
       const { chain, folder, registrar } = scene
       const uuid = aDeclaredElection(chain)
       const dossier = await readFile(await saveDossier(scene, uuid))
+      const archive = await exportArchive(scene, uuid, 'kept.bel')
+      await writeFile(join(folder, 'elections', uuid, 'mail.jsonl'), '')
       disposeOf(chain, uuid)
       wake(chain)
 
@@ -404,9 +406,11 @@ describe('an election that was disposed of', () => {
       )
       await assert.rejects(registrar.planHold(uuid, { reason }), { code: 'disposed' })
       await assertVerifies(scene, dossier)
+      assert.match(succeeded(await run(scene, 'verify', archive)), /passes the audit/)
+      assert.match((await run(scene, 'verify', uuid)).stderr, /was disposed of/)
 
       const page = (await browser.open(`disposal?election=${uuid}`)).text
-      assert.match(page, /href="disposal-copies\?/)
+      assert.match(page, /href="destroy\?[^"]*what=mails".*href="disposal-copies\?/s)
       assert.doesNotMatch(page, /Place a hold|Do you keep/)
       await browser.post('disposal-copies', { election: uuid })
       assert.ok(!existsSync(join(folder, 'elections', uuid, 'election.bel')))

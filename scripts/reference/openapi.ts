@@ -57,7 +57,7 @@ const BUSY: RouteResponse = {
   description: 'The node is busy. Wait as `Retry-After` says, or ask another node.',
 }
 const BYTES: JsonSchema = { ...TEXT, format: 'binary' }
-const CHAIN_PATHS = /^(?:head|blocks|validators)\b|\/(?:ballots|archive)\b/
+const CHAIN_PATHS = /^(?:head|blocks|validators|motions)\b|\/(?:ballots|archive)\b/
 const NOT_READ = 'The method is neither GET nor HEAD.'
 
 /** The released names of schemas whose types have other names. Generated clients depend on them. */

@@ -3,14 +3,15 @@
  * `journeys/elections.test.ts` runs the built commands.
  */
 import { strict as assert } from 'node:assert'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { OutcomeCounts, WindowFigures } from '../../apps/cli/load/recorder.ts'
 import type { PeerSubmitCounts } from '../../apps/cli/load/submit.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aTownWithPages, type PagesTown } from '../support/browser/town.ts'
-import { expectFailure, HERE, psephos, psephosJson } from '../support/processes/processes.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { expectFailure, HERE, psephos, psephosJson, until } from '../support/processes/processes.ts'
 import { aroundSuite } from '../support/processes/suite.ts'
 import { anElectionOpenAtOnce, type PreparedTownElection } from '../support/processes/town.ts'
 
@@ -86,9 +87,19 @@ describe('a load on two validators', () => {
     assert.match(again.stderr, /an earlier run has cast 10 ballots of theirs; use --skip 110/)
   })
 
-  it('tells in words what it casts at the terminal, and calls known what was cast before', async () => {
+  it('follows a moved validator, tells in words what it casts, and calls known what was cast before', async () => {
+    const [moved, after] = [town.homes[1]!, `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`]
+    const [file, before] = [join(moved, 'node.yaml'), town.addresses[1]!.replace(/\/p2p\/.*/, '')]
+    await town.nodes.get(1)!.stop()
+    writeFileSync(file, readFileSync(file, 'utf8').replace(before, after))
+    await town.start(1)
+    await psephosJson(['governance', 'propose', 'address', after, '--home', moved, '--yes'])
+    await until('the first node knows the move', async () => (await town.client.governance()).amendments[0])
+
     const again = await psephos(run('--skip', '70', '--rate', '15', '--seconds', '2', '--warm-up', '0'))
     assert.equal(again.exitCode, 0, again.stderr)
+    assert.doesNotMatch(again.stderr, /gets no ballots/)
+    assert.equal(again.stdout.match(/^12D3\w+ +[1-9]/gm)?.length, 2)
     assert.match(again.stdout, /^refused +10 known$/m)
     assert.match(again.stdout, /^finalised +20$/m)
     assert.match(again.stdout, /^from when it was due( +\d+){4}$/m)

@@ -67,6 +67,11 @@ describe('validators that run', () => {
       assert.ok(!(await doctor()).includes(`${before}/`))
       const { stdout } = await psephos(['governance', 'show', '--home', other])
       assert.deepEqual([stdout.includes(`${after}/`), stdout.includes(`${before}/`)], [true, false])
+
+      const countPeers = async (...options: readonly string[]): Promise<number> =>
+        (await psephosJson<{ peers: unknown[] }>(['light', 'sync', '--home', other, ...options])).peers.length
+      await until('a light client asks both', async () => (await countPeers()) === 2 || undefined)
+      assert.equal(await countPeers('--peer', town.addresses[0]!), 1)
     }))
 
   it('decide one motion for each wish that all four send at once', () =>

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
-import { viewOf } from '../../support/client/certified-peers.ts'
+import { erasedViewOf } from '../../support/client/certified-peers.ts'
 import { including } from '../../support/client/voters-with-codes.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aChain, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -47,7 +47,7 @@ export function onTestChains(): (visit: Use, chain?: TestChain) => Promise<void>
 
   return async (visit, chain = aChain()) => {
     const peers = await Promise.all(
-      [1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain), including(chain))),
+      [1, 2].map(() => aWebPeer(chain.networkId, () => erasedViewOf(chain), including(chain))),
     )
     const site = await servePages(chain, peers)
     const { page, complaints } = await aBrowser({ browser })

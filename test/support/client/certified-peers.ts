@@ -12,6 +12,7 @@ import {
   type Block,
   type BlockHeader,
   type BoardGrowthProof,
+  countDisposals,
   cutBlock,
   decodeBlock,
   decodeHeader,
@@ -158,6 +159,7 @@ export function viewOf(chain: TestChain): PeerView {
 /** Like {@link viewOf}, for a node that has erased what the state disposes of. */
 export function erasedViewOf(chain: TestChain): PeerView {
   const view = viewOf(chain)
+  if (countDisposals(view.state) === 0) return view
   const certified = view.certified.map((block) => cutCertified(block, (bytes) => isGone(view.state, bytes)))
   return { ...view, certified, isErased: true }
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { ballotId, publicCredential } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
+import { DISPOSED_OF } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { createLeftoverRemover } from '../../../../node/disposal/leftovers.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
@@ -191,6 +192,8 @@ describe('a node whose chain has disposed of an election', () => {
         await untilErased(network, database, step + 1)
         assert.deepEqual(await listFound((some) => findTracesInFolder(home, some)), expected[step])
 
+        // Clients look for these words.
+        await assert.rejects(node.chain.loadStateWithElection('goneUuid234567'), new RegExp(DISPOSED_OF))
         if (step < 2) {
           const lists = (await node.chain.loadStateWithElection(kept)).state()
           const archive = createBallotArchive(await openChainStore(database, chain.networkId))

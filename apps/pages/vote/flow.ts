@@ -211,7 +211,10 @@ async function load(session: VoterSession, wanted?: WantedElection, step: VoteSt
       election && further ? await (await loadGuide()).startGuide(session, further, election) : undefined
     const hasArrived = guide
       ? await guide.resume(step)
-      : uuid !== undefined && (await findSent(session, voter, uuid)) && hasOwnArrived(session, uuid)
+      : uuid !== undefined &&
+        election?.disposal?.state !== 'done' &&
+        (await findSent(session, voter, uuid)) &&
+        hasOwnArrived(session, uuid)
     const linked = session.memory.isFromLink && !guide && !hasArrived && takesBallots(election)
     const arrived = linked ? session.ownBallots.of(election!.uuid, session.owner)?.arrived : undefined
     const own = arrived && (await fetchOwnAnswer(session, election!.uuid, arrived).catch(ignoreError))

@@ -9,15 +9,12 @@ import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import * as build from '../../support/ledger/ledger-builders.ts'
 import { onTestChains, press, sees, start, textOf } from './on-chain.ts'
 
-const shot = (page: Page, name: string) => page.screenshot({ path: `/tmp/readers/${name}.png`, fullPage: true }) //SHOT
-
 async function observe(page: Page, link: string, ...texts: readonly string[]): Promise<void> {
   const address = new URL(`results.html#${link}`, page.url()).href
   await page.goto('about:blank')
   await page.goto(address)
   await sees(page, ...texts)
   assert.deepEqual(await axeViolations(page), [])
-  await shot(page, `r-${texts[0]!.slice(0, 12).replaceAll(' ', '_')}`) //SHOT
 }
 
 describe('the pages, when records end', () => {
@@ -38,12 +35,13 @@ describe('the pages, when records end', () => {
       await page.locator('#document').click()
       await sees(page, 'This document was removed')
       assert.deepEqual(await axeViolations(page), [])
-      await shot(page, 'v-question') //SHOT
       await page.locator('#answer-2').check()
       await press(page, 'Continue')
       await press(page, 'Cast')
       await sees(page, 'Your receipt')
-      const receipt = await page.evaluate(() => JSON.parse(localStorage['psephos-receipts'])[0].arrived.receipt)
+      const receipt = await page.evaluate(
+        () => JSON.parse(localStorage['psephos-receipts'])[0].arrived.receipt,
+      )
 
       for (const voter of [0, 1])
         build.extend(chain, [build.cast(build.aBallot(build.beleniosOf(chain, uuid), voter, [[1, 0, 0]]))])
@@ -56,7 +54,12 @@ describe('the pages, when records end', () => {
       await observe(page, uuid, 'placed a hold', 'A court case')
 
       build.extend(chain, [disposals.aHold(chain, uuid, 'registrar 3', { isLifting: true })])
-      build.extend(chain, ['registrar 1', 'registrar 2'].map((name) => disposals.aDisposalSignature(chain, uuid, name, new Uint8Array(32).fill(7))))
+      build.extend(
+        chain,
+        ['registrar 1', 'registrar 2'].map((name) =>
+          disposals.aDisposalSignature(chain, uuid, name, new Uint8Array(32).fill(7)),
+        ),
+      )
       disposals.finishDisposal(chain, uuid)
       await observe(page, uuid, 'the network deleted', 'for the saved dossier', 'Candidate 1')
       assert.doesNotMatch(await textOf(page), /Recount here/)
@@ -66,11 +69,9 @@ describe('the pages, when records end', () => {
 
       await open(uuid)
       await sees(page, 'the network deleted')
-      await shot(page, 'v-start') //SHOT
       await press(page, 'Check')
       await page.locator('#receipt-text').fill(receipt)
       await page.locator('form:has(#receipt-text) button').click()
       await sees(page, 'This receipt is genuine', 'can no longer be looked up')
-      await shot(page, 'v-receipt') //SHOT
     }, build.aChainOfVersion(7)))
 })

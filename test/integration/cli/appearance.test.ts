@@ -36,7 +36,7 @@ const EXAMPLE = /```yaml\n(.*?)```/s
   .exec(GUIDE)![1]!
   .replace(/(?<=At: )\d{4}/g, `${new Date().getFullYear() + 1}`)
 const { questions, ...COMMON } = parse(EXAMPLE)
-const PIECES = 4
+const PIECES = 5
 
 interface Office extends ChainCommands {
   readonly chain: TestChain

@@ -3,14 +3,26 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LibraryEntry } from '../../../scripts/build/settings.ts'
 
+const OF_CLIENT = [
+  'BallotRange',
+  'BudgetBallot',
+  'DecidedProject',
+  'DisposalDecision',
+  'DisposalSigner',
+  'ElectionDisposal',
+  'EqualSharesRule',
+  'PlacedHold',
+  'ProjectCategory',
+]
+
 /** Values and types that are new since the last release. */
 export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
   office: ['RollOptions'],
-  client: ['BallotRange', 'BudgetBallot', 'DecidedProject', 'EqualSharesRule', 'ProjectCategory'],
-  'client (browser)': ['BallotRange', 'BudgetBallot', 'DecidedProject', 'EqualSharesRule', 'ProjectCategory'],
+  client: OF_CLIENT,
+  'client (browser)': OF_CLIENT,
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -123,6 +123,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/queries/offices.ts readValidators': 'decodeValidatorsProof',
   'client/queries/offices.ts readGovernance': 'decodeGovernanceProof',
   'client/queries/offices.ts readGenesis': 'readGovernance',
+  'client/queries/files.ts readRemovals': 'readGovernance',
+  'client/queries/scheduled-disposals.ts readScheduledDisposals': 'decodeSummaryProof, readElection',
   'client/queries/result.ts readResult': 'readElection',
   'client/queries/results.ts readPollVotes': 'readGroup',
   'client/queries/group.ts readGroup': 'readElection, verifyPoll',

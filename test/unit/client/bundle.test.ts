@@ -8,7 +8,7 @@ const VOTING = { ...ENTRY, without: ['*/queries/follow.ts'] }
 /** What those add, compressed. */
 const FOLLOWING_GZIP_BYTES_MAX = 38_000
 /** What a voting page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
-const GZIP_BYTES_MAX = 368_000
+const GZIP_BYTES_MAX = 370_000
 const LOADING =
   "import * as library from './client/browsers.ts'; globalThis.loaded = Object.keys(library).sort()"
 /**

@@ -20,8 +20,9 @@ import { API_QUEUES } from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { refuseApiWhileBehind } from '../../../node/web-host/catching-up.ts'
-import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { aPeer, erasedViewOf } from '../../support/client/certified-peers.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
+import { aDeclaredElection, disposeOf } from '../../support/ledger/disposals.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -41,7 +42,7 @@ async function anApi(
   isBehind = (): boolean => false,
 ): Promise<Api> {
   const hub = createMemoryHub()
-  const peer = await aPeer(hub, 'node', () => viewOf(chain))
+  const peer = await aPeer(hub, 'node', () => erasedViewOf(chain))
   const transport = hub.transport('pages')
   await transport.start()
   const id = await transport.dial(peer.address)
@@ -61,6 +62,33 @@ async function outcome(api: Api, address: string, host?: string): Promise<string
   const { code, status } = (await api(address, true, host)) as ApiResponse
   return code ?? status
 }
+
+describe('api/ after a disposal', () => {
+  it('keeps result and blocks, says when and by whom, and answers 410 for the rest', async () => {
+    const chain = aChain()
+    const uuid = aDeclaredElection(chain)
+    disposeOf(chain, uuid)
+    const api = await anApi(chain)
+    const ask = async (address: string) => (await api(address, true)) as ApiResponse
+    const read = async (address: string) =>
+      JSON.parse(Buffer.from((await ask(address)).file.content).toString())
+
+    const { disposal, questions } = await read(`elections/${uuid}/result.json`)
+    assert.deepEqual(
+      [disposal.state, Date.parse(disposal.doneAt), disposal.decision.signers.length, questions.length],
+      ['done', chain.state.head.time, 2, 1],
+    )
+    const { transactions } = await read('blocks/4.json')
+    assert.deepEqual(
+      transactions.map(({ kind }: { kind: string }) => kind),
+      ['erased', 'erased', 'erased'],
+    )
+    for (const address of ['archive.bel.gz', `ballots/${'A'.repeat(43)}.json`]) {
+      const { status, code } = await ask(`elections/${uuid}/${address}`)
+      assert.deepEqual([status, code], [410, 'disposed'])
+    }
+  })
+})
 
 describe('api/ of a node that is behind', () => {
   it('is unavailable until the node has caught up', async () => {

@@ -155,8 +155,16 @@ function checkReceipt(session: VoterSession, text: string): Promise<void> {
     const voter = await session.voter()
     if (!LIKE_TRACKER.test(tracker)) {
       const answers: BallotAnswer[] = []
+      let disposed: unknown
       for (const receipt of voter.splitReceipts?.(text) ?? [text])
-        answers.push(await fetchAnswer(session, await voter.check(receipt)))
+        try {
+          answers.push(await fetchAnswer(session, await voter.check(receipt)))
+        } catch (error) {
+          // A file is genuine only if all its receipts are.
+          if (codeOf(error) !== 'disposed' || !(error as PsephosError).tracker) throw error
+          disposed = error
+        }
+      if (disposed) throw disposed
       return answers
     }
 

@@ -1,12 +1,15 @@
 /** Decoders of rules, companions, and the transactions and records that carry them or paper details. */
 
 import { readFileSync } from 'node:fs'
-import { fromHex, unwrap } from '../../../../core/base/index.ts'
+import { concat, fromHex, unwrap } from '../../../../core/base/index.ts'
 import {
   decodeBooklet,
   decodePicture,
+  decodeRemainingBooklet,
   encodeBooklet,
   findFile,
+  piecesOf,
+  referenceTo,
 } from '../../../../core/election/files/index.ts'
 import {
   decodeCompanion,
@@ -134,7 +137,7 @@ export function companions(): readonly FuzzTarget[] {
 }
 
 function files(): readonly FuzzTarget[] {
-  const draft = aCouncilDraft(aCouncil(1))
+  const draft = aCouncilDraft({ ...aCouncil(1), separatesPictures: true })
   const { questions } = draft
   const { appearance = {} } = ledger.companionOf({ ...draft, draft })
   const booklet = findFile(draft.files!, appearance.booklet)!
@@ -148,6 +151,19 @@ function files(): readonly FuzzTarget[] {
       { name: 'booklet', covers: 'core/election/files/booklet.ts decodeBooklet', samples: [booklet] },
       (bytes) => decodeBooklet(bytes, appearance, questions),
       encodeBooklet,
+    ),
+    ofBytes(
+      {
+        name: 'booklet with a removed piece',
+        covers: 'core/election/files/booklet-pieces.ts decodeRemainingBooklet',
+        samples: [1, 2].map((removed) => concat(Uint8Array.of(removed), booklet)),
+      },
+      (input) => {
+        const bytes = input.subarray(1)
+        const sizes = [bytes.length >> 1, bytes.length - (bytes.length >> 1)]
+        const pieces = piecesOf(bytes, sizes).map((piece, i) => (i === input[0] ? undefined : piece))
+        return decodeRemainingBooklet(pieces, appearance, referenceTo(bytes, sizes))
+      },
     ),
     ofBytes(
       {

@@ -30,9 +30,9 @@ import type { TrustedHead } from './light/light-block.ts'
 import {
   fetchApiElection,
   listedElections,
+  loadApiElection,
   loadProjectFields,
   recordBehind,
-  toApiElection,
 } from './queries/api-election.ts'
 import { paperOf, votesOf } from './queries/api-votes.ts'
 import { electionWithoutVotes, readElection, retryWhileAway, withVotes } from './queries/certified-reads.ts'
@@ -208,7 +208,7 @@ export function voterOf(session: Session): Voter {
       const { known } = last
       const election = known?.record.draft.uuid === uuid ? known : await readElection(reader(), uuid)
       const { readExchanges } = await loadVoting()
-      return (await readExchanges(reader(), election)).map(({ read }) => toApiElection(read))
+      return Promise.all((await readExchanges(reader(), election)).map(({ read }) => loadApiElection(read)))
     },
     custody: async (uuid) => (await awaitModule(import('./queries/custody.ts'))).fetchCustody(reader(), uuid),
     enrol: ({ election, name }) => {
@@ -261,7 +261,7 @@ export function voterOf(session: Session): Voter {
         electorates: await Promise.all(
           members.map(async ({ name, read }) => ({
             name,
-            election: Object.assign(toApiElection(read), await loadProjectFields([read.record])),
+            election: await loadApiElection(read),
           })),
         ),
         result: sum && votesOf(sum),

@@ -24,7 +24,6 @@ import {
 } from '../../core/ledger/index.ts'
 import type { ChangedPlans, Election, ListedElection, Votes, WithdrawnAnswer } from '../api.ts'
 import type { CertifiedElection } from '../types.ts'
-import { describeDisposal } from './api-disposal.ts'
 import type { ProjectFields } from './api-projects.ts'
 import { toApiQuestion } from './api-question.ts'
 import { paperOf, votesOf } from './api-votes.ts'
@@ -61,7 +60,6 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
     closesAt: closingOf(record),
     ...describeChangedPlans(record),
     ...endingOf(record),
-    disposal: describeDisposal(record, (ms) => ms),
     voters: eligibleOf(record)?.voters ?? 0,
     voted,
     ballots,
@@ -81,14 +79,16 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
   return election
 }
 
-/** Converts an election, with the fields that need a further read or further code. */
+/** Converts an election, also with the field that needs a further read. */
 export async function fetchApiElection(reader: ChainReader, read: CertifiedElection): Promise<Election> {
+  return Object.assign(await loadApiElection(read), await correctionOf(reader, read.record))
+}
+
+/** Converts an election, with the fields whose code a plain vote's page does not load. */
+export async function loadApiElection(read: CertifiedElection): Promise<Election> {
   const { record } = read
-  return Object.assign(
-    toApiElection(read),
-    await correctionOf(reader, record),
-    await loadProjectFields([record]),
-  )
+  const disposal = record.disposal && (await import('./api-disposal.ts')).describeDisposal(record, Number)
+  return Object.assign(toApiElection(read), present({ disposal }), await loadProjectFields([record]))
 }
 
 /** Returns the fields that replace a budget's encoded votes in an election or a poll. Others have none. */

@@ -23,8 +23,7 @@ import {
 import type { ReadAt } from '../api.ts'
 import { findLonePeriod } from '../custody/lone-validator.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
-import { readOldBlocks } from './blocks.ts'
-import { type ChainReader, type ProofCheck, queryProved } from './certified-reads.ts'
+import { type ChainReader, type ProofCheck, queryFirst, queryProved } from './certified-reads.ts'
 
 /**
  * Reads the validators of the next block. Also reads which validators have been convicted of signing
@@ -68,8 +67,9 @@ export async function officesAfter(
   const offices = certifiedGenesis(reader.trust.genesis, governance)
   const { lone } = offices
   if (lone?.endHeight === undefined) return offices
-  const { value: block } = await readOldBlocks(reader, { from: lone.endHeight, count: 1 }).next()
-  return { ...offices, lone: { ...lone, endTime: block.time } }
+  // A header is enough, so a voter's page needs no code for whole blocks.
+  const { header } = await queryFirst(reader, reader.light.createVerifiedHeaderQuery(lone.endHeight))
+  return { ...offices, lone: { ...lone, endTime: header.time } }
 }
 
 /** Applies certified amendments to the genesis file. */

@@ -1,7 +1,7 @@
 /** What clients read after a disposal or a removal, from honest peers and from peers that cut too much. */
 import { strict as assert } from 'node:assert'
 import { type Client, type RecordedAct, wrapReader } from '../../../client/index.ts'
-import { toApiElection } from '../../../client/queries/api-election.ts'
+import { loadApiElection } from '../../../client/queries/api-election.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, createUuid } from '../../../core/election/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
@@ -104,7 +104,7 @@ describe('a client, after a disposal', () => {
     assert.deepEqual((await client.result(scene.gone)).record.result, earlier.gone.read.record.result)
     assert.equal((await client.declarationProof([scene.gone])).elections.length, 1)
 
-    const { disposal } = toApiElection(read)
+    const { disposal } = await loadApiElection(read)
     assert.equal(disposal?.doneAt, scene.recorded.chain.state.head.time)
     assert.deepEqual(
       disposal?.decision?.signers,

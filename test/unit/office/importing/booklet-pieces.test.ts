@@ -6,8 +6,18 @@ import { cutBetweenPictures } from '../../../../core/election/files/index.ts'
 import { checkTransaction, companionOf, electionRecord } from '../../../../core/ledger/index.ts'
 import { aCouncil, aPortrait } from '../../../support/ledger/appearance.ts'
 import { draftBy } from '../../../support/ledger/companions.ts'
-import { aChainOfVersion, extend, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import {
+  aChain,
+  aGenesis,
+  aTrustee,
+  extend,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../../support/office/publication.ts'
+
+const trustees = [1, 2, 3].map((i) => aTrustee(`trustee ${i}`))
+const aChainOfVersion = (protocolVersion: number): TestChain =>
+  aChain(aGenesis({ protocolVersion, trustees }))
 
 async function plan(chain: TestChain, lacksSecrecy: boolean) {
   const { fields, files } = aCouncil(3)

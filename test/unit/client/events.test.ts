@@ -165,7 +165,7 @@ describe('the events of a network', () => {
     assert.equal(typesOf(await hearAll(recorded)), 'drafted drafted failed opened closed joined failed')
     assert.equal(
       typesOf(await (await recorded.listen())()),
-      'drafted drafted failed opened closed failed joined',
+      'drafted drafted failed opened closed failed decided joined',
     )
   })
 

@@ -11,6 +11,7 @@ const OF_CLIENT = [
   'DisposalSigner',
   'ElectionDisposal',
   'EqualSharesRule',
+  'MeasureSummary',
   'PlacedHold',
   'ProjectCategory',
 ]

@@ -44,12 +44,13 @@ import { runMixThread } from './keys/trustee/mixer.ts'
 import type { Sealer } from './keys/trustee/sealer.ts'
 import type { KeyPorts } from './keys/unlocked-keys.ts'
 import { Mempool } from './mempool/mempool.ts'
+import { BallotWaits } from './monitoring/health/ballot-waits.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
 import { buildDiagnostics, type Diagnostics, stripDiskSpace } from './monitoring/health/diagnostics.ts'
+import { DiskTimer } from './monitoring/health/disk-timer.ts'
 import { createHeightTimingTracker } from './monitoring/health/heights.ts'
 import type { MachineMonitor } from './monitoring/health/machine.ts'
 import type { PeerReleases } from './monitoring/health/peer-releases.ts'
-import { StrainMeter } from './monitoring/health/strain.ts'
 import { measureVitals, type Vitals } from './monitoring/health/vitals.ts'
 import type { MonitoredNode } from './monitoring/metrics/monitored-node.ts'
 import { ToleranceMonitor } from './monitoring/tolerance/monitor.ts'
@@ -203,8 +204,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   const guardedClock = machineTime && createJumpGuardedClock(ports.clock, machineTime.uptimeMs)
   const clock = guardedClock ?? ports.clock
   const logger = ports.logger.child({ node: name })
-  const strain = new StrainMeter(clock)
-  const timedPorts = { ...ports, database: strain.timeWrites(ports.database) }
+  const disk = new DiskTimer(clock)
+  const timedPorts = { ...ports, database: disk.timeDatabase(ports.database) }
   const { store, ballots, chain, blocks, soundBlocks } = await openChain(
     options,
     timedPorts,
@@ -242,6 +243,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     ...common,
     wal,
     keyHolder,
+    timeWrite: (write) => disk.time(write),
     sync,
     rest,
     publish,
@@ -333,7 +335,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     recheck,
     eraser: new Eraser({ ...ports, ...common, store, blocks, ballots }),
     tolerance,
-    strain,
+    disk,
+    waits: new BallotWaits(validatorSets, { clock, mempool, consensus, disk, meter }),
     heights: createHeightTimingTracker(validatorSets, { clock, consensus, logger }),
   }
 }
@@ -402,8 +405,8 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
 
   parts.safety.reevaluate()
   parts.upgrades.afterCommit()
+  parts.waits.afterCommit(committed)
   parts.mempool.afterCommit(committed)
-  parts.strain.recordBlock(transactions, parts.mempool)
   parts.rest.afterCommit(committed)
   // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
   // height, and that report is gone once `consensus` starts the next height.

@@ -230,6 +230,10 @@ export class BlockSync {
     return this.#peerHeights.peerResponsiveSince(peer)
   }
 
+  peerRequestMs(peer: PeerName): number | undefined {
+    return this.#peerHeights.peerRequestMs(peer)
+  }
+
   peerClockLeadMs(peer: PeerName): number | undefined {
     return this.#peerHeights.peerClockLeadMs(peer)
   }
@@ -410,6 +414,7 @@ export class BlockSync {
       if (this.#peerHeights.hasEverSentStatus(peer))
         logger.debug('a peer sent no status', { peer, code: error.code })
       this.#peerHeights.noteUnansweredPoll(peer)
+      if (signal.aborted) this.#peerHeights.noteRequestTime(peer, STATUS_TIMEOUT_MS)
     } finally {
       timer.cancel()
       requestEnd.letGo()

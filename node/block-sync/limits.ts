@@ -30,6 +30,8 @@ export const START_STATUS_INTERVAL_MS = 200
  * such peers are clients.
  */
 export const STATUS_SILENCE_MS = 30_000
+/** Maximum number of a peer's status requests whose times are kept. They show a slow link within half a minute. */
+export const MAX_TIMED_REQUESTS = 2
 /** How long the node waits for a peer's response about its height. */
 export const STATUS_TIMEOUT_MS = 2000
 /** How long the node waits for each block that it has requested from a peer. */

@@ -6,7 +6,7 @@
 import { LruMap } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { MAX_KNOWN_PEERS, STATUS_SILENCE_MS } from './limits.ts'
+import { MAX_KNOWN_PEERS, MAX_TIMED_REQUESTS, STATUS_SILENCE_MS } from './limits.ts'
 
 interface PeerRecord {
   readonly height: number
@@ -28,6 +28,8 @@ interface PeerRecord {
    * cannot explain is counted, so the value may be 0.
    */
   readonly clockLeadMs?: number
+  /** How long the last status requests took. */
+  readonly requestsMs?: readonly number[]
   /**
    * The peer has answered every status request since the time `since`, most recently at the time `last`.
    * Absent if the peer did not answer the last request.
@@ -95,6 +97,7 @@ export class PeerHeights {
   ): void {
     const now = this.#clock.now()
     const clockLeadMs = time > now ? time - now : Math.min(0, time - askedAt)
+    this.noteRequestTime(peer, now - askedAt)
 
     const last = this.#clock.monotonic()
     const before = this.#recordOf(peer).answers
@@ -108,6 +111,17 @@ export class PeerHeights {
       clockLeadMs,
       answers: { since: isUnbroken ? before.since : last, last },
     })
+  }
+
+  noteRequestTime(peer: PeerName, ms: number): void {
+    const { requestsMs = [] } = this.#recordOf(peer)
+    this.#updateRecord(peer, { requestsMs: [...requestsMs, Math.max(0, ms)].slice(-MAX_TIMED_REQUESTS) })
+  }
+
+  /** Returns the time of the fastest of the last status requests. A busy peer delays only some of them. */
+  peerRequestMs(peer: PeerName): number | undefined {
+    const { requestsMs } = this.#recordOf(peer)
+    return requestsMs && Math.min(...requestsMs)
   }
 
   noteUnansweredPoll(peer: PeerName): void {

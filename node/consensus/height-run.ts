@@ -85,10 +85,19 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly onEvidence: (evidence: Evidence) => void
 }
 
+/** When the last message of each kind came from each validator, by its index, on the monotonic clock. */
+type MessageArrivals = Readonly<Record<AuthenticMessage['kind'], Map<number, number>>>
+
 export class HeightRun {
   readonly height: number
   /** When this height began on this node, by the monotonic clock. Undefined until it has begun. */
   begunAt: number | undefined
+  readonly arrivals: MessageArrivals = {
+    proposal: new Map(),
+    prepare: new Map(),
+    commit: new Map(),
+    roundChange: new Map(),
+  }
   /** Whether this validator has sent a message at this height. */
   hasSigned = false
   readonly #dependencies: HeightRunDependencies
@@ -272,9 +281,15 @@ export class HeightRun {
     if (next.fired.size > 0) this.#logStep(input.type, [...next.fired])
     if (next.fired.has('R23') && input.type === 'message') this.#logLateProposal(input.message)
 
+    const isNews = input.type === 'message' && next.state !== this.#state
     this.#state = next.state
     if (this.#isActive) this.#dependencies.meter.enterConsensusStep(phaseOf(next.state))
     if (phaseOf(next.state) !== 'waiting-for-work') this.begunAt ??= this.#dependencies.clock.monotonic()
+    if (isNews)
+      this.arrivals[input.message.kind].set(
+        input.message.signed.validator,
+        this.#dependencies.clock.monotonic(),
+      )
 
     this.#pendingEffects.removeAnsweredBy(input)
     for (const effect of next.effects) this.#pendingEffects.add(effect)
@@ -292,7 +307,7 @@ export class HeightRun {
 
       const needsSync = (request: PendingEffect): boolean =>
         request.type === 'sign' && !(hasJustProposed && request.draft.kind === 'prepare')
-      if (requests.some(needsSync)) await this.#dependencies.wal.sync()
+      if (requests.some(needsSync)) await this.#dependencies.timeWrite(() => this.#dependencies.wal.sync())
 
       const ownMessages: AuthenticMessage[] = []
       for (const request of requests) {

@@ -140,9 +140,11 @@ export class ConsensusRunner {
    * Returns a report on the current height, and the time at which that height began. Returns undefined while
    * the node is catching up.
    */
-  buildHeightReport(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
+  buildHeightReport():
+    | ({ readonly report: HeightReport } & Pick<HeightRun, 'begunAt' | 'arrivals'>)
+    | undefined {
     const run = this.#isAllowed ? this.#run : undefined
-    return run && { report: run.buildProgressReport(), begunAt: run.begunAt }
+    return run && { report: run.buildProgressReport(), begunAt: run.begunAt, arrivals: run.arrivals }
   }
 
   /** Finds the prepared block that a round change names, and a quorum of prepares for it. */

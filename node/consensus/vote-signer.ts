@@ -36,6 +36,8 @@ export interface VoteSignerOptions {
 export interface VoteSignerDependencies {
   readonly clock: Clock
   readonly keyHolder: Pick<KeyHolder, 'signStatement'>
+  /** Runs a durable write, and counts its time as that of the disk. */
+  readonly timeWrite: <T>(write: () => Promise<T>) => Promise<T>
   readonly logger: Logger
   readonly publish: Publish
   /** Is asked before each message leaves. A message that is held back waits for the next repetition. */
@@ -69,7 +71,8 @@ export class VoteSigner {
     const { statement, ...attachments } = draft
     assert(statement.height === height, 'a height signs its own statements only')
 
-    const signature = await this.#dependencies.keyHolder.signStatement(self.publicKey, statement)
+    const { keyHolder, timeWrite } = this.#dependencies
+    const signature = await timeWrite(() => keyHolder.signStatement(self.publicKey, statement))
     if (!signature.ok) {
       const slot = signingSlotOf(statement)
       this.#dependencies.logger.info('a statement is not signed', { ...slot, code: signature.error.code })

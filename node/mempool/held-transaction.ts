@@ -2,6 +2,7 @@
 import { assert } from '../../core/base/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { ON_BOARD } from './admission.ts'
+import type { BallotTimes } from './ballot-times.ts'
 import type { MempoolEntry, MempoolOutcome } from './entry.ts'
 import type { LinkedListNode } from './linked-list.ts'
 
@@ -20,6 +21,8 @@ export interface HeldTransaction {
   readonly height: number
   /** When it arrived, by the wall clock. */
   readonly time: number
+  /** Undefined unless it is a ballot. A ballot that a rule defers to the next minute is not timed. */
+  times: BallotTimes | undefined
   /** The outcome of the cheap checks. */
   readonly admission: MempoolOutcome
   /**

@@ -20,6 +20,7 @@ import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import { MAX_SUBMITTED_JOBS } from '../chain/verifier/limits.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'
 import { EARLY } from './admission.ts'
+import type { BallotTimes } from './ballot-times.ts'
 import { selectBlockTransactions } from './block-candidates.ts'
 import {
   attachAcceleratorToEntry,
@@ -83,6 +84,7 @@ interface BatchOrigin {
   readonly isWithinRate: boolean
   /** When the batch arrived, by the wall clock. */
   readonly time: number
+  readonly times: BallotTimes
 }
 
 export interface MempoolDependencies extends VerificationDependencies {
@@ -201,6 +203,16 @@ export class Mempool {
     return held.copy
   }
 
+  /** Finds the times of a ballot that is waiting or being verified. */
+  findTimes(id: string): BallotTimes | undefined {
+    return this.#store.find(id)?.times
+  }
+
+  /** Finds the times of the oldest ballot that is being verified, or that the next block could take. */
+  findOldestBallot(): BallotTimes | undefined {
+    return this.#store.findOldestBallot()
+  }
+
   /** Returns the transactions that wait for a block, in the order of their arrival. */
   entries(): Iterable<MempoolEntry> {
     return this.#store.entries()
@@ -236,14 +248,24 @@ export class Mempool {
   /**
    * Offers encoded transactions to the mempool, and returns their outcomes in order. The transactions count
    * towards the rate limit of the peer `from`. `from` is undefined for this node's own transactions.
-   * `isOurs` means that they come from a client or from this node, which must then gossip them.
+   * `isOurs` means that they come from a client or from this node, which must then gossip them. `receivedAt`
+   * is their arrival on the monotonic clock, if they have waited since.
    */
   addMany(
     transactions: readonly OfferedTransaction[],
     from: string | undefined,
     isOurs: boolean,
+    receivedAt?: number,
   ): Promise<readonly MempoolOutcome[]> {
-    const outcomes = this.#checkAndVerify(transactions, from, isOurs)
+    const offeredAt = this.#dependencies.clock.monotonic()
+    const origin = isOurs ? 'client' : 'gossip'
+    const times: BallotTimes = {
+      origin,
+      receivedAt: receivedAt ?? offeredAt,
+      offeredAt,
+      verifiedAt: Infinity,
+    }
+    const outcomes = this.#checkAndVerify(transactions, from, isOurs, times)
 
     // Count the outcomes on a separate promise, so that the metrics neither delay the caller nor hide a
     // failure from it.
@@ -260,9 +282,10 @@ export class Mempool {
     transactions: readonly OfferedTransaction[],
     from: string | undefined,
     isOurs: boolean,
+    times: BallotTimes,
   ): Promise<readonly MempoolOutcome[]> {
     const isWithinRate = this.#rateLimits.tryCharge(from, transactions.length)
-    const origin: BatchOrigin = { from, isOurs, isWithinRate, time: this.#dependencies.clock.now() }
+    const origin: BatchOrigin = { from, isOurs, isWithinRate, time: this.#dependencies.clock.now(), times }
 
     // Use a loop instead of `map`. V8 discards a callback's optimised code at each full garbage collection,
     // and recompiling this callback would be slow, because all checks are inlined into it.
@@ -296,7 +319,7 @@ export class Mempool {
     // the ballot's result.
     for (const { entries, done } of verifyMempoolEntries(toVerify, from, this.#dependencies)) {
       const settled = done
-        .then((results) => this.#admitVerifiedBatch(entries, results, from))
+        .then((results) => this.#admitVerifiedBatch(entries, results, origin))
         .finally(() => this.#store.endVerification(entries, from))
       for (let i = 0; i < entries.length; i++) entries[i]!.settled = settled
     }
@@ -363,7 +386,7 @@ export class Mempool {
     decoded: Decoded,
     accelerator: MempoolEntry['accelerator'],
     minimumGroup: string | undefined,
-    { from, isOurs, time }: BatchOrigin,
+    { from, isOurs, time, times }: BatchOrigin,
   ): MempoolOutcome | HeldTransaction {
     const admission = this.#store.checkAdmission(decoded, time)
     if (admission.code !== 'accepted') return admission
@@ -381,6 +404,7 @@ export class Mempool {
       entry,
       height: this.#chain.height(),
       time,
+      times: transaction.kind === 'ballot' ? times : undefined,
       admission,
       minimumGroup,
       isVerifying: true,
@@ -396,8 +420,14 @@ export class Mempool {
   #admitVerifiedBatch(
     batch: readonly HeldTransaction[],
     results: readonly TransactionVerification[],
-    from: string | undefined,
+    { from, times: { origin, receivedAt, offeredAt } }: BatchOrigin,
   ): void {
+    const times: BallotTimes = {
+      origin,
+      receivedAt,
+      offeredAt,
+      verifiedAt: this.#dependencies.clock.monotonic(),
+    }
     const keepsMessageBuffer =
       results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
       batch.every(({ entry }) => !this.#space.slots.hasEarlierBallot(entry.slot)) &&
@@ -406,6 +436,7 @@ export class Mempool {
     assert(results.length === batch.length, 'each transaction has a result')
     for (let i = 0; i < batch.length; i++) {
       const held = batch[i]!
+      held.times &&= times
       held.outcome = this.#admitOrRefuseVerified(held, results[i]!, from, keepsMessageBuffer)
     }
   }

@@ -50,6 +50,8 @@ export interface SubmissionQueueDependencies {
 interface Submission {
   readonly from: PeerName
   readonly batch: readonly OfferedTransaction[]
+  /** When the request arrived, by the monotonic clock. */
+  readonly receivedAt: number
   /** When the request times out, by the monotonic clock. */
   readonly deadline: number
   /** How many of the request's transactions were given to the mempool so far. */
@@ -98,10 +100,19 @@ export class SubmissionQueue {
     batch: readonly OfferedTransaction[],
     from: PeerName,
     signal?: AbortSignal,
+    receivedAt: number = this.#dependencies.clock.monotonic(),
   ): Promise<readonly MempoolOutcome[]> {
     const { clock } = this.#dependencies
     const deadline = clock.monotonic() + SUBMISSION_PATIENCE_MS
-    const submission: Submission = { from, batch, deadline, offered: 0, partOutcomes: [], claim: undefined }
+    const submission: Submission = {
+      from,
+      batch,
+      receivedAt,
+      deadline,
+      offered: 0,
+      partOutcomes: [],
+      claim: undefined,
+    }
 
     this.#length += 1
     try {
@@ -172,7 +183,7 @@ export class SubmissionQueue {
     submission.offered += part.length
     submission.claim = undefined
 
-    const outcomes = mempool.addMany(part, from, true)
+    const outcomes = mempool.addMany(part, from, true, submission.receivedAt)
     // Prevents an unhandled rejection: `submit` awaits the outcomes only after the request leaves the queue.
     outcomes.catch(() => undefined)
     submission.partOutcomes.push(outcomes)

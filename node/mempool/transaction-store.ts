@@ -25,6 +25,7 @@ import {
   startOfNextMinute,
   TOO_MANY,
 } from './admission.ts'
+import type { BallotTimes } from './ballot-times.ts'
 import { EarlyBallots } from './early-ballots.ts'
 import {
   MAY_BECOME_VALID,
@@ -83,6 +84,21 @@ export class MempoolStore {
   /** Keeps a ballot out of blocks until its voter may cast again in the next minute (`EARLY`). */
   deferToNextMinute(entry: MempoolEntry): void {
     this.#early.add(entry, this.space.shares)
+    const held = this.#held.get(entry.id)
+    if (held !== undefined) held.times = undefined
+  }
+
+  /** See {@link Mempool.findOldestBallot}. */
+  findOldestBallot(): BallotTimes | undefined {
+    const isVerifying = ({ isVerifying, times }: HeldTransaction): boolean =>
+      isVerifying && times !== undefined
+    let oldest = this.space.unverified.count > 0 ? this.#held.values().find(isVerifying)?.times : undefined
+    for (const entry of this.space.shares.iterateOldestPerShare()) {
+      const times = this.#held.get(entry.id)?.times
+      const isOlder = times !== undefined && times.receivedAt < (oldest?.receivedAt ?? Infinity)
+      if (isOlder && this.nextBlockNeededAt([entry]) === 0) oldest = times
+    }
+    return oldest
   }
 
   holdForVerification(held: HeldTransaction, from: TransactionSender): void {

@@ -16,6 +16,7 @@ export {
 } from './health/operator-tasks.ts'
 export type { PeerRelease } from './health/peer-releases.ts'
 export { type Story, tellStory } from './health/story.ts'
+export { findWaitCause, type WaitCause, type WaitReport } from './health/wait-cause.ts'
 export { Instruments } from './metrics/instruments.ts'
 export { computeTolerance, reseatServers, type SurveyedServer } from './tolerance/tolerance.ts'
 export { describeUnknowns, describeWeakPoints, summariseTolerance } from './tolerance/words.ts'

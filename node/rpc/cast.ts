@@ -39,9 +39,10 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
   return async function* (from, request, signal, host = from) {
     const cast = requireWellFormed(decodeCastRequest(request))
     const { uuid, ballotId, credential } = cast
-    const deadline = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
+    const receivedAt = clock.monotonic()
+    const deadline = receivedAt + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
 
-    const outcomes = await joinBatch(() => submissions.submit([cast], from, signal))
+    const outcomes = await joinBatch(() => submissions.submit([cast], from, signal, receivedAt))
 
     const id = toHex(computeWrappedTransactionId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>

@@ -6,6 +6,13 @@ import type { HeightReport, StatementKind } from '../../consensus/index.ts'
 
 export type ConsensusStep = HeightReport['phase']
 
+/** The parts of a ballot's wait (`../monitoring/health/ballot-waits.ts`). */
+export const BALLOT_STAGES = ['verification', 'mempool', 'consensus', 'disk'] as const
+export type BallotStage = (typeof BALLOT_STAGES)[number]
+/** Milliseconds in each stage. */
+export type StageTimes = Readonly<Record<BallotStage, number>>
+export type BallotOrigin = 'client' | 'gossip'
+
 export interface VerifiedBatch {
   readonly ballots: number
   readonly urgency: VerificationPriority
@@ -32,6 +39,8 @@ export interface Meter {
   recordVerifiedBatch(batch: VerifiedBatch): void
   /** Reports ballots that were refused because the queue for verification is full. */
   countRefusedBallots(ballots: number): void
+  /** Reports final ballots that have waited equally long. */
+  recordBallotWait(origin: BallotOrigin, ballots: number, waitMs: number, stageMs: StageTimes): void
 }
 
 const ignore = (): void => {}
@@ -42,6 +51,7 @@ export const NO_METER: Meter = {
   countOfferedTransactions: ignore,
   recordVerifiedBatch: ignore,
   countRefusedBallots: ignore,
+  recordBallotWait: ignore,
 }
 
 /**

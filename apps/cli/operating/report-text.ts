@@ -7,6 +7,7 @@ import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, listText, without } from '../../../core/base/index.ts'
 import {
   describeConfinement,
+  formatShortDuration,
   type OperatorTask,
   type PeerRelease,
   type Story,
@@ -72,6 +73,7 @@ export function factRows(
 ): readonly (readonly [string, string])[] {
   const addresses = report.addresses.join(' ')
   const proofs = proofsLine(report)
+  const wait = waitText(report)
   return [
     ['height', `${report.height}, ${wording.time(report.blockTime)}`],
     ['block', report.blockId],
@@ -84,6 +86,7 @@ export function factRows(
     ['addresses', wording.isForPerson ? withoutPeerIds(addresses) : addresses],
     ...(webServer ? [['web server', oneLine(describeConfinement(webServer))] as const] : []),
     ['pool', mempoolText(report)],
+    ...(wait ? [['ballots wait', wait] as const] : []),
     ['elections', electionsLine(report)],
   ]
 }
@@ -111,6 +114,15 @@ export function detailLines(report: StatusReport, { time }: Wording): readonly s
 
 export function mempoolText({ pool }: StatusReport): string {
   return `${pool.transactions} transactions, ${pool.verifying} being verified`
+}
+
+/** Says how long recent ballots have waited, and where. Returns undefined if there were none. */
+export function waitText({ waits }: StatusReport): string | undefined {
+  if (waits?.recent === undefined) return undefined
+  const stages = Object.entries(waits.recent.stageMs).map(
+    ([stage, ms]) => `${stage} ${formatShortDuration(ms)}`,
+  )
+  return `p95 ${formatShortDuration(waits.recent.p95Ms)}; ${stages.join(', ')}`
 }
 
 /** Lists the tasks by urgency, each with its command. */

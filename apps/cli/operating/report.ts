@@ -29,6 +29,7 @@ const RETIREMENT = z.looseObject({
   count: NUMBER,
   elections: rowsOf({ uuid: TEXT, name: TEXT }),
 })
+const STAGES = z.object({ verification: NUMBER, mempool: NUMBER, consensus: NUMBER, disk: NUMBER })
 const RELEASE = { release: TEXT.optional(), knownTo: NUMBER.optional() }
 
 /** Maps each of the named fields of `T` to the same schema. The compiler checks the field names. */
@@ -39,6 +40,7 @@ function fields<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Re
 type One<T> = T extends readonly (infer Item)[] ? Item : never
 type Validator = One<StatusReport['validators']>
 type Tolerance = NonNullable<StatusReport['tolerance']>
+type Waits = NonNullable<StatusReport['waits']>
 type Upgrade = NonNullable<StatusReport['protocol']['upgrade']>
 
 /**
@@ -141,6 +143,30 @@ const REPORT = z.looseObject({
   nextDisposal: partOf({ uuid: TEXT, name: TEXT, dueAt: TIME, others: NUMBER }),
   nearLimits: rowsOf({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
   pool: z.looseObject(fields<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
+  waits: partOf({
+    ...fields<Waits>(NUMBER, 'limitMs', 'queued', 'writeMs', 'lagMs'),
+    recent: partOf({
+      ...fields<NonNullable<Waits['recent']>>(
+        NUMBER,
+        'ballots',
+        'p95Ms',
+        'slowBlocks',
+        'slowForMs',
+        'placeMs',
+      ),
+      origin: TEXT,
+      stageMs: STAGES,
+    }),
+    oldest: partOf({ ageMs: NUMBER, stageMs: STAGES }),
+    validators: rowsOf({
+      name: TEXT,
+      isSelf: FLAG,
+      proposalMs: NUMBER,
+      voteMs: NUMBER,
+      requestMs: NUMBER.optional(),
+    }),
+    cause: partOf({ code: TEXT, stage: TEXT, validator: TEXT.optional(), text: TEXT }),
+  }),
   elections: recordOf(NUMBER),
   statuses: recordOf(NUMBER),
   closedElections: rowsOf({ uuid: TEXT, awaits: TEXT, until: TIME }),

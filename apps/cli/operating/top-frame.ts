@@ -17,6 +17,7 @@ import {
   roundRows,
   storyLines,
   taskLines,
+  waitText,
 } from './report-text.ts'
 import { checksView, sortByState, storyView, validatorsView } from './report-view.ts'
 import type { FrameSize } from './screen.ts'
@@ -138,8 +139,10 @@ function validatorLines(report: StatusReport): readonly string[] {
 
 function workloadLines(report: StatusReport): readonly string[] {
   const { peers, clients } = report
+  const wait = waitText(report)
   return [
     `pool: ${mempoolText(report)}; connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
+    ...(wait ? [`ballots wait: ${wait}`] : []),
     `elections: ${electionsLine(report)}`,
   ]
 }

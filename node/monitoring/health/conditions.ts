@@ -9,17 +9,12 @@ import { durationText } from '../../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
 import type { JudgedValidator, ValidatorState } from '../tolerance/validator-states.ts'
 import { formatNames } from '../tolerance/words.ts'
-import {
-  describeClockDoubt,
-  formatShortDuration,
-  type HealthCheckName,
-  listMachineWarnings,
-  toSentence,
-} from './checks.ts'
+import { describeClockDoubt, type HealthCheckName, listMachineWarnings, toSentence } from './checks.ts'
 import { describePastSlowHeight, type PastHeight } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from './limits.ts'
 import type { Vitals } from './vitals.ts'
 import { countHeard, listSilent } from './vitals.ts'
+import { describeSlowWrites, type WaitCause, type WaitCauseCode } from './wait-cause.ts'
 
 export interface ConditionInputs {
   readonly vitals: Omit<Vitals, 'validators'> & { readonly validators: readonly JudgedValidator[] }
@@ -35,6 +30,8 @@ export interface ConditionInputs {
   /** Why the network survives fewer failures than its size allows. */
   readonly weakPoints?: readonly string[]
   readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
+  /** Why ballots are slow, if they are. */
+  readonly waitCause?: WaitCause | undefined
 }
 
 export type NodeConditionCode =
@@ -49,8 +46,7 @@ export type NodeConditionCode =
   | 'silent-validators'
   | 'low-tolerance'
   | 'late-validators'
-  | 'backlog'
-  | 'slow-disk'
+  | WaitCauseCode
   | 'machine'
 
 export interface NodeCondition {
@@ -61,6 +57,8 @@ export interface NodeCondition {
 }
 
 interface Rule extends Omit<NodeCondition, 'text'> {
+  /** Set if the condition would only repeat that the node waits. */
+  readonly needsBlocks?: true
   readonly describe: (inputs: ConditionInputs) => string | undefined
 }
 
@@ -88,7 +86,15 @@ const RULES: readonly Rule[] = [
   { code: 'silent-validators', isWaiting: false, describe: describeSilentValidators },
   { code: 'low-tolerance', isWaiting: false, describe: describeLowTolerance },
   { code: 'late-validators', isWaiting: false, describe: describeRecentSlowHeight },
-  { code: 'backlog', isWaiting: false, describe: describeBacklog },
+  { code: 'backlog', isWaiting: false, needsBlocks: true, describe: describeWaitCause('backlog') },
+  {
+    code: 'slow-consensus',
+    isWaiting: false,
+    needsBlocks: true,
+    describe: describeWaitCause('slow-consensus'),
+  },
+  { code: 'slow-link', isWaiting: false, describe: describeWaitCause('slow-link') },
+  { code: 'slow-verifiers', isWaiting: false, describe: describeWaitCause('slow-verifiers') },
   { code: 'slow-disk', isWaiting: false, describe: describeSlowDisk },
 ]
 
@@ -100,8 +106,8 @@ export const CONDITION_CODES: readonly NodeConditionCode[] = [...RULES.map(({ co
  */
 export function listNodeProblems(inputs: ConditionInputs): readonly NodeCondition[] {
   const conditions: NodeCondition[] = []
-  for (const { code, isWaiting, describe } of RULES) {
-    if (isWaiting && conditions.length > 0) continue
+  for (const { code, isWaiting, needsBlocks, describe } of RULES) {
+    if ((isWaiting || needsBlocks) && conditions[0]?.isWaiting) continue
     const text = describe(inputs)
     if (text !== undefined) conditions.push({ code, isWaiting, text })
   }
@@ -254,20 +260,14 @@ function describeRecentSlowHeight({ slow, vitals: { validators } }: ConditionInp
   return `A block was slow ${durationText(slow.agoMs)} ago: ${describePastSlowHeight({ ...slow, late: [] })}.`
 }
 
-function describeBacklog({ vitals: { backlog } }: ConditionInputs): string | undefined {
-  if (backlog === undefined) return undefined
-  return (
-    `Ballots arrive faster than blocks take them, so ${backlog} are queued and voters wait longer. Ask all ` +
-    'operators whether their status reports a slow disk or too little CPU time.'
-  )
+function describeWaitCause(code: WaitCauseCode): Rule['describe'] {
+  return ({ waitCause }) => (waitCause?.code === code ? waitCause.text : undefined)
 }
 
-function describeSlowDisk({ vitals: { slowWriteMs } }: ConditionInputs): string | undefined {
-  if (slowWriteMs === undefined) return undefined
-  return (
-    `The disk of this machine is slow: a write takes ${formatShortDuration(slowWriteMs)}, and delays each ` +
-    'block. Find out what else uses the disk, or move the home to a faster one.'
-  )
+/** A disk can also be slow while nobody votes. */
+function describeSlowDisk({ waitCause, vitals: { slowWriteMs } }: ConditionInputs): string | undefined {
+  if (waitCause?.code === 'slow-disk') return waitCause.text
+  return slowWriteMs === undefined ? undefined : describeSlowWrites(slowWriteMs)
 }
 
 function countUp({ validators }: ConditionInputs['vitals']): number {

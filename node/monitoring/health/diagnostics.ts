@@ -40,6 +40,7 @@ import type { Safety } from '../../safety/safety.ts'
 import type { Witnesses } from '../../safety/witnesses.ts'
 import type { Retirement, Rotation, ToleranceMonitor, ToleranceReport } from '../tolerance/monitor.ts'
 import type { JudgedValidator } from '../tolerance/validator-states.ts'
+import type { BallotWaits } from './ballot-waits.ts'
 import { type HealthCheck, runHealthChecks } from './checks.ts'
 import { listNodeProblems, type NodeCondition } from './conditions.ts'
 import { assessLiveCopySync, type CopyReport } from './copies.ts'
@@ -49,6 +50,7 @@ import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './
 import { findNextDisposal, type NextDisposal } from './next-disposal.ts'
 import type { PeerRelease, PeerReleases } from './peer-releases.ts'
 import { measureVitals, type VitalsSources } from './vitals.ts'
+import type { WaitReport } from './wait-cause.ts'
 
 /**
  * An equivocation that is recorded on the chain: a validator signed two conflicting statements in the same
@@ -187,6 +189,8 @@ export interface Diagnostics {
   readonly nextDisposal?: NextDisposal | undefined
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
+  /** How long ballots wait, and why if they are slow. Absent in the report of an older release. */
+  readonly waits?: WaitReport
   /** The number of elections in each phase. */
   readonly elections: Readonly<Record<Phase, number>>
   /** The number of elections with each status. */
@@ -216,6 +220,7 @@ interface Sources extends VitalsSources {
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
   readonly heights: PastHeights
+  readonly waits: Pick<BallotWaits, 'report'>
   readonly tolerance: ToleranceMonitor
   readonly safety: Safety
   readonly witnesses: Witnesses
@@ -256,6 +261,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
 
   const wait = safety.answer.waits.find(({ text }) => text !== undefined)
   const slow = heights.slow()
+  const waits = sources.waits.report(vitals)
   const situations = listNodeProblems({
     vitals: { ...vitals, validators },
     weakPoints: tolerance.weakPoints,
@@ -263,6 +269,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     report: heightReport,
     isBehindWal: sources.wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
+    waitCause: waits.cause,
   })
 
   const peers = transport.peers()
@@ -308,6 +315,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     disposals: countDisposals(state),
     nextDisposal: findNextDisposal(state),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
+    waits,
     ...summariseElections(state),
     waitingElections,
     waiting:

@@ -1,7 +1,7 @@
 /** Thresholds and intervals of the health checks and of the operator's tasks. */
 import { assert } from '../../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
-import { MAX_MEMPOOL_BYTES } from '../../mempool/limits.ts'
+import { MAX_MEMPOOL_BYTES, MIN_WAITING_TRANSACTIONS } from '../../mempool/limits.ts'
 import { GIB } from '../../system/limits.ts'
 
 /** Maximum number of waiting elections that a report lists. An operator would not read more at once. */
@@ -27,17 +27,35 @@ export const SLOW_HEIGHT_MEMORY_MS = 60_000
 export const SLOW_HEIGHTS_OVER_MS = 600_000
 /** How often the node logs a reminder that heights are still slow. */
 export const SLOW_HEIGHTS_REMINDER_MS = 3_600_000
-/** How long ballots must pile up, or the disk be slow, before the node says so. A burst is over sooner. */
-export const STRAIN_MS = 20_000
-/** Minimum number of blocks or writes in that time. A resting node has few. */
-export const MIN_STRAIN_SAMPLES = 5
-/**
- * Ballots pile up if a block leaves more waiting than this many such blocks hold. Those that arrive during the
- * agreement on a block fill about one.
- */
-export const BACKLOG_BLOCKS = 1.5
-/** Maximum number of waiting ballots that never count as a backlog. */
-export const MIN_BACKLOG_BALLOTS = 64
+/** How long a block counts in the figures on ballots' waits. A cause is gone this long after its end. */
+export const WAIT_WINDOW_MS = 30_000
+/** Maximum wait of a ballot that is not slow. A healthy network needs about a second at its highest rate. */
+export const SLOW_BALLOT_MS = 2000
+/** How long ballots must be slow before the node says so. A burst or a lost round is over sooner. */
+export const SLOW_BALLOTS_MS = 10_000
+/** Minimum number of blocks with slow ballots in that time. */
+export const MIN_SLOW_BLOCKS = 3
+/** How long a ballot must wait to be reported at once. Two lost rounds take less. */
+export const STUCK_BALLOT_MS = 15_000
+/** The bounds by which waits are counted, from 50 ms to a minute. Each is at most 20% above the one before. */
+export const WAIT_BOUNDS_MS: readonly number[] = [1, 10, 100, 1000]
+  .flatMap((scale) =>
+    [10, 12, 14, 16, 18, 20, 24, 28, 32, 36, 42, 50, 60, 70, 84].map((step) => step * scale),
+  )
+  .filter((bound) => bound >= 50 && bound <= 60_000)
+/** Minimum number of ballots that a block leaves waiting in a backlog. Clients must wait at twice as many. */
+export const FULL_MEMPOOL_BALLOTS: number = MIN_WAITING_TRANSACTIONS / 2
+/** Maximum time of a request over a link that is not slow. A round trip around the world takes 300 ms. */
+export const SLOW_LINK_MS = 700
+/** A validator is late if it delays blocks this long on average, and this many times as long as any other. */
+export const LATE_VALIDATOR_MS = 500
+export const LATE_VALIDATOR_FACTOR = 3
+/** Maximum number of remembered writes. Half of them cover more than a minute of the fastest blocks. */
+export const MAX_TIMED_WRITES = 8192
+/** How long the disk must be slow before the node says so, if no ballot is slow. */
+export const SLOW_DISK_MS = 20_000
+/** Minimum number of writes in that time. A resting node has few. */
+export const MIN_SLOW_WRITES = 5
 /** Maximum time of a write that is not slow. A solid-state disk needs a few milliseconds. */
 export const SLOW_WRITE_MS = 100
 /**

@@ -36,7 +36,7 @@ const WAITING_TITLES: Partial<Readonly<Record<NodeConditionCode, string>>> = {
 }
 
 /** The conditions that say something about a network that works. */
-const OF_WORKING_NETWORK: readonly NodeConditionCode[] = ['low-tolerance', 'late-validators', 'backlog']
+const OF_WORKING_NETWORK: readonly NodeConditionCode[] = ['low-tolerance', 'late-validators']
 
 export function tellStory(report: Diagnostics, tasks: readonly OperatorTask[]): Story {
   const { situations, checks, validators, quorum } = report

@@ -22,11 +22,11 @@ import type { ClockCheck } from '../../safety/clock-check.ts'
 import type { Safety } from '../../safety/safety.ts'
 import type { StateSync, StateSyncProgress } from '../../state-sync/state-sync.ts'
 import type { Clock } from '../../system/time/clock.ts'
+import type { DiskTimer } from './disk-timer.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import type { MachineMonitor, MachineReadings } from './machine.ts'
-import type { Strain, StrainMeter } from './strain.ts'
 
-export interface Vitals extends MachineReadings, Strain {
+export interface Vitals extends MachineReadings {
   readonly isValidator: boolean
   readonly isCatchingUp: boolean
   /** Set while the node fetches a state. */
@@ -57,6 +57,8 @@ export interface Vitals extends MachineReadings, Strain {
   readonly clockOffsetMs?: number
   /** How far the time of the last block is ahead of this node's clock. 0 if it is not ahead. */
   readonly chainLeadMs: number
+  /** How long the last write to the database took. Absent unless all recent writes were slow. */
+  readonly slowWriteMs?: number
 }
 
 export interface ValidatorPresence {
@@ -85,6 +87,8 @@ export interface ValidatorPresence {
    * answer the last request.
    */
   readonly answersForMs?: number
+  /** How long the fastest of the last status requests to that node took. Absent if it is not connected. */
+  readonly requestMs?: number
 }
 
 export interface VitalsSources {
@@ -99,14 +103,14 @@ export interface VitalsSources {
   readonly rest: Pick<RestScheduler, 'isResting' | 'restedMsSince' | 'lastPulseTimeOf'>
   readonly sync: Pick<
     BlockSync,
-    'listNodePeers' | 'peerHeightOf' | 'peerClockLeadMs' | 'peerResponsiveSince'
+    'listNodePeers' | 'peerHeightOf' | 'peerClockLeadMs' | 'peerResponsiveSince' | 'peerRequestMs'
   > & {
     readonly isCaughtUp: boolean
   }
   readonly stateSync?: Pick<StateSync, 'progress' | 'isReplayBlocked'>
   readonly chain: Pick<Chain, 'height' | 'lastCommittedAt' | 'state'>
   readonly mempool: Pick<Mempool, 'verifyingCount'>
-  readonly strain?: Pick<StrainMeter, 'read'>
+  readonly disk?: Pick<DiskTimer, 'findSlowWriteMs'>
   readonly machine?: MachineMonitor | undefined
   readonly clockCheck?: Pick<ClockCheck, 'pollJump'> | undefined
   readonly safety?: Pick<Safety, 'clockDoubt'>
@@ -142,7 +146,7 @@ export function measureVitals(sources: VitalsSources): Vitals {
     clockOffsetMs: lead === undefined ? undefined : 0 - lead,
     chainLeadMs: Math.max(0, chain.state().head.time - clock.now()),
     ...collectMachineReadings(sources),
-    ...sources.strain?.read(),
+    slowWriteMs: sources.disk?.findSlowWriteMs(),
   })
 }
 
@@ -185,6 +189,7 @@ function measureValidatorPresences(
       isSilent: silentMs > limitMs + Math.min(EXCUSED_SILENCE_MS, rest.restedMsSince(heardAt)),
       standsAt: peer === undefined ? undefined : sync.peerHeightOf(peer),
       answersForMs: answersSince === undefined ? undefined : now - answersSince,
+      requestMs: peer === undefined ? undefined : sync.peerRequestMs(peer),
     })
   })
 }

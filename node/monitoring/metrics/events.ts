@@ -1,8 +1,10 @@
 /** Counts events as they happen, for metrics. Labels name topics and protocols, never a peer (T38). */
+import { sumOf } from '../../../core/base/index.ts'
 import { NetworkError, type Transport } from '../../../network/index.ts'
 import type { ChainDatabase } from '../../../storage/index.ts'
 import type { Chain } from '../../chain/chain.ts'
-import type { ConsensusStep, Meter } from '../../system/meter.ts'
+import { BALLOT_STAGES, type BallotOrigin, type ConsensusStep, type Meter } from '../../system/meter.ts'
+import { WAIT_BOUNDS_MS } from '../health/limits.ts'
 import { type Instruments, LONG_TIMES, SHORT_TIMES } from './instruments.ts'
 
 const MS_PER_SECOND = 1000
@@ -62,6 +64,57 @@ export function createNodeEventMeter(instruments: Instruments, now: () => number
       jobs.observe(tookMs / MS_PER_SECOND)
     },
     countRefusedBallots: (count) => refused.inc(count),
+    recordBallotWait: createWaitRecorder(instruments),
+  }
+}
+
+function createWaitRecorder(instruments: Instruments): Meter['recordBallotWait'] {
+  const addWaitSeries = instruments.batchHistogram(
+    'ballot_wait_seconds',
+    "Time from a ballot's arrival here until its block is stored here. Voters notice that of the origin client; " +
+      'the other is gossip. Bad: above 2 for one ballot in twenty; psephos status names the cause.',
+    WAIT_BOUNDS_MS.map((ms) => ms / MS_PER_SECOND),
+  )
+  const addStageSeries = instruments.batchHistogram(
+    'ballot_stage_seconds',
+    'The parts of that wait: verification, mempool (until a proposal), consensus, and disk (the time in which ' +
+      'this node writes and syncs). Bad: above 1.',
+    LONG_TIMES,
+  )
+  const addSeries = (origin: BallotOrigin) => ({
+    observeWait: addWaitSeries({ origin }),
+    stages: BALLOT_STAGES.map((stage) => ({ stage, observe: addStageSeries({ origin, stage }) })),
+  })
+
+  const series = { client: addSeries('client'), gossip: addSeries('gossip') }
+  return (origin, ballots, waitMs, stageMs) => {
+    const { observeWait, stages } = series[origin]
+    observeWait(waitMs / MS_PER_SECOND, ballots)
+    for (const { stage, observe } of stages) observe(stageMs[stage] / MS_PER_SECOND, ballots)
+  }
+}
+
+/** Returns a function that measures the database, and sets its gauge. A size that cannot be read is left out. */
+export function createSizeUpdater(database: ChainDatabase, instruments: Instruments): () => Promise<void> {
+  const size = instruments.gauge(
+    'database_size_bytes',
+    "Bytes on disk, by part: the segments with the blocks, and the database's tables without their latest writes.",
+    'part',
+  )
+  return async () => {
+    const [tables, segments] = await Promise.all([
+      database
+        .estimateRangeSize?.({ from: Uint8Array.of(0), to: Uint8Array.of(255, 255) })
+        .catch(() => undefined),
+      database.segments.list().catch(() => undefined),
+    ])
+    size.reset()
+    if (tables !== undefined) size.set({ part: 'tables' }, tables)
+    if (segments !== undefined)
+      size.set(
+        { part: 'segments' },
+        sumOf([...segments.values()], (bytes) => bytes),
+      )
   }
 }
 

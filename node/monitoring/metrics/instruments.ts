@@ -1,5 +1,6 @@
 /** Creates a node's metrics. Each node has its own registry, so that nodes in one process stay separate. */
 import { Counter, Gauge, Histogram, Registry } from 'prom-client'
+import { registerBatchHistogram } from './batch-histogram.ts'
 
 /**
  * Prefix of all psephos metrics. The metrics of Node.js and libp2p keep their usual names, so that existing
@@ -36,6 +37,14 @@ export class Instruments {
     ...labels: readonly L[]
   ): Histogram<L> {
     return new Histogram({ ...this.#createOptions(name, help, labels), buckets: [...buckets] })
+  }
+
+  batchHistogram(
+    name: string,
+    help: string,
+    buckets: readonly number[],
+  ): ReturnType<typeof registerBatchHistogram> {
+    return registerBatchHistogram({ name: PREFIX + name, help, buckets }, this.registry)
   }
 
   #createOptions<L extends string>(name: string, help: string, labels: readonly L[]) {

@@ -19,6 +19,7 @@ import { LAG_SAMPLE_MS } from '../health/limits.ts'
 import type { HomeFacts } from '../health/operator-tasks.ts'
 import {
   createNodeEventMeter,
+  createSizeUpdater,
   instrumentDatabase,
   instrumentTransport,
   registerBlockMetrics,
@@ -45,7 +46,7 @@ export interface Metrics {
   /** Creates the HTTP endpoint `/metrics` for a running node. It calls `loadHome` at each request. */
   createEndpoint(
     node: MonitoredNode,
-    ports: { readonly keyHolder: Pick<KeyHolder, 'lastSlot'> },
+    ports: { readonly keyHolder: Pick<KeyHolder, 'lastSlot'>; readonly database: ChainDatabase },
     loadHome?: () => Promise<HomeFacts>,
   ): OperatorEndpoint
   /** Starts to keep the last hour of a running node, for the HTTP endpoint `/history`. */
@@ -80,18 +81,19 @@ export function createMetrics(): Metrics {
       transport: instrumentTransport(ports.transport, instruments),
     }),
     startHistory: (node, clock) => startMetricsHistory({ node, registry, hostRegistry, clock }),
-    createEndpoint: (node, { keyHolder }, loadHome) => {
+    createEndpoint: (node, { keyHolder, database }, loadHome) => {
       // The name `network` would clash with a label that operators give their targets.
       const labels = { network_id: toHex(node.chain.state().networkId).slice(0, NETWORK_LABEL_DIGITS) }
       for (const labelled of [registry, hostRegistry]) labelled.setDefaultLabels(labels)
 
       const updateGauges = createGaugeUpdater(instruments)
       const countMissed = createMissedBlockCounter(instruments)
+      const updateSize = createSizeUpdater(database, instruments)
       registerBlockMetrics(node.chain, instruments)
       return {
         path: '/metrics',
         answer: async () => {
-          const home = await loadHome?.()
+          const [home] = await Promise.all([loadHome?.(), updateSize()])
           const signedHeight = keyHolder.lastSlot()?.height
           const snapshot = {
             home,

@@ -178,6 +178,10 @@ const READINGS: Readonly<Record<string, Reading>> = {
     'Bytes of the transactions that wait.',
     ({ report }) => report.pool.bytes,
   ),
+  mempool_oldest_ballot_age_seconds: defineUnlabelledGauge(
+    'How long the oldest ballot that a block could take has waited; 0 if none waits. Bad: above 15.',
+    ({ report }) => (report.waits?.oldest?.ageMs ?? 0) / 1000,
+  ),
   verification_queue_length: defineUnlabelledGauge(
     'Transactions whose proofs are being verified or wait for it. Bad: above 256 for long; from about ' +
       '450 on, clients must retry.',

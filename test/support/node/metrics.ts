@@ -37,7 +37,7 @@ export async function startMetered(
   const { database, lastSigned } = network.disks[index]!
   const ports = metrics.instrumentPorts({ database, transport: network.hub.transport(nameOf(index)) })
   const { node } = await network.start(index, ports)
-  const endpoint = metrics.createEndpoint(node, { keyHolder: lastSigned })
+  const endpoint = metrics.createEndpoint(node, { keyHolder: lastSigned, database })
   return async () => (await endpoint.answer({})).body
 }
 

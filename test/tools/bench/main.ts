@@ -143,6 +143,21 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 20, seconds: 15, rounds: 3, validators: 0 },
     load: () => import('./one-down.ts'),
   },
+  waits: {
+    what: 'the cause that status names for a slow disk, starved verifiers, a slow link and a flood of --ballots',
+    options: { rate: 10, seconds: 50, ballots: 150_000 },
+    load: () => import('./waits.ts'),
+  },
+  'waits-machine': {
+    what: 'only the disk and the verifiers',
+    options: { rate: 10, seconds: 50 },
+    load: async () => ({ run: (await import('./waits.ts')).runMachine }),
+  },
+  'waits-network': {
+    what: 'only the link and the flood',
+    options: { rate: 10, seconds: 50, ballots: 150_000 },
+    load: async () => ({ run: (await import('./waits.ts')).runNetwork }),
+  },
   'one-down-longest': {
     what: 'the longest wait from the moment of a kill, a freeze and a kill of neighbours, beside the release',
     // Silence is judged only 20 s after a validator has connected.

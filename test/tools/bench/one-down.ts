@@ -11,10 +11,8 @@
  * Proxies in this process make the round trips. A library that is loaded into one daemon slows its `fsync`,
  * so that case needs GCC.
  */
-import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
-import { connect, createServer, type Server, type Socket } from 'node:net'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -29,6 +27,7 @@ import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { RELEASED_VERSION } from '../../support/releases/released.ts'
 import { alternate, type Build, createComparer, programOf, RELEASE } from './builds.ts'
 import { type BenchDaemons, cast, DESK, prepareHome, withDaemons } from './daemons.ts'
+import { buildPreload, delaySyncs, startProxy } from './faults.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
 import { convertForRelease } from './released-layout.ts'
 import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
@@ -261,7 +260,7 @@ async function withStage<T>(
   for (const node of nodes) await prepareHome(network, node)
   if (build === 'released') for (const { home } of nodes) await convertForRelease(home)
   const switchFile = join(directory, 'slow')
-  const slow = hasSlowDisk ? ['env', `LD_PRELOAD=${buildSlowSync(directory, switchFile)}`] : []
+  const slow = hasSlowDisk ? buildPreload(directory, delaySyncs(switchFile, SLOW_DISK.syncMs)) : []
 
   const started: RunningDaemons[] = []
   const start = async (
@@ -300,37 +299,4 @@ async function withStage<T>(
     if (isFrozen) signalFailing('SIGKILL')
     await Promise.all(started.map((daemons) => daemons.stop()))
   }
-}
-
-/** Compiles a library that delays each sync while `switchFile` exists, and returns its path. */
-function buildSlowSync(directory: string, switchFile: string): string {
-  const library = join(directory, 'slow-sync.so')
-  const functions = ['fsync', 'fdatasync'].map(
-    (name) => `int ${name}(int fd) {
-      if (access(${JSON.stringify(switchFile)}, F_OK) == 0) usleep(${1000 * SLOW_DISK.syncMs});
-      return syscall(SYS_${name}, fd);
-    }`,
-  )
-  const input = ['#include <sys/syscall.h>', '#include <unistd.h>', ...functions].join('\n')
-  execFileSync('gcc', ['-shared', '-fPIC', '-x', 'c', '-o', library, '-'], { input })
-  return library
-}
-
-/** Passes the connections of one port on to another, and delays their bytes in each direction. */
-function startProxy(port: number, target: number, delayMs: () => number): Server {
-  const forward = (from: Socket, to: Socket): void => {
-    // As in TCP, late bytes hold up those behind them.
-    let passed: Promise<unknown> = Promise.resolve()
-    const pass = (act: () => unknown): void => {
-      passed = Promise.all([passed, sleep(delayMs())]).then(act)
-    }
-    from.on('data', (bytes) => pass(() => to.write(bytes)))
-    from.on('close', () => pass(() => to.destroy()))
-    from.on('error', () => {})
-  }
-  return createServer({ noDelay: true }, (socket) => {
-    const onward = connect({ host: '127.0.0.1', port: target, noDelay: true })
-    forward(socket, onward)
-    forward(onward, socket)
-  }).listen(port, '127.0.0.1')
 }

@@ -106,7 +106,9 @@ describe('why a node waits, in words', () => {
   })
 
   it('names a backlog and a slow disk', () => {
-    const found = situations({ backlog: 719, slowWriteMs: 300 })
+    const waitCause = { code: 'backlog', stage: 'mempool', text: '719 are queued.' } as const
+    const found = situations({ slowWriteMs: 300 }, { waitCause })
+    assert.equal(situations({ silent: [2, 3] }, { waitCause }).length, 1, 'a halt is no backlog')
     assert.deepEqual(
       found.map(({ code }) => code),
       ['backlog', 'slow-disk'],

@@ -45,6 +45,9 @@ describe('/metrics', () => {
       'topic',
       'verdict',
       'protocol',
+      'origin',
+      'stage',
+      'part',
     ]
     const ofNode = ['space', 'type', 'version', 'major', 'minor', 'patch']
     const others = [...labels].filter((label) => ![...few, ...ofNode].includes(label))

@@ -1,0 +1,86 @@
+/** What whole nodes measure and say while the last of four validators has a fault, and people vote through it. */
+import { strict as assert } from 'node:assert'
+import { reportText } from '../../../apps/cli/operating/report-text.ts'
+import { sumOf } from '../../../core/base/index.ts'
+import { createMetrics } from '../../../node/monitoring/metrics/metrics.ts'
+import { sleep } from '../../../node/system/index.ts'
+import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
+import { readSamples } from '../../support/node/metrics.ts'
+import { aNodeNetwork, anOpenElection, electionAt, nameOf } from '../../support/node/node-network.ts'
+
+const FAULTS = ['none', 'slow-disk', 'slow-verifiers', 'slow-link'] as const
+const BALLOTS = 12
+const LINK_MS = 900
+
+describe('the wait of ballots', () => {
+  it('has the cause that each fault gives, none without a fault, and stages that add up', async () => {
+    let fault: (typeof FAULTS)[number] = 'none'
+    const faulty = nameOf(3)
+    const network = aNodeNetwork(4, undefined, ({ from, to }) =>
+      fault === 'slow-link' && [from, to].includes(faulty) ? LINK_MS : 0,
+    )
+    const { clock } = network
+    const delay = async (name: typeof fault, ms: number): Promise<void> => {
+      if (fault === name) await sleep(clock, ms)
+    }
+
+    const { database, wal, lastSigned } = network.disks[3]!
+    const [verifier, transport, metrics] = [
+      createInlineVerifier({ clock }),
+      network.hub.transport(faulty),
+      createMetrics(),
+    ]
+    const request = transport.request.bind(transport)
+    transport.request = async function* (...call) {
+      await delay('slow-link', 2 * LINK_MS)
+      yield* request(...call)
+    }
+    for (const index of [0, 1, 2]) await network.start(index)
+    const { node } = await network.start(3, {
+      transport,
+      meter: metrics.meter,
+      wal: { ...wal, sync: () => delay('slow-disk', 1000).then(() => wal.sync()) },
+      database: { ...database, write: (batch) => delay('slow-disk', 1000).then(() => database.write(batch)) },
+      verifier: {
+        ...verifier,
+        verify: (...call) => delay('slow-verifiers', 4000).then(() => verifier.verify(...call)),
+      },
+    })
+    const endpoint = metrics.createEndpoint(node, { keyHolder: lastSigned, database })
+    const { uuid } = await anOpenElection(network, FAULTS.length * BALLOTS, 4, 3_600_000)
+    const election = electionAt(network, 0, uuid)
+
+    for (const [turn, name] of FAULTS.entries()) {
+      fault = name
+      for (let i = 0; i < BALLOTS; i++) {
+        void network.submit(3, cast(aBallot(election, turn * BALLOTS + i, [[1, 0]])))
+        await network.run(3000)
+      }
+      const report = node.diagnostics()
+      const { code = 'none', validator } = report.waits?.cause ?? {}
+      assert.deepEqual(
+        [code, validator],
+        [name, name === 'none' ? undefined : faulty],
+        JSON.stringify(report.waits),
+      )
+      assert.equal(/Ballots are slow at the stage/.test(reportText(report)), name !== 'none')
+    }
+
+    fault = 'none'
+    await network.run(45_000)
+    for (const { node } of network.running.values()) assert.equal(node.diagnostics().waits?.cause, undefined)
+
+    const samples = readSamples((await endpoint.answer({})).body)
+    const total = (name: string): number =>
+      sumOf(
+        samples.filter((sample) => sample.name === `psephos_${name}`),
+        ({ value }) => value,
+      )
+    assert.equal(total('ballot_wait_seconds_count'), FAULTS.length * BALLOTS)
+    assert.ok(total('ballot_wait_seconds_sum') > 4 * BALLOTS)
+    assert.ok(Math.abs(total('ballot_wait_seconds_sum') - total('ballot_stage_seconds_sum')) < 0.001)
+    assert.equal(total('mempool_oldest_ballot_age_seconds'), 0)
+    await Promise.all([network.stopAll(), network.run(1000)])
+  })
+})

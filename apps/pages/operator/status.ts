@@ -44,6 +44,9 @@ export function drawFacts(status: NodeStatus): HTMLElement {
       `and ${countText(clients)} client${clients === 1 ? '' : 's'}`,
     ],
   ]
+  const recent = status.waits?.recent
+  if (recent !== undefined)
+    facts.push(['Ballots wait', `${(recent.p95Ms / 1000).toFixed(2)} s`, 'at most, for 95% of them'])
 
   const drawFact = ([name, value, note]: string[]): HTMLElement =>
     definition(name, element('b', {}, value), ' ', quietSpan(note))

@@ -97,14 +97,17 @@ function findSymptom({
   oldest,
   limitMs,
 }: WaitFigures): { readonly stageMs: StageTimes; readonly text: string } | undefined {
+  const { p95Ms = 0, slowBlocks = 0, slowForMs = 0 } = recent ?? {}
+  // One block of old ballots is no sign, because an election may have been on hold. Very slow blocks are few.
+  const hasLasted = slowForMs >= SLOW_BALLOTS_MS && (slowBlocks >= MIN_SLOW_BLOCKS || p95Ms > STUCK_BALLOT_MS)
+  const areSlow = recent !== undefined && p95Ms > limitMs && hasLasted
+
   // A ballot that never becomes final is in no other figure.
-  if (oldest !== undefined && oldest.ageMs > Math.max(STUCK_BALLOT_MS, limitMs, 2 * (recent?.p95Ms ?? 0)))
+  if (oldest !== undefined && oldest.ageMs > Math.max(STUCK_BALLOT_MS, limitMs, areSlow ? 2 * p95Ms : 0))
     return { stageMs: oldest.stageMs, text: `the oldest has waited ${formatShortDuration(oldest.ageMs)}` }
 
-  if (recent === undefined || recent.p95Ms <= limitMs) return undefined
-  const hasLasted = recent.slowBlocks >= MIN_SLOW_BLOCKS && recent.slowForMs >= SLOW_BALLOTS_MS
-  if (!hasLasted && recent.p95Ms <= STUCK_BALLOT_MS) return undefined
-  return { stageMs: recent.stageMs, text: `one in twenty waits ${formatShortDuration(recent.p95Ms)} or more` }
+  if (!areSlow) return undefined
+  return { stageMs: recent.stageMs, text: `one in twenty waits about ${formatShortDuration(p95Ms)} or more` }
 }
 
 /** Finds a cause in this node's verifiers, disk or link. */

@@ -166,7 +166,7 @@ describe('the OpenAPI document', () => {
     const history = metrics.startHistory(node, network.clock)
     const endpoints = [
       ...createOperatorEndpoints(node),
-      metrics.createEndpoint(node, { keyHolder: network.disks[0]!.lastSigned }),
+      metrics.createEndpoint(node, { ...network.disks[0]!, keyHolder: network.disks[0]!.lastSigned }),
       history.endpoint,
     ]
     const address = parseListenAddress('127.0.0.1:0')!

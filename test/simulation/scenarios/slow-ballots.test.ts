@@ -7,36 +7,43 @@ import { sleep } from '../../../node/system/index.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
 import { readSamples } from '../../support/node/metrics.ts'
-import { aNodeNetwork, anOpenElection, electionAt, nameOf } from '../../support/node/node-network.ts'
+import {
+  aNodeNetwork,
+  anOpenElection,
+  electionAt,
+  nameOf,
+  peerIdOf,
+  publishedAddresses,
+} from '../../support/node/node-network.ts'
 
 const FAULTS = ['none', 'slow-disk', 'slow-verifiers', 'slow-link'] as const
 const BALLOTS = 12
-const LINK_MS = 900
+const LINK_MS = 1300
 
 describe('the wait of ballots', () => {
   it('has the cause that each fault gives, none without a fault, and stages that add up', async () => {
     let fault: (typeof FAULTS)[number] = 'none'
     const faulty = nameOf(3)
-    const network = aNodeNetwork(4, undefined, ({ from, to }) =>
-      fault === 'slow-link' && [from, to].includes(faulty) ? LINK_MS : 0,
+    const network = aNodeNetwork(
+      4,
+      undefined,
+      ({ from, to }) => (fault === 'slow-link' && [from, to].includes(peerIdOf(faulty)) ? LINK_MS : 0),
+      { addresses: publishedAddresses(4) },
     )
+    const transportOf = (index: number) => network.hub.transport(peerIdOf(nameOf(index)))
     const { clock } = network
     const delay = async (name: typeof fault, ms: number): Promise<void> => {
       if (fault === name) await sleep(clock, ms)
     }
 
     const { database, wal, lastSigned } = network.disks[3]!
-    const [verifier, transport, metrics] = [
-      createInlineVerifier({ clock }),
-      network.hub.transport(faulty),
-      createMetrics(),
-    ]
+    const [verifier, transport, metrics] = [createInlineVerifier({ clock }), transportOf(3), createMetrics()]
     const request = transport.request.bind(transport)
     transport.request = async function* (...call) {
       await delay('slow-link', 2 * LINK_MS)
       yield* request(...call)
     }
-    for (const index of [0, 1, 2]) await network.start(index)
+    for (const index of [0, 1, 2]) await network.start(index, { transport: transportOf(index) })
     const { node } = await network.start(3, {
       transport,
       meter: metrics.meter,

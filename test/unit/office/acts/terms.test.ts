@@ -215,7 +215,7 @@ describe('a draft with the time 9e15', () => {
     const { node, failures } = network.running.get(0)!
     const endpoints = [
       ...createOperatorEndpoints({ diagnostics: () => node.diagnostics(), vitals: () => node.vitals() }),
-      createMetrics().createEndpoint(node, { keyHolder: network.disks[0]!.lastSigned }),
+      createMetrics().createEndpoint(node, { ...network.disks[0]!, keyHolder: network.disks[0]!.lastSigned }),
     ]
     for (const { path, answer } of endpoints) assert.equal((await answer({})).status, 200, path)
     assert.deepEqual(failures, [])

@@ -50,6 +50,8 @@ describe('the cause of slow ballots', () => {
     assert.equal(judge({ recent: slowIn('mempool', { p95Ms: 2000 }) }), undefined)
     assert.equal(judge({ recent: slowIn('mempool', { slowForMs: 4000 }) }), undefined)
     assert.equal(judge({ recent: slowIn('mempool', { slowBlocks: 2 }) }), undefined)
+    const afterHold = slowIn('mempool', { p95Ms: 600_000, slowBlocks: 1, slowForMs: 0 })
+    assert.equal(judge({ recent: afterHold }), undefined)
   })
 
   it("is this node's verifiers, disk or link", () => {

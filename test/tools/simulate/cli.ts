@@ -33,6 +33,7 @@ gives the same run, on every machine, to the last byte of its trace.
   --elections        whole elections whose parties cheat, in place of networks
   --rollbacks        a node's disk is put back to an earlier moment of an election
   --tolerance        nodes are stopped, to see whether the failure tolerance is true
+  --joins            nodes join by state sync and erase disposed records, while their power is cut
   --seeds N          so many seeds (${DEFAULT_SEEDS})
   --from F           beginning with this one (1)
   --seed S           this one alone
@@ -148,6 +149,7 @@ function parsed(words: readonly string[]) {
         elections: { type: 'boolean' },
         rollbacks: { type: 'boolean' },
         tolerance: { type: 'boolean' },
+        joins: { type: 'boolean' },
         seeds: { type: 'string' },
         from: { type: 'string' },
         seed: { type: 'string' },

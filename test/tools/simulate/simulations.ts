@@ -1,5 +1,5 @@
-/** The simulations that the command runs: networks under faults, elections under attack, old disks and the
- * failure tolerance. */
+/** The simulations that the command runs: networks under faults, elections under attack, old disks, the
+ * failure tolerance, and joins with disposals. */
 import { ADVERSARIES } from './adversaries/index.ts'
 import { CHECKERS } from './checkers/index.ts'
 import { CHECKERS as ELECTION_CHECKERS } from './elections/checkers/index.ts'
@@ -8,6 +8,7 @@ import { PLANTED_IN_ELECTIONS } from './elections/planted/index.ts'
 import { electionsReport, electionsReportText } from './elections/report.ts'
 import { runElection } from './elections/run.ts'
 import type { ElectionRunOutcome as ElectionOutcome } from './elections/types.ts'
+import { JOINS } from './joins/simulation.ts'
 import { PLANTED } from './planted/index.ts'
 import { profileNames } from './profiles.ts'
 import { report, reportText } from './report.ts'
@@ -52,7 +53,7 @@ export const ELECTIONS: Simulation<ElectionOutcome> = {
   },
 }
 
-export const SIMULATIONS: readonly Simulation[] = [NETWORKS, ELECTIONS, ROLLBACKS, TOLERANCE]
+export const SIMULATIONS: readonly Simulation[] = [NETWORKS, ELECTIONS, ROLLBACKS, TOLERANCE, JOINS]
 
 /** What is known of a run whose process was lost. */
 function lost({ seed, profile }: SeedTask, detail: string): SimulationOutcome {

@@ -4,6 +4,7 @@ import { CHECKERS } from '../../../tools/simulate/checkers/index.ts'
 import { CHECKERS as ELECTION_CHECKERS } from '../../../tools/simulate/elections/checkers/index.ts'
 import { PROFILES } from '../../../tools/simulate/elections/plan.ts'
 import { PLANTED_IN_ELECTIONS } from '../../../tools/simulate/elections/planted/index.ts'
+import { JOINS } from '../../../tools/simulate/joins/simulation.ts'
 import { edited, editedFiles, readSource } from '../../../tools/simulate/planted/copy.ts'
 import { PLANTED } from '../../../tools/simulate/planted/index.ts'
 import { judge } from '../../../tools/simulate/planted/run.ts'
@@ -11,7 +12,13 @@ import { ROLLBACKS } from '../../../tools/simulate/rollbacks/simulation.ts'
 import { TOLERANCE } from '../../../tools/simulate/tolerance/simulation.ts'
 
 describe('the planted bugs', () => {
-  for (const bug of [...PLANTED, ...PLANTED_IN_ELECTIONS, ...ROLLBACKS.bugs, ...TOLERANCE.bugs])
+  for (const bug of [
+    ...PLANTED,
+    ...PLANTED_IN_ELECTIONS,
+    ...ROLLBACKS.bugs,
+    ...TOLERANCE.bugs,
+    ...JOINS.bugs,
+  ])
     it(`can be planted in today's sources: ${bug.name}`, () => {
       for (const [file, text] of editedFiles(bug)) {
         assert.ok(

@@ -1,4 +1,5 @@
 /** The simulation of the failure tolerance, with its planted bugs and its report. */
+import { reportNotes } from '../notes.ts'
 import type { PlantedBug } from '../planted/types.ts'
 import type { Simulation } from '../workers.ts'
 import { runTolerance, type ToleranceOutcome } from './run.ts'
@@ -31,22 +32,5 @@ export const TOLERANCE: Simulation<ToleranceOutcome> = {
   checkers: ['true-tolerance'],
   run: runTolerance,
   lost: ({ seed }, detail) => ({ seed, violation: { checker: 'crash', detail }, notes: [] }),
-  report: (outcomes, seconds, commandOf) => {
-    const failures = outcomes.flatMap(({ seed, violation }) =>
-      violation ? [{ seed, ...violation, command: commandOf(seed) }] : [],
-    )
-    const notes: Record<string, number> = {}
-    for (const note of outcomes.flatMap((outcome) => outcome.notes).sort())
-      notes[note] = (notes[note] ?? 0) + 1
-
-    const lines = [
-      ...Object.entries(notes).map(([note, count]) => `${`${count}`.padStart(5)}  ${note}`),
-      ...failures.map(({ checker, detail, command }) => `${checker}: ${detail}\n  ${command}`),
-      `${outcomes.length} seeds in ${seconds.toFixed(0)} s, ${failures.length} failed`,
-    ]
-    return {
-      data: { ok: failures.length === 0, seeds: outcomes.length, notes, failures },
-      text: lines.join('\n'),
-    }
-  },
+  report: reportNotes,
 }

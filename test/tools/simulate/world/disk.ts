@@ -30,7 +30,7 @@ import { ProcessLife } from './life.ts'
 
 const JOURNAL = '/home/journal'
 const SEGMENTS = '/home/segment-'
-const segmentPath = (segment: number): string => `${SEGMENTS}${segment}`
+export const segmentPath = (segment: number): string => `${SEGMENTS}${segment}`
 const LAST_SIGNED = '/home/last-signed.json'
 
 /** Height, round and step of a signature. */
@@ -52,7 +52,7 @@ export interface OpenDiskOptions {
 }
 
 export class SimulatedDisk {
-  readonly #files = new SimulatedFiles()
+  readonly files: SimulatedFiles = new SimulatedFiles()
   readonly #database = createMemoryDatabase()
 
   /**
@@ -61,9 +61,9 @@ export class SimulatedDisk {
    */
   static async with(content: ChainContent | undefined, signedUpTo: number): Promise<SimulatedDisk> {
     const disk = new SimulatedDisk()
-    if (content !== undefined) await writeChainContent(content, disk.#openDatabase(new ProcessLife()))
+    if (content !== undefined) await writeChainContent(content, disk.openDatabase(new ProcessLife()))
     if (signedUpTo === 0) return disk
-    const record = await openLastSigned(LAST_SIGNED, disk.#files.opened(new ProcessLife()))
+    const record = await openLastSigned(LAST_SIGNED, disk.files.opened(new ProcessLife()))
     // Above its commit, which is in the certificate: its timer ran out before the block was final.
     const slot = { height: signedUpTo, round: 1, step: 0 }
     await record.sign(slot, new Uint8Array(0), (bytes) => bytes)
@@ -72,22 +72,22 @@ export class SimulatedDisk {
   }
 
   get ailment(): SimulatedFiles['ailment'] {
-    return this.#files.ailment
+    return this.files.ailment
   }
 
   /** From now on it fails, or works again. */
   set ailment(ailment: SimulatedFiles['ailment']) {
-    this.#files.ailment = ailment
+    this.files.ailment = ailment
   }
 
   /** How many writes were torn or lost. */
   cutPower(dice: Dice): number {
-    return this.#files.cutPower(dice)
+    return this.files.cutPower(dice)
   }
 
   /** The highest slot of the last-signed record as a power cut would leave it: read as what it is, lines of JSON. */
   durableSlot(): SlotTuple | undefined {
-    const bytes = this.#files.durable(LAST_SIGNED)
+    const bytes = this.files.durable(LAST_SIGNED)
     if (bytes === undefined) return undefined
     const lines = Buffer.from(bytes).toString().trim().split('\n')
     const slots = lines.map((line): SlotTuple => {
@@ -112,17 +112,17 @@ export class SimulatedDisk {
 
   /** As a process opens it. */
   async open(options: OpenDiskOptions): Promise<OpenDisk> {
-    const files = this.#files.opened(options.moments)
+    const files = this.files.opened(options.moments)
     const wal = await openWal(JOURNAL, files)
     const lastSigned = await openLastSigned(LAST_SIGNED, files)
-    let undurable = this.#files.isSynced(JOURNAL) ? 0 : wal.records().length
+    let undurable = this.files.isSynced(JOURNAL) ? 0 : wal.records().length
     // What the disk says, not what the journal says: the records before are durable when nothing of the file
     // is unsynced.
     const settle = (before: number): void => {
-      if (this.#files.isSynced(JOURNAL)) undurable -= before
+      if (this.files.isSynced(JOURNAL)) undurable -= before
     }
     return {
-      database: this.#openDatabase(options.moments),
+      database: this.openDatabase(options.moments),
       undurable: () => undurable,
       wal: {
         height: () => wal.height(),
@@ -157,7 +157,7 @@ export class SimulatedDisk {
     }
   }
 
-  #openDatabase(moments: Moments): ChainDatabase {
+  openDatabase(moments: Moments): ChainDatabase {
     const database = this.#database
     return {
       segments: this.#openSegments(moments),
@@ -179,14 +179,14 @@ export class SimulatedDisk {
   }
 
   #openSegments(moments: Moments): SegmentFiles {
-    const files = this.#files.opened(moments)
+    const files = this.files.opened(moments)
     return {
       read: (segment, position, length) =>
         this.#reading(async () => this.#readSegment(segment, position, length)),
       append: async (segment, position, bytes) => {
         const path = segmentPath(segment)
         try {
-          if (this.#files.durable(path) === undefined) await files.replace(path, new Uint8Array(0))
+          if (this.files.durable(path) === undefined) await files.replace(path, new Uint8Array(0))
           const file = await files.open(path)
           await file.truncate(position)
           await file.write(bytes, position)
@@ -197,8 +197,8 @@ export class SimulatedDisk {
       },
       list: () =>
         this.#reading(async () => {
-          const paths = this.#files.paths().filter((path) => path.startsWith(SEGMENTS))
-          const sizeOf = (path: string): number => this.#files.durable(path)?.length ?? 0
+          const paths = this.files.paths().filter((path) => path.startsWith(SEGMENTS))
+          const sizeOf = (path: string): number => this.files.durable(path)?.length ?? 0
           return new Map(paths.map((path) => [Number(path.slice(SEGMENTS.length)), sizeOf(path)]))
         }),
       remove: (segment) => withStorageErrors(segmentPath(segment), () => files.remove(segmentPath(segment))),
@@ -208,7 +208,7 @@ export class SimulatedDisk {
 
   /** Reads only what is synced, because the store may rely on nothing else. */
   #readSegment(segment: number, position: number, length: number): Uint8Array {
-    return this.#files.durable(segmentPath(segment))?.slice(position, position + length) ?? new Uint8Array(0)
+    return this.files.durable(segmentPath(segment))?.slice(position, position + length) ?? new Uint8Array(0)
   }
 
   async #reading<T>(read: () => Promise<T>): Promise<T> {

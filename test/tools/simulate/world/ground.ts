@@ -71,9 +71,13 @@ export async function openGround(
   }
 }
 
+interface Archived {
+  readonly ballots: Pick<BallotArchive, 'loadTransaction'>
+}
+
 /** What the trustees do next in the key ceremony, all at once; nothing when it is over. */
 export async function ceremonyActs(
-  { chain, ballots }: Ground,
+  { chain, ballots }: { readonly chain: Pick<Chain, 'state'> } & Archived,
   uuid: string,
   networkId: Uint8Array,
   trustees: number,
@@ -98,7 +102,7 @@ export async function ceremonyActs(
 
 /** A trustee at work. Its randomness depends on what it does. */
 export function actorOf(
-  { ballots }: Pick<Ground, 'ballots'>,
+  { ballots }: Archived,
   networkId: Uint8Array,
   index: number,
   work: string,

@@ -265,7 +265,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
 
   const tolerance = new ToleranceMonitor(
     { validatorSets, trustees },
-    { ...common, sync, peers, maySign: () => safety.maySign },
+    { ...common, sync, peers, releases: ports.releases, maySign: () => safety.maySign },
   )
 
   const clockCheck = guardedClock && new ClockCheck({ ...common, clock: guardedClock, machineTime })
@@ -477,7 +477,7 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
     areBlocksOnTime: () =>
       parts.clock.monotonic() - chain.lastCommittedAt() < 2 * rest.heartbeatMs && !safety.needsPeerPolling,
     onPoll: () => {
-      parts.releases?.queryNewPeers()
+      parts.releases?.queryNewPeers(chain.height())
       parts.tolerance.links.tellNeighbours()
       safety.reevaluate()
     },

@@ -13,11 +13,13 @@ import {
   type TrustRoot,
   wrapReader,
 } from '../../client/index.ts'
-import { toHex, unwrap } from '../../core/base/index.ts'
+import { fromJson, toHex, unwrap } from '../../core/base/index.ts'
 import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
+import { NetworkError } from '../../network/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { type ChainStore, findGap } from '../../storage/index.ts'
 import { QUERY_OTHERS_MS } from '../safety/limits.ts'
+import { lacksHistory } from '../state-sync/peer-history.ts'
 
 /** A node that has shown a certified head. `validators` has the names of those of the next block. */
 export interface RespondingNode {
@@ -26,6 +28,8 @@ export interface RespondingNode {
   readonly height: number
   readonly time: number
   readonly validators: readonly string[]
+  /** Whether it has joined by state sync, and says that it does not have all older blocks and lists yet. */
+  readonly lacksHistory?: boolean
 }
 
 /** The answer of an `unproven` node does not follow from this home's genesis file and checkpoint. */
@@ -68,7 +72,7 @@ async function fetchNodeHead(
 }
 
 async function fetchAndCompareHead(
-  { reader }: ClientConnection,
+  { reader, transport }: ClientConnection,
   address: string,
   store: ChainStore | undefined,
 ): Promise<OtherNode> {
@@ -76,7 +80,13 @@ async function fetchAndCompareHead(
   const validators = amendedAt(reader.trust.genesis, amendments, height + 1).validators.map(
     ({ name }) => name,
   )
-  const answer = { address, height, time, validators }
+  const answer = {
+    address,
+    height,
+    time,
+    validators,
+    lacksHistory: await fetchLacksHistory(transport, address),
+  }
 
   const shared = Math.min(height, store?.height() ?? 0)
   // A head that this home cannot compare says nothing.
@@ -87,4 +97,19 @@ async function fetchAndCompareHead(
   const { value: theirBlock } = await readOldBlocks(reader, { from: shared, count: 1 }).next()
   const isSame = theirBlock.head.id === toHex(blockId(unwrap(decodeHeaderOf(ownBlock.block))))
   return { ...answer, is: isSame ? 'same-chain' : 'other-chain' }
+}
+
+/** A node that does not tell is not known to have the history. */
+async function fetchLacksHistory(
+  transport: ClientConnection['transport'],
+  address: string,
+): Promise<boolean> {
+  try {
+    const peer = await transport.dial(address)
+    for await (const chunk of transport.request(peer, 'diagnostics', new Uint8Array(0)))
+      return lacksHistory(fromJson(chunk), 0)
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error
+  }
+  return true
 }

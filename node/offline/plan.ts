@@ -204,7 +204,11 @@ export function canCopiesRestore(state: HomeState): boolean {
 function planLoneDatabaseRepair(state: HomeState, choices: RepairChoices): RepairPlan {
   const reached = inferMaxFinalHeight(state)
   const height = Math.max(1, reached ?? 0)
-  const hasCopy = choices.fetch || (reached !== undefined && (findNodeAhead(state)?.height ?? 0) >= height)
+  const whole = findNodeAhead({
+    ...state,
+    others: state.others.filter((node) => !('height' in node && node.lacksHistory)),
+  })
+  const hasCopy = choices.fetch || (reached !== undefined && (whole?.height ?? 0) >= height)
   if (!hasCopy) return createRepairPlan([{ act: 'try-on-copy', height }, { act: 'mend-database' }], 'repair')
 
   // Without its database and without a guard, the home would look new, and sign block 1 again.

@@ -118,7 +118,7 @@ export const CERTIFICATE_LEFT: Readonly<Record<'now' | 'soon', { share: number; 
   now: { share: 1 / 24, ms: 3 * DAY_MS },
   soon: { share: 1 / 6, ms: 14 * DAY_MS },
 }
-/** How long a node waits before it asks a peer again that did not tell its release. */
+/** How long a node waits before it asks a peer again that did not tell its release, or lacks history. */
 export const RELEASE_RETRY_MS = 60_000
 
 assert(MIN_DISK_BYTES < LOW_DISK_BYTES && MIN_DISK_BYTES > MAX_MEMPOOL_BYTES, 'a full disk is announced')

@@ -549,7 +549,7 @@ function listRetirementTasks({ node, atHome }: Facts): Tasks {
   if (first === undefined) {
     const text =
       'This node has left the network, and no election needs its key. Stop it, and delete its directory and ' +
-      'all its backups. First check that no other node needs it as a link:'
+      'all its backups. First check that no other node needs it as a link, or for its history:'
     return [{ urgency: 'soon', text, command: shell`psephos status --can-stop ${atHome}` }]
   }
 

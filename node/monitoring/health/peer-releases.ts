@@ -1,11 +1,12 @@
 /**
  * Learns which release each validator and configured peer runs. It reads their status reports, which all
  * releases serve, once for each connection: a new release needs a restart, and so a new connection. The
- * answer is the peer's own word, and only people act on it.
+ * answer is the peer's own word, and only people act on it. A peer that lacks history is asked again until it has it.
  */
 import * as z from 'zod'
 import { fromJson, Mutex, present } from '../../../core/base/index.ts'
 import type { PeerName, Transport } from '../../../network/index.ts'
+import { lacksHistory } from '../../state-sync/peer-history.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import { RELEASE_RETRY_MS } from './limits.ts'
 
@@ -27,7 +28,8 @@ const REPORT = z.object({
 interface ReleaseQuery {
   readonly connectedAt: number | undefined
   answer: PeerRelease | undefined
-  /** When a failed request may be repeated, by the monotonic clock. */
+  lacksHistory?: boolean | undefined
+  /** When the request may be repeated, by the monotonic clock. */
   retryAt?: number
 }
 
@@ -50,8 +52,14 @@ export class PeerReleases {
     return this.#queries.get(peer)?.answer
   }
 
-  /** Asks in the background, one peer at a time. */
-  queryNewPeers(): void {
+  /** Whether a peer lacks history, and no other peer has told that it has all. */
+  get isHistoryNeeded(): boolean {
+    const answered = [...this.#queries.values()].filter(({ answer }) => answer !== undefined)
+    return answered.length > 0 && answered.every((query) => query.lacksHistory)
+  }
+
+  /** Asks in the background, one peer at a time. `height` is this node's own. */
+  queryNewPeers(height = 0): void {
     const { transport, clock } = this.#dependencies
     const now = clock.monotonic()
     const before = this.#queries
@@ -63,20 +71,25 @@ export class PeerReleases {
       const isCurrent = known !== undefined && known.connectedAt === connectedAt
       const isSettled = isCurrent && (known.retryAt === undefined || now < known.retryAt)
       // The last answer holds until the request ends, because a peer can open a second connection.
-      const query = isSettled ? known : { connectedAt, answer: known?.answer }
+      const query = isSettled
+        ? known
+        : { connectedAt, answer: known?.answer, lacksHistory: known?.lacksHistory }
       this.#queries.set(id, query)
-      if (query !== known) void this.#mutex.runExclusive(() => this.#fetchRelease(id, query))
+      if (query !== known) void this.#mutex.runExclusive(() => this.#fetchRelease(id, query, height))
     }
   }
 
-  async #fetchRelease(peer: PeerName, query: ReleaseQuery): Promise<void> {
+  async #fetchRelease(peer: PeerName, query: ReleaseQuery, height: number): Promise<void> {
     const { transport, clock } = this.#dependencies
     if (this.#queries.get(peer) !== query) return
 
     try {
       for await (const chunk of transport.request(peer, 'diagnostics', new Uint8Array(0))) {
-        const { data } = REPORT.safeParse(fromJson(chunk))
+        const report = fromJson(chunk)
+        const { data } = REPORT.safeParse(report)
         query.answer = data && present({ release: data.release, knownTo: data.protocol.knownTo })
+        query.lacksHistory = lacksHistory(report, height)
+        if (query.lacksHistory) query.retryAt = clock.monotonic() + RELEASE_RETRY_MS
       }
     } catch {
       query.answer = undefined

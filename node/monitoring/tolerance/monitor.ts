@@ -82,6 +82,7 @@ interface Dependencies {
   /** Returns the peers of the settings. */
   readonly peers: () => readonly string[]
   readonly maySign: () => boolean
+  readonly releases?: { readonly isHistoryNeeded: boolean } | undefined
 }
 
 export class ToleranceMonitor {
@@ -231,6 +232,8 @@ export class ToleranceMonitor {
       harms.push(`It has left the network, but its key is needed to count ${nameAll(kept)}.`)
     if (ceremonies.length > 0) harms.push(`It is helping to make the key of ${nameAll(ceremonies)}.`)
     if (this.#isLiveCopy()) harms.push('It is a live copy of the only validator, whose results wait for it.')
+    if (this.#dependencies.releases?.isHistoryNeeded)
+      harms.push('Its peers still fetch the history, and no other node is known to have all of it.')
     return harms
   }
 

@@ -262,6 +262,10 @@ describe('the plan of a lone validator', () => {
       { act: 'try-on-copy', height: HEAD },
       MEND,
     ])
+    assert.equal(
+      stepsOf(torn, { ...lone, others: [{ ...at(HEAD), lacksHistory: true }] })[0]?.act,
+      'try-on-copy',
+    )
     assert.equal(stepsOf(torn, { ...lone, isRestored: true, others: [at(HEAD)] })[0]?.act, 'try-on-copy')
   })
 

@@ -100,6 +100,30 @@ describe('the releases of peers', () => {
   })
 })
 
+describe('the history of peers', () => {
+  const whole = { protocol: { knownTo: 7 }, height: 0, isCatchingUp: false }
+  const aGap = () => ({ ...whole, history: { missingBlocks: 0, missingElections: 1 } })
+
+  it('needs this node until a peer has told that it has all', async () => {
+    const joiner = aGap()
+    const { releases, lookAfter } = await aScene({ joiner, mute: whole })
+    assert.equal(releases.isHistoryNeeded, true)
+    joiner.history.missingElections = 0
+    await lookAfter(RELEASE_RETRY_MS)
+    assert.equal(releases.isHistoryNeeded, false)
+    assert.equal((await aScene({ joiner: aGap(), whole })).releases.isHistoryNeeded, false)
+  })
+
+  it('keeps a node from being stopped', async () => {
+    const network = aNodeNetwork(1)
+    const releases = (await aScene({ joiner: aGap() })).releases
+    const { node } = await network.start(0, { releases })
+    await network.runUntil(() => !node.vitals().isCatchingUp, 10_000, 'the start')
+    assert.match(node.diagnostics().tolerance.stopHarms.join(), /still fetch the history/)
+    await network.stopAll()
+  })
+})
+
 describe('an upgrade', () => {
   const linesOf = (...others: readonly (number | undefined)[]): readonly string[] => {
     const validators = [undefined, ...others].map((knownTo, index) => ({

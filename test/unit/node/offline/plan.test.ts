@@ -7,7 +7,7 @@ import type {
   LastSignedCondition,
   WalCondition,
 } from '../../../../node/offline/check-data.ts'
-import type { OtherNode } from '../../../../node/offline/peer-heads.ts'
+import type { RespondingNode } from '../../../../node/offline/peer-heads.ts'
 import {
   type HomeState,
   planRepair,
@@ -199,7 +199,7 @@ describe('the plan of a lone validator', () => {
     { count: 1, isRestored: true },
   ] as const
   const commit = { ...slotAt(HEAD + 1), slot: { height: HEAD + 1, round: 0, step: 3 } }
-  const at = (height: number, is: 'same-chain' | 'other-chain' = 'same-chain'): OtherNode => ({
+  const at = (height: number, is: 'same-chain' | 'other-chain' = 'same-chain'): RespondingNode => ({
     address: `${is} ${height}`,
     is,
     height,

@@ -1,4 +1,5 @@
 /** Times the node's durable writes: those of the database, the WAL and the last-signed record. */
+import { sumOf } from '../../../core/base/index.ts'
 import type { ChainDatabase } from '../../../storage/index.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import { MAX_TIMED_WRITES, MIN_SLOW_WRITES, SLOW_DISK_MS, SLOW_WRITE_MS, WAIT_WINDOW_MS } from './limits.ts'
@@ -68,11 +69,19 @@ export class DiskTimer {
     return period.earlierMs + Math.min(at, period.to) - period.from
   }
 
-  /** Returns how long a recent write took on average. A write that still runs counts. */
+  /** Returns the average time of recent writes, weighted by that time, because many calls find nothing to sync. */
   measureWriteMs(): number {
     const now = this.#clock.monotonic()
-    const recent = this.#periods.filter(({ to }) => to > now - WAIT_WINDOW_MS)
-    return (this.busyMsUntil(now) - this.busyMsUntil(recent[0]?.from ?? now)) / Math.max(1, recent.length)
+    const times = this.#periods
+      .filter(({ to }) => to > now - WAIT_WINDOW_MS)
+      .map(({ from, to }) => Math.min(to, now) - from)
+    return (
+      sumOf(times, (ms) => ms * ms) /
+      Math.max(
+        1,
+        sumOf(times, (ms) => ms),
+      )
+    )
   }
 
   /** Returns how long the last batch took, if all batches have been slow for a while. */

@@ -30,7 +30,7 @@ export interface WaitFigures {
   readonly oldest?: { readonly ageMs: number; readonly stageMs: StageTimes }
   /** The most ballots that a recent block has left waiting. */
   readonly queued: number
-  /** How long a durable write took on average. */
+  /** How long a durable write took, as an average that weighs each write by its length. */
   readonly writeMs: number
   /** The longest recent delay of the event loop. It lengthens each request. */
   readonly lagMs: number
@@ -148,10 +148,10 @@ function findNetworkCause(figures: WaitFigures): WaitCause {
   const stage = 'consensus'
   const { recent, queued, limitMs } = figures
   const askAll = 'Ask all operators whether their status reports a slow disk or too little CPU time.'
-  const describeBacklog = (sign: string): WaitCause => ({
+  const describeBacklog = (evidence: string): WaitCause => ({
     code: 'backlog',
     stage: 'mempool',
-    text: `They arrive faster than blocks take them, so ${sign}. ${askAll}`,
+    text: `They arrive faster than blocks take them, so ${evidence}. ${askAll}`,
   })
   if (recent !== undefined && recent.placeMs > limitMs / 2)
     return describeBacklog(`they wait ${formatShortDuration(recent.placeMs)} for a place`)

@@ -23,7 +23,7 @@ describe('the timer of the disk', () => {
       [50, 120, 150, 270].map((at) => disk.busyMsUntil(at)),
       [0, 20, 30, 100],
     )
-    assert.equal(disk.measureWriteMs(), 50)
+    assert.equal(disk.measureWriteMs(), 58)
   })
 
   it('finds a slow disk only if many writes in a row are slow', async () => {

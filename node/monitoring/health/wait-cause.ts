@@ -32,7 +32,7 @@ export interface WaitFigures {
   readonly queued: number
   /** How long a durable write took, as an average that weighs each write by its length. */
   readonly writeMs: number
-  /** The longest recent delay of the event loop. It lengthens each request. */
+  /** The longest recent delay of the event loop. It lengthens each write and each request. */
   readonly lagMs: number
   /** The validators that are heard, and this node if it is one. */
   readonly validators: readonly ValidatorDelays[]
@@ -112,7 +112,7 @@ function findSymptom({
 
 /** Finds a cause in this node's verifiers, disk or link. */
 function findLocalCause(figures: WaitFigures, stageMs: StageTimes): WaitCause | undefined {
-  const { validators, writeMs } = figures
+  const { validators, writeMs, lagMs } = figures
   const self = validators.find(({ isSelf }) => isSelf)
   const own = self && { validator: self.name }
   const longest = BALLOT_STAGES.reduce((a, b) => (stageMs[b] > stageMs[a] ? b : a))
@@ -126,7 +126,7 @@ function findLocalCause(figures: WaitFigures, stageMs: StageTimes): WaitCause | 
         `The verifiers of this machine need ${formatShortDuration(stageMs.verification)} for them. Find out ` +
         'what else uses the CPU, or give the node more cores and verifierThreads.',
     }
-  if (longest === 'disk' && writeMs > SLOW_WRITE_MS)
+  if (longest === 'disk' && writeMs > SLOW_WRITE_MS + lagMs)
     return { code: 'slow-disk', stage: longest, ...own, text: describeSlowWrites(writeMs) }
 
   // With one other validator, the fault can be at either end.
@@ -156,7 +156,9 @@ function findNetworkCause(figures: WaitFigures): WaitCause {
   if (recent !== undefined && recent.placeMs > limitMs / 2)
     return describeBacklog(`they wait ${formatShortDuration(recent.placeMs)} for a place`)
 
-  const late = findLateValidator(figures.validators)
+  // In a flood, some validator is always the slowest.
+  const isFull = queued >= FULL_MEMPOOL_BALLOTS
+  const late = findLateValidator(figures.validators, isFull ? limitMs : LATE_VALIDATOR_MS)
   if (late !== undefined) {
     const { name, proposalMs, voteMs, requestMs = 0 } = late
     const awaited = proposalMs > voteMs ? 'proposals' : 'votes'
@@ -171,17 +173,18 @@ function findNetworkCause(figures: WaitFigures): WaitCause {
     return { code: 'slow-consensus', stage, validator: name, text: `${wait} ${advice}` }
   }
 
-  if (queued >= FULL_MEMPOOL_BALLOTS) return describeBacklog(`${queued} are queued`)
+  if (isFull) return describeBacklog(`${queued} are queued`)
   return { code: 'slow-consensus', stage, text: `No single validator delays the blocks. ${askAll}` }
 }
 
 /** Finds a validator that delays blocks far more than any other. */
-function findLateValidator(validators: readonly ValidatorDelays[]): ValidatorDelays | undefined {
+function findLateValidator(
+  validators: readonly ValidatorDelays[],
+  minMs: number,
+): ValidatorDelays | undefined {
   const [latest, next] = validators.toSorted((a, b) => delayOf(b) - delayOf(a))
   if (latest === undefined || next === undefined) return undefined
-  return delayOf(latest) > Math.max(LATE_VALIDATOR_MS, LATE_VALIDATOR_FACTOR * delayOf(next))
-    ? latest
-    : undefined
+  return delayOf(latest) > Math.max(minMs, LATE_VALIDATOR_FACTOR * delayOf(next)) ? latest : undefined
 }
 
 function delayOf({ proposalMs, voteMs }: ValidatorDelays): number {

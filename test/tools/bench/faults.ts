@@ -25,14 +25,14 @@ export function delaySyncs(switchFile: string, ms: number): readonly string[] {
   )
 }
 
-/** While `switchFile` exists, a worker thread loses the processor before each result that it announces. */
+/** While `switchFile` exists, a worker thread gets the processor only a while after it has work. */
 export function starveWorkers(switchFile: string, ms: number): string {
-  return `ssize_t write(int fd, const void *bytes, size_t length) {
+  return `int epoll_pwait(int fd, void *events, int max, int timeout, const void *mask) {
+    int ready = syscall(SYS_epoll_pwait, fd, events, max, timeout, mask, 8);
     char name[16] = "";
-    if (length == 8) prctl(PR_GET_NAME, name);
-    int isWorker = strcmp(name, "WorkerThread") == 0;
-    if (isWorker && access(${JSON.stringify(switchFile)}, F_OK) == 0) usleep(${1000 * ms});
-    return syscall(SYS_write, fd, bytes, length);
+    if (ready > 0) prctl(PR_GET_NAME, name);
+    if (strcmp(name, "WorkerThread") == 0 && access(${JSON.stringify(switchFile)}, F_OK) == 0) usleep(${1000 * ms});
+    return ready;
   }`
 }
 

@@ -33,7 +33,7 @@ import { type BenchOptions, type BenchReporter, fastestMs, progress } from './re
 
 const VALIDATORS = 4
 const FAULTY_ADDRESS = '127.0.0.2'
-const [SYNC_MS, STARVED_MS, ONE_WAY_MS] = [800, 3000, 900]
+const [SYNC_MS, STARVED_MS, ONE_WAY_MS] = [800, 5000, 900]
 const POLL_MS = 2000
 
 /** A case has the name of the cause that it must give. */
@@ -92,13 +92,8 @@ async function runCases(cases: readonly Case[], report: BenchReporter, options: 
   if (failed.length > 0) throw new Error(`the verdict was wrong in these cases: ${failed.join(', ')}`)
 }
 
-/** Uses a new connection, because a node ends old ones. */
-function fetchOnce(url: string): Promise<Response> {
-  return fetch(url, { headers: { connection: 'close' } })
-}
-
 async function fetchWaits(url: string): Promise<Diagnostics['waits']> {
-  return ((await (await fetchOnce(`${url}/status`)).json()) as Diagnostics).waits
+  return ((await (await fetch(`${url}/status`)).json()) as Diagnostics).waits
 }
 
 /** Returns whether no node names a cause. */
@@ -159,7 +154,7 @@ async function runCommand(...words: readonly string[]): Promise<string> {
 async function readBuckets({ urls }: Stage): Promise<ReadonlyMap<number, number>> {
   const buckets = new Map<number, number>()
   for (const url of urls)
-    for (const { name, labels, value } of readSamples(await (await fetchOnce(`${url}/metrics`)).text()))
+    for (const { name, labels, value } of readSamples(await (await fetch(`${url}/metrics`)).text()))
       if (name === 'psephos_ballot_wait_seconds_bucket' && labels.origin === 'client')
         addTo(buckets, labels.le === '+Inf' ? Infinity : Number(labels.le), value)
   return buckets
@@ -262,7 +257,7 @@ async function withStage(spare: number, use: (stage: Stage) => Promise<void>): P
     const urls = http.map((port) => `http://127.0.0.1:${port}`)
     const ready = AbortSignal.timeout(60_000)
     for (const url of urls)
-      while (!(await fetchOnce(`${url}/readyz`)).ok) await sleep(POLL_MS / 4, undefined, { signal: ready })
+      while (!(await fetch(`${url}/readyz`)).ok) await sleep(POLL_MS / 4, undefined, { signal: ready })
     const direct = nodes.map((node, i) => ({
       ...node,
       address: node.address.replace(`/${dialled[i]}/`, `/${ports[i]}/`),

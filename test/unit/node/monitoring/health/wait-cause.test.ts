@@ -74,7 +74,11 @@ describe('the cause of slow ballots', () => {
 
   it('is a backlog if ballots wait for a place, or blocks leave many behind', () => {
     assert.equal(judge({ recent: slowIn('mempool', { placeMs: 3000 }) }), 'backlog mempool -')
-    assert.equal(judge({ recent, queued: 3000 }), 'backlog mempool -')
+    assert.equal(judge({ recent, queued: 3000 }, { proposalMs: 950 }), 'backlog mempool -')
+    assert.equal(
+      judge({ recent: slowIn('disk'), queued: 3000, writeMs: 300, lagMs: 500 }),
+      'backlog mempool -',
+    )
   })
 
   it('counts a ballot that never becomes final', () => {

@@ -1,8 +1,8 @@
 /**
  * Creates, saves and loads a node's keys. A key file is either unencrypted (64 hexadecimal digits and a
  * newline) or an encrypted keystore (`keystore.ts`). Both kinds are written with mode 0600, and a key file is
- * refused if other users have access to it. Files are written completely or not at all, and new keys never
- * overwrite old ones.
+ * refused if other users have access to it (`../private-file.ts`). Files are written completely or not at
+ * all, and new keys never overwrite old ones.
  */
 
 import { fromHex, toHex, unicodeText, utf8 } from '../../../core/base/index.ts'

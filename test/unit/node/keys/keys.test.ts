@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { chmod, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { chmod, chown, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { loadKey, saveKey } from '../../../../node/keys/index.ts'
@@ -55,22 +55,28 @@ describe('a key file', () => {
     })
   })
 
-  it('is refused when group or others may touch it, plain or encrypted', async () => {
+  it('is refused when others may touch it, and when its own group may unless it is encrypted', async () => {
     await inTemporaryDirectory(async (directory) => {
       const plain = join(directory, 'plain.key')
       const encrypted = join(directory, 'encrypted.key')
       await saveKey(plain, KEY, 'validator')
       await saveKey(encrypted, KEY, 'validator', PROTECTION)
       for (const path of [plain, encrypted]) {
-        for (const mode of [0o640, 0o604, 0o644, 0o620, 0o666]) {
+        const ofGroup = [0o640, 0o620, 0o660]
+        for (const mode of [0o604, 0o644, 0o666, ...(path === plain ? ofGroup : [])]) {
           await chmod(path, mode)
           await failsWith('key-exposed', () => loadKey(path, 'validator', ask), /: chmod 600 /)
         }
-        for (const mode of [0o600, 0o400]) {
+        for (const mode of [0o600, 0o400, ...(path === plain ? [] : ofGroup)]) {
           await chmod(path, mode)
           assert.deepEqual(await loadKey(path, 'validator', ask), KEY)
         }
       }
+
+      // Only root can give a file to a group that is not its own.
+      if (process.getuid?.() !== 0) return
+      await chown(encrypted, 0, 54_321)
+      await failsWith('key-exposed', () => loadKey(encrypted, 'validator', ask))
     })
   })
 

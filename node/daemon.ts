@@ -14,7 +14,7 @@ import { createSettingsReloader } from './home/reload.ts'
 import { readHttpToken } from './keys/private-file.ts'
 import type { UnlockedHome } from './keys/unlocked-keys.ts'
 import { DASHBOARD } from './monitoring/api/dashboard.ts'
-import { createOperatorEndpoints } from './monitoring/api/endpoints.ts'
+import { createOperatorEndpoints, createServingEndpoint } from './monitoring/api/endpoints.ts'
 import { type HttpServer, startOperatorHttpServer } from './monitoring/api/server.ts'
 import type { Diagnostics } from './monitoring/health/diagnostics.ts'
 import { loadHomeFacts } from './monitoring/health/home-facts.ts'
@@ -127,7 +127,7 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
   if (stack.failure) throw stack.failure.error
 
   const running = { home, logger, stack, node, ports, peers, checkpoints, metrics }
-  const httpUrl = await serveOperator(running, opener, token)
+  const httpUrl = await serveOperator(running, opener, token, () => web)
   web = await servePages(running, shares.pages, options)
   stack.defer('the hand-over of keys', ports.watchRotations(logger))
   keepHomeMarked(running)
@@ -156,8 +156,9 @@ async function serveOperator(
   { home, logger, stack, node, ports, metrics }: Running,
   opener: PortOpener,
   token: string | undefined,
+  web: () => RunningWeb | undefined,
 ): Promise<string | undefined> {
-  const { httpListen } = home.settings
+  const { httpListen, pages } = home.settings
   if (httpListen === undefined || metrics === undefined) return undefined
   const address = parseListenAddress(httpListen)
   if (address === undefined) return undefined
@@ -167,6 +168,10 @@ async function serveOperator(
   const endpoints = [
     DASHBOARD,
     ...createOperatorEndpoints(node, loadHome),
+    createServingEndpoint({
+      isProvenBehind: node.isProvenBehind,
+      arePagesDown: () => pages !== undefined && web()?.isListening !== true,
+    }),
     metrics.createEndpoint(node, ports, loadHome),
     history.endpoint,
   ]

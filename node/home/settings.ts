@@ -95,7 +95,7 @@ export const NODE_SETTINGS = z.strictObject({
     .min(1)
     .optional()
     .describe(
-      'A file with the token that every request must bear. Needed where httpListen is not on loopback.',
+      'A file with the token that every request but a probe must bear. Needed where httpListen is not on loopback.',
     ),
   trusteeMinVoters: z
     .int()

@@ -138,6 +138,11 @@ export class RunningWeb {
     return this.#server?.pid
   }
 
+  /** Whether the port of the pages is open. */
+  get isListening(): boolean {
+    return this.listClosedPorts().every(({ setting }) => setting !== 'pages.listen')
+  }
+
   get #listen(): string {
     return this.#options.settings.listen.replace(/\d+$/, String(this.#port))
   }
@@ -196,9 +201,8 @@ export class RunningWeb {
       let readyAt: number | undefined
       const reason = await this.#runServer(() => {
         readyAt = performance.now()
-        const isListening = this.listClosedPorts().every(({ setting }) => setting !== 'pages.listen')
         if (!isFirst) logger.info('serving pages again')
-        else if (isListening) logger.info('serving pages', { url: this.url })
+        else if (this.isListening) logger.info('serving pages', { url: this.url })
         endFirstAttempt()
       }).catch(reasonOf)
       if (signal.aborted) break

@@ -178,21 +178,32 @@ function health({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RouteP
   const answers = schemas.propertiesOf(typeOf('node/monitoring/api/types.ts', 'OperatorResponses'))
   const failure: JsonSchema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
   const verbose = query('verbose', 'optional', 'Adds all checks.')
+  const exclude = query('exclude', 'optional', 'Leaves out a check of `/readyz`. Repeat it for several.', {
+    type: 'array',
+    items: TEXT,
+  })
   const after = query('after', 'optional', 'Leaves out the samples up to this `uptimeMs`.')
   return Object.entries(answers).map(([path, { description = '', ...schema }]) => {
+    const isProbe = path === '/livez' || path === '/servez'
     const responses = {
       200: response('The answer.', schema),
-      401: response('The node has `httpTokenFile`, and `Authorization` lacks that token.', failure),
+      ...(!isProbe && {
+        401: response('The node has `httpTokenFile`, and `Authorization` lacks that token.', failure),
+      }),
       403: response(
         'The node has no token, and `Host` is neither localhost nor a loopback address.',
         failure,
       ),
-      ...(path === '/readyz' && { 503: response('The node is not ready.', schema) }),
+      ...(path === '/readyz' && {
+        400: response('`exclude` names no check.', failure),
+        503: response('The node is not ready.', schema),
+      }),
+      ...(path === '/servez' && { 503: response('The node does not serve.', schema) }),
     }
     return route('Health', path, description, responses, {
       servers: server('http://127.0.0.1:9700', 'The address httpListen'),
-      security: [{}, { token: [] }],
-      ...(path === '/readyz' && { parameters: [verbose] }),
+      security: isProbe ? [{}] : [{}, { token: [] }],
+      ...(path === '/readyz' && { parameters: [verbose, exclude] }),
       ...(path === '/history' && { parameters: [after] }),
     })
   })

@@ -20,6 +20,7 @@ export const OPERATIONS: Readonly<Record<string, readonly [id: string, summary: 
   '/api/validators/{height}.json': ['getValidators', 'List the validators of a height'],
   '/api/motions.json': ['listMotions', 'List the open motions'],
   '/livez': ['getLiveness', 'Check that the process works'],
+  '/servez': ['getServing', 'Check that this node serves'],
   '/readyz': ['getReadiness', 'Check that the node is ready'],
   '/status': ['getStatus', "Read the node's status"],
   '/consensus': ['getConsensus', 'Read the progress of agreement'],

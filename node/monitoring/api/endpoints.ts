@@ -28,26 +28,50 @@ export function createOperatorEndpoints(
 
   return [
     // `/livez` checks nothing, because any response shows that the event loop runs.
-    {
-      path: '/livez',
-      answer: () => ({ status: 200, contentType: 'text/plain; charset=utf-8', body: 'ok\n' }),
-    },
-    { path: '/readyz', answer: (query) => buildReadinessResponse(vitals(), 'verbose' in query) },
+    { path: '/livez', isProbe: true, answer: () => createProbeResponse() },
+    { path: '/readyz', answer: (query) => buildReadinessResponse(vitals(), query) },
     { path: '/status', answer: answerStatus },
     { path: '/consensus', answer: () => createJsonResponse(buildConsensusReport(diagnostics())) },
   ]
 }
 
 /**
- * Answers 200 if the node is ready, and otherwise 503. Lists the names of the failing checks and, if
- * `isVerbose`, all checks in full.
+ * Creates `/servez`. Other nodes cannot make it fail by stopping, because voters must still reach the pages
+ * when the network has no quorum.
  */
-function buildReadinessResponse(vitals: Vitals, isVerbose: boolean): EndpointResponse {
-  const checks = runHealthChecks(vitals)
+export function createServingEndpoint(node: {
+  readonly isProvenBehind: () => boolean
+  readonly arePagesDown: () => boolean
+}): OperatorEndpoint {
+  const answer = (): EndpointResponse => {
+    if (node.arePagesDown()) return createProbeResponse('the pages are not served')
+    return createProbeResponse(node.isProvenBehind() ? 'this node is catching up' : undefined)
+  }
+  return { path: '/servez', isProbe: true, answer }
+}
+
+function createProbeResponse(fault?: string): EndpointResponse {
+  const status = fault === undefined ? 200 : 503
+  return { status, contentType: 'text/plain; charset=utf-8', body: `${fault ?? 'ok'}\n` }
+}
+
+/**
+ * Answers 200 if the node is ready, and otherwise 503. Lists the names of the failing checks and, with
+ * `verbose`, all checks in full. As in etcd, each `exclude` leaves out a check.
+ */
+function buildReadinessResponse(vitals: Vitals, query: Readonly<Record<string, unknown>>): EndpointResponse {
+  const excluded = [query.exclude ?? []].flat()
+  const allChecks = runHealthChecks(vitals)
+  const names = allChecks.map(({ name }) => name)
+  const unknown = excluded.find((name) => !names.some((known) => known === name))
+  if (unknown !== undefined)
+    return createJsonResponse({ error: `exclude: "${unknown}" is no check; use ${names.join(', ')}` }, 400)
+
+  const checks = allChecks.filter(({ name }) => !excluded.includes(name))
   const ready = isEveryCheckPassing(checks)
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
   const status = ready ? 200 : 503
-  if (!isVerbose) return createJsonResponse({ ready, failing }, status)
+  if (!('verbose' in query)) return createJsonResponse({ ready, failing }, status)
 
   // Put each check on its own line, so that the output of curl is readable.
   const lines = checks.map((check) => `  ${JSON.stringify(check)}`).join(',\n')

@@ -45,6 +45,8 @@ export interface EndpointResponse {
 
 export interface OperatorEndpoint {
   readonly path: '/' | keyof OperatorResponses
+  /** Whether it needs no token. An orchestrator's probes have none, so the response must reveal nothing. */
+  readonly isProbe?: true
   /** `query` holds the URL's query parameters. A parameter without a value maps to an empty string. */
   readonly answer: (query: Readonly<Record<string, unknown>>) => EndpointResponse | Promise<EndpointResponse>
 }
@@ -60,8 +62,8 @@ export function createJsonResponse(value: object, status = 200): EndpointRespons
 }
 
 /**
- * Serves the endpoints. If a token is configured, requests need it in `Authorization`. Without a
- * token, a request's `Host` header must be `localhost` or a loopback address.
+ * Serves the endpoints. If a token is configured, all requests but probes need it in `Authorization`.
+ * Without a token, a request's `Host` header must be `localhost` or a loopback address.
  */
 export async function startOperatorHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
@@ -94,8 +96,7 @@ async function serveEndpointsAtAddress(
   endpoints: readonly OperatorEndpoint[],
 ): Promise<HttpServer> {
   const server = createServer({ requestTimeout: HTTP_REQUEST_TIMEOUT_MS }, async (request, response) => {
-    const { status, contentType, headers, body } =
-      checkAccess(request, token) ?? (await answerRequest(request, endpoints))
+    const { status, contentType, headers, body } = await answerRequest(request, token, endpoints)
     const content = { 'content-type': contentType, 'content-length': Buffer.byteLength(body) }
     response.writeHead(status, { ...HEADERS, ...headers, ...content }).end(body)
   })
@@ -137,12 +138,16 @@ function checkAccess({ headers }: IncomingMessage, token: string | undefined): E
 
 /** Answers GET and HEAD, and never rejects. Node.js leaves out the body for HEAD. */
 async function answerRequest(
-  { method, url = '' }: IncomingMessage,
+  request: IncomingMessage,
+  token: string | undefined,
   endpoints: readonly OperatorEndpoint[],
 ): Promise<EndpointResponse> {
+  const { method, url = '' } = request
   // A proxy may send the whole URL (RFC 9112, section 3.2.2).
   const target = URL.parse(url.startsWith('/') ? `http://localhost${url}` : url)
   const endpoint = endpoints.find(({ path }) => path === target?.pathname)
+  const refusal = endpoint?.isProbe && token !== undefined ? undefined : checkAccess(request, token)
+  if (refusal !== undefined) return refusal
   if (target === null || endpoint === undefined || (method !== 'GET' && method !== 'HEAD'))
     return createErrorResponse(404, `Route ${method}:${url} not found`)
 

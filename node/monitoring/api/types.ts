@@ -10,8 +10,10 @@ import type { Story } from '../health/story.ts'
 
 /** The response at each path. */
 export interface OperatorResponses {
-  /** Answers `ok` while the process works. If it does not answer, restart the node. */
+  /** Answers `ok` while the process works. If it does not answer, restart the node. Needs no token. */
   readonly '/livez': string
+  /** Answers `ok` unless the node is catching up or its web server is down, even without a quorum. Needs no token. */
+  readonly '/servez': string
   /** Says whether the node is ready, for monitors. */
   readonly '/readyz': Readiness
   /** The report that `psephos status` shows. Nothing in it is certified. */

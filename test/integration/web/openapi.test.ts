@@ -15,7 +15,7 @@ import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { decodeTransaction, genesisFile } from '../../../core/ledger/index.ts'
 import { buildProtocolUrlPath, encodeUuid, PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { SILENT } from '../../../node/index.ts'
-import { createOperatorEndpoints } from '../../../node/monitoring/api/endpoints.ts'
+import { createOperatorEndpoints, createServingEndpoint } from '../../../node/monitoring/api/endpoints.ts'
 import { startOperatorHttpServer } from '../../../node/monitoring/api/server.ts'
 import { createMetrics } from '../../../node/monitoring/metrics/metrics.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
@@ -167,6 +167,7 @@ describe('the OpenAPI document', () => {
     const endpoints = [
       ...createOperatorEndpoints(node),
       metrics.createEndpoint(node, { ...network.disks[0]!, keyHolder: network.disks[0]!.lastSigned }),
+      createServingEndpoint({ isProvenBehind: node.isProvenBehind, arePagesDown: () => false }),
       history.endpoint,
     ]
     const address = parseListenAddress('127.0.0.1:0')!
@@ -177,6 +178,7 @@ describe('the OpenAPI document', () => {
     try {
       await call(open.url, [
         ['/readyz?verbose', 503],
+        ['/readyz?exclude=nothing', 400],
         ['/status', 200],
         ['/consensus', 200],
       ])
@@ -184,7 +186,10 @@ describe('the OpenAPI document', () => {
       await network.runUntil(() => network.height(0) > 3, 60_000, 'blocks')
       assert.deepEqual(new Set(await call(open.url, all(200))), routesOf('Health'))
       await call(open.url, all(403, { headers: { host: 'town.example' } }))
-      await call(guarded.url, all(401))
+      await call(
+        guarded.url,
+        endpoints.map(({ path, isProbe }): Call => [path, isProbe ? 200 : 401]),
+      )
     } finally {
       await Promise.all([open.stop(), guarded.stop(), network.stopAll()])
     }

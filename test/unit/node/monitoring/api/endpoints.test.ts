@@ -1,5 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { createOperatorEndpoints } from '../../../../../node/monitoring/api/endpoints.ts'
+import {
+  createOperatorEndpoints,
+  createServingEndpoint,
+} from '../../../../../node/monitoring/api/endpoints.ts'
 import { aRunningNetwork, type NodeNetwork } from '../../../../support/node/node-network.ts'
 
 /** What the first node answers at a path. */
@@ -32,7 +35,24 @@ describe('what a daemon serves over HTTP', () => {
     assert.deepEqual(json.failing, ['progress', 'validators'])
     const checks = json.checks as readonly { readonly name: string; readonly advice?: string }[]
     assert.match(checks.find(({ name }) => name === 'validators')?.advice ?? '', /call their operators/)
+
+    assert.deepEqual((await ask(network, '/readyz', { exclude: 'progress' })).json.failing, ['validators'])
+    assert.equal((await ask(network, '/readyz', { exclude: ['progress', 'validators'] })).status, 200)
+    assert.equal((await ask(network, '/readyz', { exclude: ['progress', 'validator'] })).status, 400)
     await network.stopAll()
+  })
+
+  it('tells with /servez whether its pages are up and it is not behind', async () => {
+    const statusIf = async (isBehind: boolean, areDown: boolean): Promise<number> =>
+      (
+        await createServingEndpoint({ isProvenBehind: () => isBehind, arePagesDown: () => areDown }).answer(
+          {},
+        )
+      ).status
+    assert.deepEqual(
+      [await statusIf(false, false), await statusIf(true, false), await statusIf(false, true)],
+      [200, 503, 503],
+    )
   })
 
   it('tells with /consensus by name who said what, and whom it waits for', async () => {

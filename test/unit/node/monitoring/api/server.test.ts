@@ -16,6 +16,7 @@ import { inTemporaryDirectory } from '../../../../support/basics/temporary-direc
 const LOOPBACK = { host: '127.0.0.1', port: 0, isLoopback: true }
 const ENDPOINTS: readonly OperatorEndpoint[] = [
   { path: '/status', answer: (query) => createJsonResponse(query, 'bad' in query ? 503 : 200) },
+  { path: '/livez', isProbe: true, answer: () => createJsonResponse({}) },
   { path: '/metrics', answer: () => Promise.reject(new Error('the disk is gone')) },
 ]
 
@@ -62,14 +63,15 @@ describe('the HTTP server of a daemon', () => {
       assert.equal((await fetch(`${url}/status`)).status, 200)
     }))
 
-  it('with a token tells nothing without it, not even which paths there are', () =>
+  it('with a token answers only probes without it, and hides which paths there are', () =>
     serving('the right token', async ({ url }) => {
       const status = async (path: string, authorization?: string): Promise<number> =>
         (await fetch(`${url}${path}`, { headers: authorization === undefined ? {} : { authorization } }))
           .status
       for (const wrong of [undefined, '', 'Bearer', 'Bearer the right toke', 'the right token'])
-        for (const path of ['/status', '/else'])
+        for (const path of ['/status', '/else', '/status?/livez', '/livez/../status'])
           assert.equal(await status(path, wrong), 401, `${path} ${wrong}`)
+      assert.equal(await status('/livez'), 200)
       for (const scheme of ['Bearer', 'bearer'])
         assert.equal(await status('/status', `${scheme} the right token`), 200)
     }))
@@ -118,7 +120,7 @@ describe('the HTTP server of a daemon', () => {
 })
 
 describe('the token of a daemon', () => {
-  it('is one line of a file in the home that only its owner may read', () =>
+  it('is one line of a file in the home that other users may not read', () =>
     inTemporaryDirectory(async (directory) => {
       const settings = { name: 'a', listen: [], peers: [], logLevel: 'info', httpTokenFile: 'token' } as const
       const tokenIn = async (text: string, mode = 0o600): Promise<string | undefined> => {
@@ -128,6 +130,7 @@ describe('the token of a daemon', () => {
       }
       assert.equal(await tokenIn('0123456789abcdef\n'), '0123456789abcdef')
       assert.equal((await tokenIn('x'.repeat(MAX_HTTP_TOKEN_LENGTH)))?.length, MAX_HTTP_TOKEN_LENGTH)
+      assert.equal(await tokenIn('0123456789abcdef\n', 0o640), '0123456789abcdef')
       await failsWith('key-exposed', () => tokenIn('0123456789abcdef\n', 0o644))
       await failsWith('key-invalid', () => tokenIn('two words of a token'))
       await failsWith('key-invalid', () => tokenIn('x'.repeat(MIN_PASSPHRASE_LENGTH - 1)))

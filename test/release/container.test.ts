@@ -20,13 +20,16 @@ import { basename, dirname, join, relative } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { manifestIn } from '../../scripts/build/packages.ts'
 import { MAX_BUILD_MS } from '../support/basics/max-wait.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from '../support/processes/ports.ts'
 import { requireBuild, startProcess } from '../support/processes/processes.ts'
 import { fetchProbe, listUnrefused, probeSource } from '../support/processes/web-probe.ts'
 import { aBuildah, type Buildah, buildImage } from '../support/programs/buildah.ts'
-import { LINUX, skipWithout } from '../support/programs/needs.ts'
+import { LINUX, program, skipWithout } from '../support/programs/needs.ts'
 import { instructionsOf } from '../support/source/dockerfile-rules.ts'
 import { ROOT } from '../support/source/source-files.ts'
+import { HELM, isChartLeftOut } from './kubernetes/chart.ts'
+import { runPods } from './kubernetes/pods.ts'
 
 const DOCKERFILE = join(ROOT, 'ops/docker/Dockerfile')
 const STEPS = instructionsOf(readFileSync(DOCKERFILE, 'utf8'))
@@ -101,13 +104,14 @@ describe("the Dockerfile's steps", () => {
   let directory = ''
   let installed = ''
   let image: Image
+  let buildah: Buildah | undefined
 
   before('build a program that runs with the files of the image alone', function () {
     skipWithout(this, LINUX)
     requireBuild()
     directory = mkdtempSync(join(tmpdir(), 'psephos-image-'))
     const bases = STEPS.filter(({ name }) => name === 'FROM').map(({ text }) => text.split(' ')[0]!)
-    const buildah = aBuildah(directory, bases)
+    buildah = aBuildah(directory, bases)
     this.test!.parent!.title += buildah === undefined ? ' (in directories)' : ' (with buildah)'
     image = buildah === undefined ? buildInDirectories(directory) : buildContainer(buildah)
     installed = join(image.root, 'psephos')
@@ -138,6 +142,17 @@ describe("the Dockerfile's steps", () => {
       await node.stop()
     }
   })
+
+  if (!isChartLeftOut())
+    it("run as the Helm chart's pods, which found a network, hold an election, restart, restore and join", async function () {
+      const containers = {
+        name: 'root, and buildah',
+        isMet: buildah !== undefined && process.getuid?.() === 0,
+      }
+      skipWithout(this, containers, HELM, ...['runc', 'ip', 'curl', 'openssl'].map(program))
+      const root = buildah!('mount', buildah!('from', '--pull-never', 'psephos'))
+      await inTemporaryDirectory((pods) => runPods(pods, root))
+    })
 
   it('make the same web pages as this checkout, and these name their release', () => {
     const [own, built] = [pagesIn(ROOT), pagesIn(installed)]

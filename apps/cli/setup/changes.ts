@@ -56,7 +56,7 @@ export async function findDrift(
     passphrase: !isStored,
     network: enters,
     service: needsUnit,
-    start: (hasNetwork || enters) && !isRunning && choices.service !== 'none',
+    start: (hasNetwork || enters) && !isRunning && ['systemd', 'background'].includes(choices.service),
     restart: hasUnit && (needsRestart || (isRunning && !isStored)),
     backup:
       choices.backup !== stored?.backup ||

@@ -19,7 +19,7 @@ export function defineSetup(program: Command): void {
     .number('--port <port>', 'the TCP port for other nodes (default: 7000)', { max: 65_535 })
     .option('--http-listen <host:port>', 'where to serve health and metrics, such as 127.0.0.1:9700')
     .option('--http-token-file <file>', 'a file with the token that the metrics demand; - is standard input')
-    .choice('--service <kind>', 'what runs the node', ['systemd', 'background', 'none'])
+    .choice('--service <kind>', 'what runs the node', ['systemd', 'background', 'kubernetes', 'none'])
     .option(
       '--backup <folder|none>',
       'where the daily backup goes, on another disk or a network drive; a new validator needs this choice',

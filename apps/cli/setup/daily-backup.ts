@@ -81,7 +81,7 @@ export function folderOf({ backup }: SetupChoices): string | undefined {
 export function backupText(choices: SetupChoices): string {
   const folder = folderOf(choices)
   if (folder === undefined) return 'none'
-  const by = choices.service === 'systemd' ? '' : ', once you add a line to cron'
+  const by = ['systemd', 'kubernetes'].includes(choices.service) ? '' : ', once you add a line to cron'
   return `every night into ${folder}${by}; the newest ${DAILY_BACKUPS_MAX} are kept`
 }
 
@@ -137,6 +137,7 @@ function describeBackups(
       shell`  psephos setup --home ${home} --backup FOLDER`,
     ]
   if (service === 'systemd') return [`The timer of systemd backs the home up into ${folder} every night.`]
+  if (service === 'kubernetes') return [`The pod backs the home up into ${folder} every night.`]
 
   const passphrase = passphrasePath(home, service)
 

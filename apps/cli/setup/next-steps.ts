@@ -45,6 +45,7 @@ export function runningLines(plan: SetupPlan): readonly string[] {
   const service = {
     systemd: shell`The node runs. Its log: journalctl -u ${systemdUnitNameOf(home)}`,
     background: `The node runs, and logs to ${logPath(home)}. After a reboot, start it with:\n${command('setup', plan)}`,
+    kubernetes: 'The node runs. kubectl logs shows its log.',
     none: 'The node runs.',
   }
   return compact([
@@ -79,19 +80,21 @@ export function idStep(network: string): NextStep {
 }
 
 export function startStep(plan: SetupPlan): NextStep {
-  const lines = [
-    'Next: let your service manager run this command, and run it again if it ends with code 75 or a signal:',
-    command('start', plan),
-    'Then go on:',
-    command('setup', plan),
-  ]
-  return { waitsFor: 'start', lines }
+  const lines =
+    plan.choices.service === 'kubernetes'
+      ? ['Next: wait until the pod is ready. It starts the node by itself.']
+      : [
+          'Next: let your service manager run this command, and run it again if it ends with code 75 or a signal:',
+          command('start', plan),
+        ]
+  return { waitsFor: 'start', lines: [...lines, 'Then go on:', command('setup', plan)] }
 }
 
 export function restartStep(plan: SetupPlan): NextStep {
   const { stop } = detectStartStopCommands(plan.home)
+  const action = plan.choices.service === 'kubernetes' ? 'Delete the pod' : 'Stop it'
   const lines = compact([
-    'Next: the node still has its old settings. Stop it, and go on:',
+    `Next: the node still has its old settings. ${action}, and go on:`,
     stop !== undefined && `  ${stop}`,
     command('setup', plan),
   ])

@@ -7,7 +7,7 @@ import type { PromptOptions } from '../context.ts'
 import { SETUP_BYTES_MAX } from '../limits.ts'
 
 export type SetupMode = 'found' | 'join' | 'alone' | 'copy'
-export type ServiceKind = 'systemd' | 'background' | 'none'
+export type ServiceKind = 'systemd' | 'background' | 'kubernetes' | 'none'
 export type PassphraseStore = 'tpm' | 'plain' | 'command'
 export type TlsMode = 'acme' | 'own' | 'proxy' | 'sentry' | 'none'
 
@@ -41,7 +41,7 @@ export interface SetupOptions extends PromptOptions {
 }
 
 const CHOICES = z.strictObject({
-  service: z.enum(['systemd', 'background', 'none']),
+  service: z.enum(['systemd', 'background', 'kubernetes', 'none']),
   way: z.enum(['found', 'join', 'alone', 'copy']).optional(),
   network: z.string().optional(),
   notice: z.int().optional(),

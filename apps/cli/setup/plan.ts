@@ -285,6 +285,7 @@ export function previewLines({ home, choices, settings, before, invitation }: Se
   const services: Readonly<Record<ServiceKind, string>> = {
     systemd: `${systemdUnitNameOf(home)} of systemd, as the user psephos; starts with the machine`,
     background: 'a background process; it does not start with the machine, or after a crash',
+    kubernetes: 'this pod; it starts the node when setup has ended',
     none: 'none; you start the node yourself',
   }
 

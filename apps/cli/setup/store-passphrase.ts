@@ -201,7 +201,13 @@ async function storeInFile(
   const replaces = passphraseFiles(home, service).some((path) => path !== plain && existsSync(path))
   if (replaces) await requireOpensKeys(home, known.passphrase)
   if (known.path !== plain) await writeNewFile(plain, `${known.passphrase}\n`, 0o600)
-  const lines = [`The passphrase is in ${plain}, in plain text. A copy of this disk has usable keys.`]
+  // The Helm chart mounts its Secret at this path.
+  const lines =
+    service === 'kubernetes' && known.path === plain
+      ? [
+          `The passphrase comes from ${plain}. Anybody who can read both its Secret and the volume has usable keys.`,
+        ]
+      : [`The passphrase is in ${plain}, in plain text. A copy of this disk has usable keys.`]
   if (service === 'systemd')
     lines.push(
       reason === undefined ? 'If this machine has a TPM, encrypt it:' : `Cause: ${reason}. To try again:`,

@@ -11,8 +11,8 @@ import { findProgram } from './needs.ts'
 /** Runs a command of `buildah`, and returns what it prints. Throws if it fails. */
 export type Buildah = ((...words: readonly string[]) => string) & { readonly command: readonly string[] }
 
-/** The programs of the base image, apart from npm. It has no C compiler, so the wide kernel is not built. */
-const PROGRAMS = ['node', 'sh', 'env', 'chmod', 'ln', 'install']
+/** The programs that the Dockerfile and the Helm chart use, apart from npm. Without a C compiler, the wide kernel is not built. */
+const PROGRAMS = ['node', 'sh', 'env', 'chmod', 'ln', 'install', 'cat', 'date', 'grep', 'sleep']
 /** Where the base image's npm keeps packages. */
 const CACHE = '/root/.npm'
 

@@ -195,7 +195,7 @@ async function restart(pods: readonly Pod[]): Promise<void> {
   assert.equal(await city.fetch(`http://${city.address}:9700/metrics`), undefined)
   await until('the city misses a quorum', async () => {
     const body = await city.fetch(readiness, '--no-fail', '--oauth2-bearer', TOKEN)
-    return JSON.parse(body ?? '{}').failing?.includes('progress')
+    return JSON.parse(body ?? '{}').failing?.includes('validators')
   })
   assert.ok((await city.passes('readinessProbe')) && (await city.passes('livenessProbe')))
 
@@ -211,7 +211,9 @@ async function loseVolume(pod: Pod): Promise<void> {
   rmSync(pod.volume('data'), { recursive: true })
   await startEmpty(pod)
 
-  const backups = readdirSync(join(pod.volume('backups'), 'node')).sort()
+  const backups = readdirSync(join(pod.volume('backups'), 'node'))
+    .filter((name) => name.endsWith('Z'))
+    .sort()
   assert.ok(backups.length >= 2, 'setup and the second container have each made a backup')
   await pod.exec(`psephos restore /backups/node/${backups.at(-1)} --home /data/node`)
   await awaitReady(pod)

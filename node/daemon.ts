@@ -15,14 +15,14 @@ import { readHttpToken } from './keys/private-file.ts'
 import type { UnlockedHome } from './keys/unlocked-keys.ts'
 import { DASHBOARD } from './monitoring/api/dashboard.ts'
 import { createOperatorEndpoints, createServingEndpoint } from './monitoring/api/endpoints.ts'
-import { type HttpServer, startOperatorHttpServer } from './monitoring/api/server.ts'
+import { type HttpServer, type OperatorEndpoint, startOperatorHttpServer } from './monitoring/api/server.ts'
 import type { Diagnostics } from './monitoring/health/diagnostics.ts'
 import { loadHomeFacts } from './monitoring/health/home-facts.ts'
 import { createFaultReader } from './monitoring/health/incidents.ts'
 import type { MachineReadings } from './monitoring/health/machine.ts'
-import type { HomeFacts } from './monitoring/health/operator-tasks.ts'
 import { PeerReleases } from './monitoring/health/peer-releases.ts'
 import { createMetrics, type Metrics } from './monitoring/metrics/metrics.ts'
+import type { Recorder } from './monitoring/recorder/recorder.ts'
 import { type RunningNode, startNode } from './node.ts'
 import { PersistentPeers } from './persistent-peers.ts'
 import { PortOpener } from './system/http/port-opener.ts'
@@ -50,6 +50,8 @@ export interface DaemonOptions {
   readonly isReplaying?: boolean | undefined
   /** The file that gave the passphrase. The web server must be unable to open it. */
   readonly passphraseFile?: string | undefined
+  /** Only a node with a process of its own has one. */
+  readonly recorder?: Recorder | undefined
   readonly logger: RootLogger
   readonly signal?: AbortSignal
 }
@@ -114,6 +116,9 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
     isResting: () => node?.isResting() === true,
   })
 
+  // The home is locked now.
+  options.recorder?.start(home.directory, logger)
+
   const { clock } = ports
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
   const readFaults = createDaemonFaultReader(shares.pages < 1, { clock, logger, opener, web: () => web })
@@ -127,7 +132,12 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
   if (stack.failure) throw stack.failure.error
 
   const running = { home, logger, stack, node, ports, peers, checkpoints, metrics }
-  const httpUrl = await serveOperator(running, opener, token, () => web)
+  const metricEndpoints = startMetricEndpoints(running)
+  if (options.recorder) {
+    const endpoints = [...createOperatorEndpoints(node), ...metricEndpoints]
+    stack.own('the recorded views', options.recorder.watch(node.chain, endpoints))
+  }
+  const httpUrl = await serveOperator(running, opener, token, () => web, metricEndpoints)
   web = await servePages(running, shares.pages, options)
   stack.defer('the hand-over of keys', ports.watchRotations(logger))
   keepHomeMarked(running)
@@ -151,31 +161,35 @@ function graceOf(stack: PartStack): number {
   return stack.isSound ? STOP_GRACE_MS : 0
 }
 
+/** Returns the endpoints of the metrics and their history, or none if metrics are off. */
+function startMetricEndpoints({ home, stack, node, ports, metrics }: Running): readonly OperatorEndpoint[] {
+  if (metrics === undefined) return []
+  const history = stack.own('the history of metrics', metrics.startHistory(node, ports.clock))
+  return [metrics.createEndpoint(node, ports, () => loadHomeFacts(home)), history.endpoint]
+}
+
 /** Serves the dashboard and the metrics. Returns their URL if the port has opened at the first attempt. */
 async function serveOperator(
-  { home, logger, stack, node, ports, metrics }: Running,
+  { home, logger, stack, node }: Running,
   opener: PortOpener,
   token: string | undefined,
   web: () => RunningWeb | undefined,
+  metricEndpoints: readonly OperatorEndpoint[],
 ): Promise<string | undefined> {
   const { httpListen, pages } = home.settings
-  if (httpListen === undefined || metrics === undefined) return undefined
+  if (httpListen === undefined) return undefined
   const address = parseListenAddress(httpListen)
   if (address === undefined) return undefined
 
-  const loadHome = (): Promise<HomeFacts> => loadHomeFacts(home)
-  const history = stack.own('the history of metrics', metrics.startHistory(node, ports.clock))
   const endpoints = [
     DASHBOARD,
-    ...createOperatorEndpoints(node, loadHome),
+    ...createOperatorEndpoints(node, () => loadHomeFacts(home)),
     createServingEndpoint({
       isProvenBehind: node.isProvenBehind,
       arePagesDown: () => pages !== undefined && web()?.isListening !== true,
     }),
-    metrics.createEndpoint(node, ports, loadHome),
-    history.endpoint,
+    ...metricEndpoints,
   ]
-
   let http: HttpServer | undefined
   stack.defer("the operator's server", () => http?.stop(graceOf(stack)))
   await stack.own('the port opener', opener).open('httpListen', httpListen, async () => {

@@ -16,6 +16,7 @@ import {
   type StartRequest,
   toReadyJson,
 } from './launch/request.ts'
+import { Recorder } from './monitoring/recorder/recorder.ts'
 import { createLogger, type LogStream, openDaemonLog } from './system/log/logger.ts'
 import { type CommandFailure, describeCrash, describeFailure } from './system/process/failure.ts'
 import { catchUncaught, listenForEnd } from './system/process/own-process.ts'
@@ -30,13 +31,17 @@ const STARTED_BY_HAND: CommandFailure = {
   exitCode: 2,
 }
 
+interface StartOptions {
+  readonly signal: AbortSignal
+  readonly releaseName: string
+  readonly log?: LogStream
+  readonly recorder?: Recorder
+}
+
 /** Starts the daemon of a request in this process. The log goes to standard error by default. */
 export async function startValidator(
   request: StartRequest,
-  {
-    log,
-    ...options
-  }: { readonly signal: AbortSignal; readonly releaseName: string; readonly log?: LogStream },
+  { log, ...options }: StartOptions,
 ): Promise<RunningValidator> {
   const keys = decodeUnlockedKeys(request.keys)
   const stored = await readHome(request.home)
@@ -46,8 +51,16 @@ export async function startValidator(
 
   const nameOf = (peer: string): string => peerName(home.genesis.validators, peer)
   const stream = log ?? (await openDaemonLog(applyDefaultSettings(settings).logFormat, nameOf))
-  const logger = createLogger(logLevel ?? settings.logLevel, stream)
-  const daemon = await startDaemon({ ...options, home, logger, peers, passphraseFile, isReplaying })
+  // A practice network has no colleagues to ask.
+  const recorder = home.genesis.practice ? undefined : options.recorder
+  const logger = createLogger(logLevel ?? settings.logLevel, {
+    write: (line) => {
+      stream.write(line)
+      recorder?.recordLine(line)
+    },
+    droppedLines: () => stream.droppedLines?.() ?? 0,
+  })
+  const daemon = await startDaemon({ ...options, home, logger, recorder, peers, passphraseFile, isReplaying })
 
   const report = {
     name: settings.name,
@@ -66,11 +79,14 @@ export interface ProcessSignals {
   onHangUp(act: () => void): void
 }
 
+type ProcessParts = ProcessSignals & { readonly recorder: Recorder }
+
 /** Runs the validator until it stops, and returns the exit code. Never rejects. */
 export async function runValidator(signals: ProcessSignals): Promise<number> {
   let request: StartRequest | undefined
   let isReady = false
   let crash: unknown
+  const recorder = new Recorder()
 
   try {
     const crashed = catchUncaught()
@@ -82,23 +98,27 @@ export async function runValidator(signals: ProcessSignals): Promise<number> {
     }
 
     const run = process.send ? runAsChild : runAsCommand
-    await Promise.race([run(request, signals, () => (isReady = true)), crashed])
+    await Promise.race([run(request, { ...signals, recorder }, () => (isReady = true)), crashed])
     return 0
   } catch (error) {
     if (request !== undefined && !process.send) adviseStopping(error, request.home)
     const failure = error === crash ? describeCrash(error) : describeFailure(error, true)
+    const write = (line: string): void => recorder.recordLine(line)
+    createLogger('error', { write }).error('the node has ended', { ...failure })
 
     if (process.send) await tellParent({ failure })
     else printFailure(failure, request, isReady)
     if (request?.command?.isDebug && error instanceof Error) process.stderr.write(`${error.stack}\n`)
     return failure.exitCode
+  } finally {
+    await recorder.stop()
   }
 }
 
 /** Runs in the place of `psephos start`, and so prints the ready line and notifies systemd. */
 function runAsCommand(
   request: StartRequest,
-  { stop, onHangUp }: ProcessSignals,
+  { stop, ...parts }: ProcessParts,
   onReady: () => void,
 ): Promise<void> {
   const { isJson, stopsWithStdin } = request.command ?? {}
@@ -107,7 +127,7 @@ function runAsCommand(
   return runNotifying(
     () => AbortSignal.any(stops),
     async (signal, notify) => {
-      const { report, done } = await startReloadable(request, { stop: signal(), onHangUp })
+      const { report, done } = await startReloadable(request, { ...parts, stop: signal() })
       if (isJson) printJson({ ok: true, ...toReadyJson(report) })
       else printReady(report)
       onReady()
@@ -118,8 +138,9 @@ function runAsCommand(
 }
 
 /** Runs below a parent, which prints and notifies. */
-async function runAsChild(request: StartRequest, { stop }: ProcessSignals): Promise<void> {
+async function runAsChild(request: StartRequest, { stop, recorder }: ProcessParts): Promise<void> {
   const { report, done } = await startReloadable(request, {
+    recorder,
     stop: listenToParent(stop),
     onHangUp: (reload) => process.on('message', (message: ParentMessage) => message === 'reload' && reload()),
   })
@@ -130,9 +151,9 @@ async function runAsChild(request: StartRequest, { stop }: ProcessSignals): Prom
 /** Starts the validator. A reload that is asked for during the start follows it. */
 function startReloadable(
   request: StartRequest,
-  { stop, onHangUp }: ProcessSignals,
+  { stop, onHangUp, recorder }: ProcessParts,
 ): Promise<RunningValidator> {
-  const starting = startValidator(request, { signal: stop, releaseName: loadVersion() })
+  const starting = startValidator(request, { signal: stop, releaseName: loadVersion(), recorder })
   onHangUp(() => void starting.then(({ reload }) => reload(), ignoreError))
   return starting
 }

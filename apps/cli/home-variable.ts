@@ -14,6 +14,7 @@ const HAS_OTHER_SUBJECT: Readonly<Record<string, (command: Command) => boolean>>
   'psephos doctor': ({ args }) => args.length > 0,
   'psephos keys protect': (command) => (command.opts().key ?? command.opts().office) !== undefined,
   'psephos roll check': (command) => command.opts().election === undefined,
+  'psephos support': ({ args }) => args.length > 0,
 }
 
 /** Says whether PSEPHOS_HOME can stand in for an option `--home` of this command. */

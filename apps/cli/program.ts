@@ -22,6 +22,7 @@ import { defineBackup, defineConfig, defineNode, defineRepair } from './operatin
 import { definePages } from './pages/commands.ts'
 import { defineRoll } from './roll/commands.ts'
 import { defineSetup } from './setup/commands.ts'
+import { defineSupport } from './support/commands.ts'
 import { defineTrustee } from './trustee/commands.ts'
 import { defineVoting } from './voting/commands.ts'
 
@@ -43,6 +44,7 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
     [defineNode, 'start', 'status', 'top'],
     [defineConfig, 'config'],
     [defineDoctor, 'doctor'],
+    [defineSupport, 'support'],
     [defineConfirmClock, 'confirm-clock'],
     [defineGovernance, 'governance'],
     [defineTrustee, 'trustee'],

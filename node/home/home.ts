@@ -110,7 +110,8 @@ export type DataPaths = Readonly<
     | 'cleanStop'
     | 'scratch'
     | 'startCache'
-    | 'keyLock',
+    | 'keyLock'
+    | 'recorder',
     string
   >
 >
@@ -131,6 +132,7 @@ export function dataPaths(directory: string): DataPaths {
     scratch: join(data, 'scratch'),
     startCache: join(data, 'start-cache'),
     keyLock: join(data, 'key-lock'),
+    recorder: join(data, 'recorder'),
   }
 }
 

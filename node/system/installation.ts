@@ -16,6 +16,10 @@ export const NODE_PROGRAMS = {
   },
   'mixer-worker': { source: 'node/keys/trustee/mixer-worker.ts', built: 'dist/node/mixer-worker.js' },
   'sealer-worker': { source: 'node/keys/trustee/sealer-worker.ts', built: 'dist/node/sealer-worker.js' },
+  'recorder-worker': {
+    source: 'node/monitoring/recorder/recorder-worker.ts',
+    built: 'dist/node/recorder-worker.js',
+  },
   confine: { source: 'node/system/sandbox/confine.ts', built: 'dist/node/confine.js' },
   web: { source: 'node/web/main.ts', built: 'dist/web/main.js' },
 } as const

@@ -11,7 +11,7 @@ export function startThread(
   program: string | URL,
   from: string,
   workerData?: unknown,
-  options: Pick<WorkerOptions, 'resourceLimits'> = {},
+  options: Pick<WorkerOptions, 'resourceLimits' | 'transferList'> = {},
 ): Worker {
   const url = typeof program === 'string' ? findProgram(program, from) : program
   // A thread inherits the options of `node`, and one of them makes it refuse every file.

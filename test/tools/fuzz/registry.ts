@@ -79,6 +79,11 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/importing/voters/open-columns.ts openColumns':
     'nothing: it finds the columns whose meaning is open',
   'apps/office/importing/voters/open-columns.ts openColumnWarning': 'nothing: it words a doubt',
+  'apps/cli/support/ask-recorder.ts readRecorded': "nothing foreign: the node's own files",
+  'apps/cli/support/logs.ts readJournal': 'jsonOf',
+  'apps/cli/support/logs.ts readLogFiles': 'jsonOf',
+  'apps/cli/support/machine.ts readMachineFacts': 'nothing foreign: numbers from the kernel',
+  'apps/cli/support/machine.ts readProcessState': 'nothing foreign: a letter from the kernel',
   'node/adapters.ts openAdapters': 'openChainStore, decodeWal',
   'node/launch/request.ts readRequest': 'nothing foreign: what the command has written into a pipe',
   'node/system/log/logger.ts openDaemonLog': 'nothing: it only writes',

@@ -1,0 +1,173 @@
+/**
+ * Collects the parts of a home's support file. It opens no key, passphrase or token, and takes no lock. Each part
+ * has a time limit, and a part that fails is only noted as missing.
+ */
+import type { Profiler } from 'node:inspector'
+import { basename, resolve } from 'node:path'
+import { compact, hasErrorCode, ignoreError, mapValues, reasonOf, utf8 } from '../../../core/base/index.ts'
+import {
+  applyDefaultSettings,
+  dataPaths,
+  isSystemdHome,
+  logPath,
+  type PublicHome,
+  readHome,
+  readSettings,
+} from '../../../node/home/index.ts'
+import { recorderPaths, type SavedViews } from '../../../node/monitoring/index.ts'
+import { readLastSigned, readWal } from '../../../storage/index.ts'
+import { asHomeOwner } from '../operating/owner.ts'
+import { readReport, type StatusReport } from '../operating/report.ts'
+import { reportText } from '../operating/report-text.ts'
+import { consultHome } from '../operating/status.ts'
+import { askRecorder, maxAnswerMs, type NodeContact, readRecorded } from './ask-recorder.ts'
+import { PART_TIMEOUT_MS } from './limits.ts'
+import { readJournal, readLogFiles } from './logs.ts'
+import { readMachineFacts } from './machine.ts'
+import { listHotFunctions } from './profile.ts'
+import { Redactor, selectSettings } from './redact.ts'
+import { type Manifest, NODE_STATES, type PartName } from './support-file.ts'
+
+export interface Collected {
+  readonly manifest: Omit<Manifest, 'release'>
+  readonly parts: Readonly<Partial<Record<PartName, string>>>
+  readonly report: StatusReport | undefined
+}
+
+/** What the parts are made of. A promise has settled, and rejects with the reason why its parts are missing. */
+interface Sources {
+  readonly directory: string
+  readonly contact: NodeContact
+  readonly profileSeconds: number
+  readonly home: PublicHome | undefined
+  readonly settings: PublicHome['settings'] | undefined
+  readonly views: Promise<SavedViews>
+  readonly previous: Promise<SavedViews>
+  readonly report: StatusReport | undefined
+  readonly journal: Promise<string> | undefined
+}
+
+export async function collectParts(directory: string, profileSeconds: number): Promise<Collected> {
+  // The home's owner may not read the journal.
+  const journal = isSystemdHome(directory) ? readJournal(directory) : undefined
+  await journal?.catch(ignoreError)
+
+  return asHomeOwner(directory, async () => {
+    const contact = await limitTime(
+      askRecorder(directory, profileSeconds),
+      2 * PART_TIMEOUT_MS + maxAnswerMs(profileSeconds),
+    ).catch((error: unknown): NodeContact => ({ state: 'silent', profileFault: reasonOf(error) }))
+    const paths = recorderPaths(directory)
+    const views = contact.views
+      ? Promise.resolve(contact.views)
+      : loadViews(paths.views, 'the last run of the node has saved nothing')
+    const previous = loadViews(paths.previousViews, 'no earlier run has saved anything')
+    const [home, settings, report, earlier] = await Promise.all([
+      limitTime(readHome(directory)).catch(ignoreError),
+      limitTime(readSettings(directory)).catch(ignoreError),
+      views.then(extractReport).catch(ignoreError),
+      previous.then(extractReport).catch(ignoreError),
+    ])
+
+    const redactor = new Redactor(settings, home?.genesis, compact([report, earlier]))
+    const sources = { directory, contact, profileSeconds, home, settings, views, previous, report, journal }
+    const parts: Partial<Record<PartName, string>> = {}
+    const missing: Record<string, string> = {}
+    const readers = Object.entries(createPartReaders(sources, redactor))
+    const results = await Promise.allSettled(readers.map(([, read]) => limitTime(Promise.try(read))))
+    for (const [i, result] of results.entries()) {
+      const name = readers[i]![0] as PartName
+      if (result.status === 'fulfilled') parts[name] = result.value
+      else missing[name] = redactor.redactText(reasonOf(result.reason))
+    }
+
+    const { state, profile } = contact
+    const hotFunctions = profile === undefined ? [] : listHotFunctions(profile as Profiler.Profile)
+    const name = settings?.name ?? report?.name ?? basename(resolve(directory))
+    return { manifest: { name, writtenAt: Date.now(), state, missing, hotFunctions }, parts, report }
+  })
+}
+
+function createPartReaders(
+  { directory, contact, profileSeconds, home, settings, views, previous, report, journal }: Sources,
+  redactor: Redactor,
+): Readonly<Record<PartName, () => string | Promise<string>>> {
+  const readView = async (name: keyof SavedViews['texts']): Promise<string> => {
+    const { texts, faults } = await views
+    return texts[name] ?? fail(faults[name] ?? 'the node did not give it')
+  }
+  const readJsonView = async (name: keyof SavedViews['texts'], indent?: number): Promise<string> =>
+    redactor.redactJson(JSON.parse(await readView(name)), indent)
+  const redactLog = (log: string, ifEmpty: string): string => redactor.redactLog(log) || fail(ifEmpty)
+  const { log, olderLog } = recorderPaths(directory)
+
+  return {
+    'status.txt': async () => redactor.redactText(`${reportText(extractReport(await views))}\n`),
+    'status.json': () => readJsonView('status', 2),
+    'consensus.json': () => readJsonView('consensus', 2),
+    'blocks.json': () => readJsonView('blocks'),
+    'metrics.txt': async () => redactor.redactText(await readView('metrics')),
+    'history.json': () => readJsonView('history'),
+    'settings.json': () =>
+      settings === undefined
+        ? fail('node.yaml cannot be used: see psephos config check')
+        : redactor.redactJson(selectSettings(applyDefaultSettings(settings)), 2),
+    'home.json': async () => {
+      const facts = await consultHome(contact.state === 'running' ? report : undefined, home)
+      return redactor.redactJson({ ...facts, ...(await summariseSigning(directory)) }, 2)
+    },
+    'machine.json': async () =>
+      `${JSON.stringify(await readMachineFacts(directory, contact.pid), null, 2)}\n`,
+    'node.log': async () => redactLog(await readLogFiles([olderLog, log]), 'the node has recorded no line'),
+    'service.log': async () =>
+      redactLog(
+        await (journal ?? readLogFiles([logPath(directory)])),
+        'neither systemd nor psephos setup keeps a log of this node',
+      ),
+    'previous-run.json': async () => {
+      const { savedAt, texts } = await previous
+      const { status, consensus, history } = texts
+      const parsed = mapValues({ status, consensus, history }, (text) => text && JSON.parse(text))
+      return redactor.redactJson({ savedAt, ...parsed })
+    },
+    'profile.cpuprofile': () => {
+      if (contact.profile !== undefined) return redactor.redactJson(contact.profile)
+      const reason =
+        profileSeconds === 0 ? '--profile was not given' : `the node ${NODE_STATES[contact.state]}`
+      return fail(contact.profileFault ?? reason)
+    },
+  }
+}
+
+function loadViews(path: string, ifMissing: string): Promise<SavedViews> {
+  return limitTime(readRecorded<SavedViews>(path)).catch((error: unknown) =>
+    fail(hasErrorCode(error, 'file-not-found') ? ifMissing : reasonOf(error)),
+  )
+}
+
+function extractReport({ texts, faults }: SavedViews): StatusReport {
+  return readReport(utf8(texts.status ?? fail(faults.status ?? 'the node did not give it')))
+}
+
+/** Says where the WAL and the last-signed record stand, and gives none of their content. */
+async function summariseSigning(directory: string): Promise<object> {
+  const { journal, lastSigned } = dataPaths(directory)
+  const wal = await readWal(journal).then(
+    (read) => (read?.ok ? { height: read.height, records: read.records.length } : read?.what),
+    reasonOf,
+  )
+  return { wal, lastSigned: await readLastSigned(lastSigned).then((read) => read?.recorded?.slot, reasonOf) }
+}
+
+async function limitTime<T>(work: Promise<T>, limitMs = PART_TIMEOUT_MS): Promise<T> {
+  const late = Promise.withResolvers<never>()
+  using _timer = setTimeout(
+    () => late.reject(new Error(`it took over ${limitMs} ms: check the disk`)),
+    limitMs,
+  )
+  return await Promise.race([work, late.promise])
+}
+
+function fail(reason: string): never {
+  throw new Error(reason)
+}

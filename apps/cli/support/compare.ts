@@ -1,0 +1,119 @@
+/** `psephos support FILE…`: shows the nodes' views side by side, where they differ, and why ballots are slow. */
+import { basename } from 'node:path'
+import { countWhere, listText, unique } from '../../../core/base/index.ts'
+import { formatShortDuration, tellStory } from '../../../node/monitoring/index.ts'
+import { shorten } from '../../../node/system/index.ts'
+import { oneLine, readInput, usageError } from '../../office/base/index.ts'
+import type { CommandContext } from '../context.ts'
+import type { OutputPassage } from '../layout/layout.ts'
+import type { StatusReport } from '../operating/report.ts'
+import { hasReport, isRunning, listDifferences, type NamedView, quote } from './differences.ts'
+import {
+  MAX_CELL_LENGTH,
+  MAX_COMPARED_FILES,
+  MAX_COMPARED_ROWS,
+  MAX_HOT_FUNCTIONS,
+  MAX_SUPPORT_BYTES,
+} from './limits.ts'
+import { rankWaitCauses } from './slow-cause.ts'
+import { decodeSupportFile, type SupportView } from './support-file.ts'
+
+/** The number of digits with which the table shows an id. */
+const ID_DIGITS = 8
+
+const showMs = (ms: number | undefined): string | undefined =>
+  ms === undefined ? undefined : formatShortDuration(ms)
+
+const REPORT_ROWS: Readonly<Record<string, (report: StatusReport) => string | number | undefined>> = {
+  network: ({ network }) => network,
+  'network id': ({ networkId }) => networkId.slice(0, ID_DIGITS),
+  release: ({ release }) => release,
+  protocol: ({ protocol }) => protocol.version,
+  role: ({ role }) => role,
+  height: ({ height }) => height,
+  block: ({ blockId }) => blockId.slice(0, ID_DIGITS),
+  'state root': ({ stateRoot }) => stateRoot.slice(0, ID_DIGITS),
+  round: ({ consensus, isResting }) => (isResting ? 'rests' : consensus?.round),
+  'clock offset': ({ checks }) => showMs(checks.find(({ name }) => name === 'clock')?.value),
+  peers: ({ peers }) => peers.length,
+  mempool: ({ pool }) => pool.transactions,
+  'wait (p95)': ({ waits }) => showMs(waits?.recent?.p95Ms),
+  'disk write': ({ waits }) => showMs(waits?.writeMs),
+}
+
+export async function compareFiles(files: readonly string[], context: CommandContext): Promise<void> {
+  if (files.length > MAX_COMPARED_FILES)
+    throw usageError(`give at most ${MAX_COMPARED_FILES} files, not ${files.length}`)
+  const read: SupportView[] = []
+  for (const file of unique(files))
+    read.push(await decodeSupportFile(await readInput(file, MAX_SUPPORT_BYTES), file))
+
+  const views = labelViews(read)
+  const differences = listDifferences(views)
+  const causes = rankWaitCauses(views.filter(hasReport))
+  const verdicts = [
+    ...differences.map(({ text }) => `- ${text}`),
+    ...(differences.length === 0 && views.length > 1 ? ['The nodes agree.'] : []),
+    ...causes.map(({ text, seenBy }, i) => {
+      const source = `${i === 0 ? 'The likeliest cause' : 'Also seen'}, by ${listText(seenBy)}`
+      return `\n${source}: ${quote(text)}`
+    }),
+  ]
+  context.say(buildTable(views), '', ...views.flatMap(describeNode), '', ...verdicts)
+  context.end({ views: views.map(({ blocks: _, ...view }) => view), differences, causes })
+}
+
+/** Labels each view by its node's name, and also by its number and file if another has the same. */
+export function labelViews(views: readonly SupportView[]): readonly NamedView[] {
+  const names = views.map(({ name }) => toCell(name))
+  return views.map((view, i) => {
+    const isShared = countWhere(names, (name) => name === names[i]) > 1
+    return { ...view, label: isShared ? `${names[i]} (${i + 1}: ${toCell(basename(view.file))})` : names[i]! }
+  })
+}
+
+function buildTable(views: readonly NamedView[]): OutputPassage {
+  const rowOf = (title: string, cellOf: (view: NamedView) => string | number | undefined): string[] => [
+    title,
+    ...views.map((view) => toCell(`${cellOf(view) ?? '-'}`)),
+  ]
+  const validators = unique(views.flatMap(({ report }) => report?.validators.map(({ name }) => name) ?? []))
+  const dateOf = ({ writtenAt }: NamedView): string => new Date(writtenAt).toISOString()
+
+  return {
+    rows: [
+      ['node', ...views.map(({ label }) => label)],
+      rowOf('day', (view) => dateOf(view).slice(0, 10)),
+      rowOf('time (UTC)', (view) => dateOf(view).slice(11, 19)),
+      rowOf('process', ({ state }) => state),
+      ...Object.entries(REPORT_ROWS).map(([title, read]) =>
+        rowOf(title, ({ report }) => report && read(report)),
+      ),
+      ...validators
+        .slice(0, MAX_COMPARED_ROWS)
+        .map((name) =>
+          rowOf(
+            `sees ${toCell(name)}`,
+            ({ report }) => report?.validators.find((one) => one.name === name)?.state,
+          ),
+        ),
+    ],
+  }
+}
+
+/** Gives a running node's own verdict, and the summary of its profile. */
+function describeNode(view: NamedView): readonly string[] {
+  const { label, report, hotFunctions } = view
+  const story = report && isRunning(view) ? tellStory(report, []) : undefined
+  const wait = story?.reasons.find(({ isWaiting }) => isWaiting) ?? story?.reasons[0]
+  const reason = story?.state === 'fail' && wait !== undefined ? ` ${quote(wait.text)}` : ''
+  return [
+    ...(story === undefined ? [] : [`${label} says: ${quote(story.title)}${reason}`]),
+    ...(hotFunctions.length === 0 ? [] : [`The main thread of ${label} spends its time in:`]),
+    ...hotFunctions.slice(0, MAX_HOT_FUNCTIONS).map((line) => `  ${quote(line)}`),
+  ]
+}
+
+function toCell(text: string): string {
+  return shorten(oneLine(text), MAX_CELL_LENGTH)
+}

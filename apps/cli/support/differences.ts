@@ -1,0 +1,174 @@
+/** Finds where the views of several nodes differ. It is a pure function of their support files. */
+import { compact, durationText, groupBy, listText, maxOf, minOf } from '../../../core/base/index.ts'
+import { shorten } from '../../../node/system/index.ts'
+import { oneLine } from '../../office/base/index.ts'
+import type { StatusReport } from '../operating/report.ts'
+import { MAX_COMPARED_ROWS, MAX_TEXT_LENGTH, MAX_USUAL_HEIGHT_GAP, SAME_MOMENT_MS } from './limits.ts'
+import { NODE_STATES, type SupportView } from './support-file.ts'
+
+export interface Difference {
+  readonly topic: 'network' | 'block' | 'state' | 'time' | 'release' | 'height' | 'clock' | 'link' | 'setting'
+  readonly text: string
+}
+
+/** A view with a name that no other view has. */
+export interface NamedView extends SupportView {
+  readonly label: string
+}
+
+export type ReportingView = NamedView & { readonly report: StatusReport }
+
+/** The settings that institutions usually have alike. Names and addresses always differ. */
+const COMPARED_SETTINGS = ['logLevel', 'verifierThreads', 'trusteeMinVoters']
+
+/** Lists the differences, the gravest first. Only the nodes of one network are compared in detail. */
+export function listDifferences(views: readonly NamedView[]): readonly Difference[] {
+  const reporting = views.filter(hasReport)
+  const networks = [...groupBy(reporting, ({ report }) => report.networkId).values()]
+  const inNetworks = (list: (members: readonly ReportingView[]) => readonly Difference[]): Difference[] =>
+    networks.flatMap(list)
+
+  return compact([
+    contrast('network', 'The networks differ', reporting, ({ report }) => report.networkId),
+    ...inNetworks(compareBlocks),
+    ...views.map(describeState),
+    compareTimes(views),
+    contrast('release', 'The releases differ', reporting, ({ report }) => report.release),
+    ...inNetworks((members) => compareHeights(members.filter(isRunning))),
+    ...reporting.map(describeClock),
+    ...inNetworks((members) => compareLinks(members.filter(isRunning))),
+    ...COMPARED_SETTINGS.map((name) =>
+      contrast('setting', `${name} differs`, views, ({ settings }) => {
+        const value = settings?.[name] ?? 'not set'
+        return settings && (typeof value === 'object' ? 'unreadable' : `${value}`)
+      }),
+    ),
+  ])
+}
+
+export function hasReport(view: NamedView): view is ReportingView {
+  return view.report !== undefined
+}
+
+export function isRunning({ state }: SupportView): boolean {
+  return state === 'running'
+}
+
+/** Makes a text of another institution fit into a sentence or a cell. */
+export function quote(text: string): string {
+  return shorten(oneLine(text), MAX_TEXT_LENGTH)
+}
+
+/** Says which nodes have which value, unless all that have one agree. */
+function contrast<View extends NamedView>(
+  topic: Difference['topic'],
+  subject: string,
+  views: readonly View[],
+  readValue: (view: View) => string | undefined,
+): Difference | undefined {
+  const groups = [...groupBy(views, readValue)].filter(([value]) => value !== undefined)
+  if (groups.length < 2) return undefined
+  const clauses = groups.map(([value = '', group]) => `${quote(value)} at ${listLabels(group)}`)
+  return { topic, text: `${subject}: ${clauses.join('; ')}.` }
+}
+
+function listLabels(views: readonly NamedView[]): string {
+  return listText(views.map(({ label }) => label))
+}
+
+/** Finds the lowest known height at which two nodes have other blocks, and the same for their states. */
+function compareBlocks(views: readonly ReportingView[]): readonly Difference[] {
+  const marks = views.flatMap((view) => {
+    const byHeight = new Map([...view.blocks, view.report].map((block) => [block.height, block]))
+    return [...byHeight.values()].map((block) => ({ ...view, block }))
+  })
+  const heights = [...groupBy(marks, ({ block }) => block.height)].sort(([a], [b]) => a - b)
+  const findFirst = (field: 'blockId' | 'stateRoot', what: string): Difference | undefined =>
+    heights
+      .values()
+      .map(([height, group]) =>
+        contrast('block', `${what} at height ${height} differ`, group, ({ block }) => block[field]),
+      )
+      .find((difference) => difference !== undefined)
+
+  const found = findFirst('blockId', 'The blocks') ?? findFirst('stateRoot', 'The state roots')
+  if (found) return [{ ...found, text: `${found.text} Keep these nodes' files, and call all operators.` }]
+
+  const alone = views.filter(
+    ({ label }) =>
+      !heights.some(([, group]) => group.length > 1 && group.some((mark) => mark.label === label)),
+  )
+  if (views.length < 2 || alone.length === 0) return []
+  const text = `The blocks of ${listLabels(alone)} were not compared, because no other file has their heights.`
+  return [{ topic: 'height', text }]
+}
+
+function describeState({ label, state, report, writtenAt, missing }: NamedView): Difference | undefined {
+  if (report === undefined) {
+    const reason = quote(missing['status.json'] ?? '')
+    return { topic: 'state', text: `${label} ${NODE_STATES[state]}. Its status is missing: ${reason}.` }
+  }
+  if (state === 'running') return undefined
+  const age = durationText(Math.max(0, writtenAt - report.now))
+  return { topic: 'state', text: `${label} ${NODE_STATES[state]}. Its status is ${age} older than its file.` }
+}
+
+function compareTimes(views: readonly NamedView[]): Difference | undefined {
+  const spanMs = maxOf(views, ({ writtenAt }) => writtenAt) - minOf(views, ({ writtenAt }) => writtenAt)
+  if (spanMs <= SAME_MOMENT_MS) return undefined
+  const text = `By their machines' clocks, the files were written up to ${durationText(spanMs)} apart.`
+  return { topic: 'time', text }
+}
+
+/** Names each node that lacks a block which another node had earlier. */
+function compareHeights(views: readonly ReportingView[]): readonly Difference[] {
+  const describeLag = ({ label, report }: ReportingView): Difference | undefined => {
+    const ahead = views
+      .filter((other) => other.report.blockTime <= report.now)
+      .toSorted((a, b) => b.report.height - a.report.height)[0]
+    if (ahead === undefined || ahead.report.height - report.height <= MAX_USUAL_HEIGHT_GAP) return undefined
+    const text = `${label} is at height ${report.height}, but ${ahead.label} was already at ${ahead.report.height}.`
+    return { topic: 'height', text }
+  }
+  // A file that was written later also shows that a node is behind, if that node knew of the higher blocks.
+  const describeKnownLag = ({ label, report }: ReportingView): Difference | undefined =>
+    report.isCatchingUp
+      ? { topic: 'height', text: `${label} catches up from height ${report.height}.` }
+      : undefined
+  return compact(views.map((view) => describeLag(view) ?? describeKnownLag(view)))
+}
+
+/** The files' own times cannot show a wrong clock, so this takes each node's measurement against its peers. */
+function describeClock({ label, report }: ReportingView): Difference | undefined {
+  const check = report.checks.find(({ name }) => name === 'clock')
+  if (check === undefined || check.state === 'ok') return undefined
+  const how = check.value ? `differs by ${durationText(check.value)} from those of its peers` : 'is in doubt'
+  return { topic: 'clock', text: `The clock of ${label} ${how}.` }
+}
+
+/** Says for each validator who has no connection to it, and whether the others judge it differently. */
+function compareLinks(views: readonly ReportingView[]): readonly Difference[] {
+  const opinions = views.flatMap((view) =>
+    view.report.validators.slice(0, MAX_COMPARED_ROWS).map((validator) => ({ ...view, validator })),
+  )
+  return [...groupBy(opinions, ({ validator }) => validator.name)].flatMap(([name, group]) => {
+    const unlinked = group.filter(
+      ({ validator, report }) => !validator.isSelf && !report.peers.some((peer) => peer.validator === name),
+    )
+    const failure = unlinked.flatMap(({ validator }) => validator.dialFailures ?? [])[0]
+    const why = failure === undefined ? '' : ` (${quote(failure.reason)})`
+    const verb = unlinked.length === 1 ? 'has' : 'have'
+    return compact([
+      unlinked.length > 0 && {
+        topic: 'link' as const,
+        text: `${listLabels(unlinked)} ${verb} no connection to ${quote(name)}${why}.`,
+      },
+      contrast(
+        'link',
+        `The nodes judge ${quote(name)} differently`,
+        group,
+        ({ validator }) => validator.state,
+      ),
+    ])
+  })
+}

@@ -1,0 +1,85 @@
+/** `psephos support`: writes a home's support file and shows what it holds, or compares such files. */
+import { constants } from 'node:fs'
+import { access } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import { durationText, shell } from '../../../core/base/index.ts'
+import { dataPaths, pathExists, readPartialHome, settingsPath } from '../../../node/home/index.ts'
+import {
+  fileName,
+  oneLine,
+  requireFree,
+  unwritable,
+  usageError,
+  writeNewFile,
+} from '../../office/base/index.ts'
+import type { CommandContext } from '../context.ts'
+import type { OutputPassage } from '../layout/layout.ts'
+import { type Collected, collectParts } from './collect.ts'
+import { compareFiles } from './compare.ts'
+import { encodeSupportFile, NODE_STATES, PARTS } from './support-file.ts'
+
+interface SupportOptions {
+  readonly home?: string
+  readonly out?: string
+  readonly profile?: number
+}
+
+export async function runSupport(
+  files: readonly string[],
+  { home, out, profile }: SupportOptions,
+  context: CommandContext,
+): Promise<void> {
+  if (files.length > 0 && (home ?? out ?? profile) === undefined) return compareFiles(files, context)
+  if (files.length > 0 || home === undefined)
+    throw usageError('give either --home to write a file, which --out names, or only files to compare')
+
+  await requireHome(home)
+  if (out !== undefined) await requireFree(out)
+  await access(dirname(out ?? '.'), constants.W_OK).catch(unwritable(out ?? process.cwd()))
+
+  context.progress(profile ? `profiling the node for ${profile} s` : 'asking the node')
+  const collected = await collectParts(home, profile ?? 0)
+  const manifest = { ...collected.manifest, release: context.version }
+  const time = new Date(manifest.writtenAt).toISOString().replace(/:|\.\d+/g, '')
+  const file = out ?? `support-${fileName(manifest.name)}-${time}.zip`
+  const zip = encodeSupportFile(manifest, collected.parts)
+  await writeNewFile(file, zip, 0o644)
+
+  context.say(
+    ...describeContent(collected),
+    '',
+    `Wrote ${file} (${Math.ceil(zip.length / 1000)} kB). It has no key, passphrase, token or voter's address.`,
+    shell`To compare it with your colleagues' files: psephos support ${file} FILE`,
+  )
+  context.end({ file, ...manifest, parts: Object.keys(collected.parts) })
+}
+
+/** A home with damaged files still gets its support file. A wrong path or user does not. */
+async function requireHome(home: string): Promise<void> {
+  const isReadable = (path: string): Promise<boolean> =>
+    access(path, constants.R_OK).then(
+      () => true,
+      () => false,
+    )
+  const { data } = dataPaths(home)
+  if (!(await isReadable(settingsPath(home))) && !(await isReadable(data))) await readPartialHome(home)
+  if ((await pathExists(data)) && !(await isReadable(data)))
+    throw usageError(`only the user of the node may read ${data}: run this command as that user, or as root`)
+}
+
+function describeContent({ manifest, report }: Collected): readonly OutputPassage[] {
+  const { name, state, missing, hotFunctions, writtenAt } = manifest
+  const rows = Object.entries(PARTS).map(([part, holds]) => {
+    const reason = missing[part]
+    return [part, reason === undefined ? holds : `missing: ${oneLine(reason)}`]
+  })
+  const age = report && durationText(Math.max(0, writtenAt - report.now))
+  return [
+    { rows: [['part', 'holds'], ...rows] },
+    '',
+    `The node ${oneLine(name)} ${NODE_STATES[state]}.`,
+    state !== 'running' && age !== undefined && `Its status and history were saved ${age} ago.`,
+    hotFunctions.length > 0 && 'Its main thread spends its time in:',
+    ...hotFunctions.map((line) => `  ${line}`),
+  ]
+}

@@ -15,6 +15,7 @@
  *     has-blocks            shows that `data/` must have a chain (`lost-data.ts`)
  *     data/                 database, WAL and last-signed record; created by the daemon, and
  *                           locked by the process that uses the home
+ *     data/recorder/        the recent log and status, for `psephos support` (`../monitoring/recorder/`)
  */
 
 import { statSync } from 'node:fs'

@@ -48,6 +48,16 @@ export async function compareFiles(files: readonly string[], context: CommandCon
   for (const file of unique(files))
     read.push(await decodeSupportFile(await readInput(file, MAX_SUPPORT_BYTES), file))
 
+  const { passages, result } = describeViews(read)
+  context.say(...passages)
+  context.end(result)
+}
+
+/** Returns the comparison for people and for programs. */
+export function describeViews(read: readonly SupportView[]): {
+  readonly passages: readonly OutputPassage[]
+  readonly result: object
+} {
   const views = labelViews(read)
   const differences = listDifferences(views)
   const causes = rankWaitCauses(views.filter(hasReport))
@@ -59,12 +69,14 @@ export async function compareFiles(files: readonly string[], context: CommandCon
       return `\n${source}: ${quote(text)}`
     }),
   ]
-  context.say(buildTable(views), '', ...views.flatMap(describeNode), '', ...verdicts)
-  context.end({ views: views.map(({ blocks: _, ...view }) => view), differences, causes })
+  return {
+    passages: [buildTable(views), '', ...views.flatMap(describeNode), '', ...verdicts],
+    result: { views: views.map(({ blocks: _, ...view }) => view), differences, causes },
+  }
 }
 
 /** Labels each view by its node's name, and also by its number and file if another has the same. */
-export function labelViews(views: readonly SupportView[]): readonly NamedView[] {
+function labelViews(views: readonly SupportView[]): readonly NamedView[] {
   const names = views.map(({ name }) => toCell(name))
   return views.map((view, i) => {
     const isShared = countWhere(names, (name) => name === names[i]) > 1

@@ -57,7 +57,7 @@ export function secretsIn(text: string, secrets: readonly string[]): readonly st
 
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 
-function bytesForms(bytes: Uint8Array): readonly string[] {
+export function bytesForms(bytes: Uint8Array): readonly string[] {
   const number = BigInt(`0x${toHex(bytes)}`)
   return [toHex(bytes), toBase64(bytes), String(number), inBase58(number), [...bytes].join(',')]
 }

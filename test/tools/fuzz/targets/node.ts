@@ -11,6 +11,8 @@ import {
 } from '../../../../apps/cli/load/ballot-file.ts'
 import { readReport } from '../../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../../apps/cli/operating/report-text.ts'
+import { describeViews } from '../../../../apps/cli/support/compare.ts'
+import { decodeSupportFile, encodeSupportFile } from '../../../../apps/cli/support/support-file.ts'
 import { parseAnswers } from '../../../../apps/cli/voting/vote.ts'
 import { OfficeError } from '../../../../apps/office/base/error.ts'
 import { readPaperCount, readPaperRankings } from '../../../../apps/office/counting/paper/paper-files.ts'
@@ -69,7 +71,7 @@ import { aRunningNetwork } from '../../../support/node/node-network.ts'
 import { arrayOf } from '../../../support/programs/ballot-list.ts'
 import { vectors } from '../recordings.ts'
 import { declared, declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
-import type { FuzzTarget } from '../types.ts'
+import type { DecodeOutcome, FuzzTarget } from '../types.ts'
 
 /** What the keystore's own compactness leaves out: the newline at the end may be missing. */
 const withoutNewline = (file: Uint8Array): Uint8Array => file.subarray(0, -1)
@@ -279,7 +281,38 @@ export async function reports(): Promise<readonly FuzzTarget[]> {
   const network = await aRunningNetwork(4)
   const samples = [...network.running.values()].map(({ node }) => utf8(JSON.stringify(node.diagnostics())))
   await network.stopAll()
+  const toSupportFile = (status: Uint8Array): Uint8Array =>
+    encodeSupportFile(
+      { name: 'city', release: '1', writtenAt: 0, state: 'running', missing: {}, hotFunctions: [] },
+      { 'status.json': new TextDecoder().decode(status), 'blocks.json': '[]', 'settings.json': '{}' },
+    )
+  const sound = await decodeSupportFile(toSupportFile(samples[0]!), 'sound.zip')
+  const compareWithSound = async (file: Uint8Array): Promise<DecodeOutcome> => {
+    try {
+      describeViews([sound, await decodeSupportFile(file, 'other.zip')])
+      return { isTaken: true }
+    } catch (error) {
+      if (error instanceof OfficeError) return { isTaken: false, why: error.message }
+      throw error
+    }
+  }
+  const covers = ['apps/cli/support/support-file.ts decodeSupportFile']
+
   return [
+    {
+      name: 'support file',
+      covers,
+      form: 'bytes',
+      samples: samples.map(toSupportFile),
+      take: compareWithSound,
+    },
+    {
+      name: 'status in a support file',
+      covers,
+      form: 'json',
+      samples,
+      take: (input) => compareWithSound(toSupportFile(input)),
+    },
     {
       name: "node's report",
       covers: ['apps/cli/operating/report.ts readReport'],

@@ -45,8 +45,11 @@ export async function askRecorder(home: string, profileSeconds: number): Promise
   try {
     await writeFile(request, '', { flag: 'wx', mode: 0o600 })
     const noticeMs = pid === undefined ? UNSEEN_NODE_TIMEOUT_MS : PART_TIMEOUT_MS
-    if (!(await waitForFile(request, false, noticeMs))) return unanswered
-    if (!(await waitForFile(answer, true, maxAnswerMs(profileSeconds)))) return { state: 'silent', pid }
+    if (!(await waitUntil(async () => !(await pathExists(request)), noticeMs))) return unanswered
+
+    const hasEnded = async (): Promise<boolean> => pid !== undefined && !(await readProcessState(pid))
+    await waitUntil(async () => (await pathExists(answer)) || hasEnded(), maxAnswerMs(profileSeconds))
+    if (!(await pathExists(answer))) return (await hasEnded()) ? { state: 'down' } : { state: 'silent', pid }
 
     const answered = await readRecorded<RecorderAnswer>(answer)
     return { ...answered, state: answered.views === undefined ? 'blocked' : 'running', pid }
@@ -64,9 +67,9 @@ export async function readRecorded<T>(path: string): Promise<T> {
   return JSON.parse(gunzipSync(packed, { maxOutputLength: MAX_SUPPORT_BYTES }).toString()) as T
 }
 
-async function waitForFile(path: string, shouldExist: boolean, limitMs: number): Promise<boolean> {
+async function waitUntil(isMet: () => Promise<boolean>, limitMs: number): Promise<boolean> {
   const deadline = performance.now() + limitMs
-  while ((await pathExists(path)) !== shouldExist) {
+  while (!(await isMet())) {
     if (performance.now() > deadline) return false
     await wait(ANSWER_POLL_MS)
   }

@@ -120,7 +120,7 @@ function compareTimes(views: readonly NamedView[]): Difference | undefined {
   return { topic: 'time', text }
 }
 
-/** Names each node that lacks a block which another node had earlier. */
+/** Names each node that catches up, or lacks blocks which existed when its file was written. */
 function compareHeights(views: readonly ReportingView[]): readonly Difference[] {
   const describeLag = ({ label, report }: ReportingView): Difference | undefined => {
     const ahead = views
@@ -130,7 +130,6 @@ function compareHeights(views: readonly ReportingView[]): readonly Difference[] 
     const text = `${label} is at height ${report.height}, but ${ahead.label} was already at ${ahead.report.height}.`
     return { topic: 'height', text }
   }
-  // A file that was written later also shows that a node is behind, if that node knew of the higher blocks.
   const describeKnownLag = ({ label, report }: ReportingView): Difference | undefined =>
     report.isCatchingUp
       ? { topic: 'height', text: `${label} catches up from height ${report.height}.` }

@@ -16,7 +16,7 @@ import { MAX_COMPARED_BYTES, MAX_TEXT_LENGTH } from './limits.ts'
 /** How a node was when its file was written. */
 export const NODE_STATES = {
   running: 'runs',
-  blocked: 'hangs: its main thread is blocked',
+  blocked: 'hangs, or is still starting: its main thread does not answer',
   suspended: 'is suspended, for example by SIGSTOP',
   silent: 'runs, but does not answer',
   down: 'is not running',

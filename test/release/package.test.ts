@@ -23,7 +23,7 @@ describe('the package', () => {
       'licences.txt',
       ...['confine', 'main', 'mixer-worker'].map((name) => `node/${name}.cdx.json`),
       'node/package.json',
-      ...['sealer-worker', 'verifier-worker'].map((name) => `node/${name}.cdx.json`),
+      ...['recorder-worker', 'sealer-worker', 'verifier-worker'].map((name) => `node/${name}.cdx.json`),
       'node/wide-kernel.linux-x64.node',
       'pages/manifest.json',
       'program/iconv-lite.cjs',

@@ -11,7 +11,7 @@ import { MIN_HIDDEN_LENGTH } from './limits.ts'
 
 const IPV4 = /(?<!\d\.?)(?:\d{1,3}\.){3}\d{1,3}(?!\d)/
 /** It may end in a port. A time of day has neither `::` nor as many groups. */
-const IPV6 = /(?:[\da-f]{1,4}:){7}[\da-f]{1,4}|(?:[\da-f]{1,4}:){0,6}[\da-f]{0,4}::[\da-f:]*(?![\d.])/
+const IPV6 = /(?:[\da-f]{1,4}:){7}[\da-f]{1,4}|(?:[\da-f]{1,4}:){0,6}[\da-f]{0,4}::[\da-f:]*(?!\d*\.\d)/
 const PEER_ID = /(?:12D3KooW|16Uiu2HA|Qm)[1-9A-HJ-NP-Za-km-z]{44,45}/
 const IDENTIFIERS = new RegExp(`${PEER_ID.source}|${IPV4.source}|${IPV6.source}`, 'gi')
 

@@ -21,7 +21,7 @@ import { withNetwork } from './made-network.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
 
 const MAX_TRIES = 60
-const WORKERS = ['verifier-worker.js', 'mixer-worker.js', 'sealer-worker.js']
+const WORKERS = ['verifier-worker.js', 'mixer-worker.js', 'sealer-worker.js', 'recorder-worker.js']
 
 /** Notes the modules of each thread. A main thread begins a new list, because `execve` replaces the program. */
 const HOOK = `

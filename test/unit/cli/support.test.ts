@@ -39,7 +39,7 @@ describe('T38 the content of a support file', () => {
     for (const address of ['192.0.2.11', '2001:db8::7', '::1', 'fe80::', '1:2:3:4:5:6:7:8', STRANGER])
       assert.equal(redactor.redactText(`from /${address}/tcp`), 'from /[hidden]/tcp')
     assert.doesNotMatch(
-      redactor.redactText('from ::ffff:198.51.100.7:443 and 2001:db8::7:443.'),
+      redactor.redactText('from ::ffff:198.51.100.7:443 and 2001:db8::7:443 and 2001:db8::7.'),
       /51|100|db8/,
     )
   })
@@ -73,7 +73,13 @@ describe('the comparison of support files', () => {
     const own = [...network.running.values()].map(({ node }) => node.diagnostics())
     await network.stopAll()
     const { height, blockId, stateRoot, now } = own[0]!
-    reports = own.map((report) => ({ ...report, height, blockId, stateRoot, now }))
+    reports = own.map((report) => {
+      // The validators of this network have no addresses, so their reports name no peer.
+      const others = report.validators.filter(({ isSelf }) => !isSelf)
+      const peers = others.map(({ name }) => ({ id: name, addresses: [], validator: name }))
+      const validators = report.validators.map((validator) => ({ ...validator, state: 'up' as const }))
+      return { ...report, height, blockId, stateRoot, now, peers, validators }
+    })
   })
 
   const aFile = (i: number, changes: Partial<Diagnostics> = {}, more: Partial<Manifest> = {}, parts = {}) =>

@@ -66,6 +66,7 @@ function encodingsOf(secret: Uint8Array): readonly string[] {
 describe('the support file of a node that has held an election', () => {
   let home: string
   let node: NodeProcess
+  let keys: readonly Uint8Array[]
   let secrets: readonly string[]
   let at: (name: string) => string
 
@@ -123,12 +124,13 @@ describe('the support file of a node that has held an election', () => {
         return (report.includes(peerId) && report.includes(CLIENT_ADDRESS)) || undefined
       })
 
-      const { keys } = await loadHomeWithKeys(home, async () => PASSPHRASE)
+      const { network, validator, trusteeSeed } = (await loadHomeWithKeys(home, async () => PASSPHRASE)).keys
+      keys = [network, validator!, trusteeSeed!]
       const texts = [PASSPHRASE, TOKEN, CLIENT_ADDRESS, peerId, town.transport.self, ...credentials]
       const keyFiles = ['network.key', 'validator.key', 'trustee.seed'].map(
         (name): string => JSON.parse(readFileSync(join(home, 'keys', name), 'utf8')).secret,
       )
-      secrets = [...Object.values(keys), ...texts.map((text) => Buffer.from(text))].flatMap(encodingsOf)
+      secrets = [...keys, ...texts.map((text) => Buffer.from(text))].flatMap(encodingsOf)
       secrets = [...secrets, ...keyFiles]
       writeFileSync(join(home, 'node.log'), `${node.log(Infinity)}a typed ${PASSPHRASE}\n`)
       await runTests()
@@ -145,10 +147,8 @@ describe('the support file of a node that has held an election', () => {
     assert.ok(JSON.parse(parts['profile.cpuprofile']!).samples.length > 0)
   })
 
-  it('is searched in a way that finds each key', async () => {
-    const { keys } = await loadHomeWithKeys(home, async () => PASSPHRASE)
-    assert.equal(Object.values(keys).length, 3)
-    for (const key of Object.values(keys))
+  it('is searched in a way that finds each key', () => {
+    for (const key of keys)
       for (const form of ['hex', 'base64', 'base64url', 'latin1'] as const)
         assert.notDeepEqual(secretsIn(Buffer.concat([Buffer.of(1), key]).toString(form), secrets), [])
   })

@@ -18,7 +18,13 @@ export type { PeerRelease } from './health/peer-releases.ts'
 export { type Story, tellStory } from './health/story.ts'
 export { findWaitCause, type WaitCause, type WaitReport } from './health/wait-cause.ts'
 export { Instruments } from './metrics/instruments.ts'
-export { type RecorderAnswer, recorderPaths, type SavedViews, VIEW_NAMES } from './recorder/files.ts'
+export {
+  type CodePlace,
+  type RecorderAnswer,
+  recorderPaths,
+  type SavedViews,
+  VIEW_NAMES,
+} from './recorder/files.ts'
 export type { Landmark } from './recorder/landmarks.ts'
 export { BLOCKED_PROFILE_SECONDS, MAIN_THREAD_TIMEOUT_MS, MAX_PROFILE_SECONDS } from './recorder/limits.ts'
 export { computeTolerance, reseatServers, type SurveyedServer } from './tolerance/tolerance.ts'

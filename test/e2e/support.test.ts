@@ -156,9 +156,9 @@ describe('the support file of a node that has held an election', () => {
   it('names the function that blocks the main thread', async () => {
     process.kill(node.pid, 'SIGWINCH')
     await until('the node spins', async () => node.log().includes('spins') || undefined)
-    const { state, hotFunctions, parts } = await writeSupportFile('blocked.zip')
+    const { state, stack, parts } = await writeSupportFile('blocked.zip')
     assert.equal(state, 'blocked')
-    assert.match(hotFunctions[0]!, /spinForEver/)
+    assert.match(stack?.[0] ?? '', /spinForEver/)
     assert.ok(JSON.parse(parts['history.json']!).samples.length > 0)
   })
 

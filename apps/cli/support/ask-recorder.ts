@@ -25,7 +25,7 @@ export interface NodeContact extends RecorderAnswer {
 
 /** Returns the longest time that a recorder needs for its answer. */
 export function maxAnswerMs(profileSeconds: number): number {
-  return 4 * MAIN_THREAD_TIMEOUT_MS + 1000 * Math.max(profileSeconds, BLOCKED_PROFILE_SECONDS)
+  return 5 * MAIN_THREAD_TIMEOUT_MS + 1000 * Math.max(profileSeconds, BLOCKED_PROFILE_SECONDS)
 }
 
 /** Rejects only if the request for a node that runs cannot be written. */

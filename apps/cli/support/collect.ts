@@ -24,7 +24,7 @@ import { askRecorder, maxAnswerMs, type NodeContact, readRecorded } from './ask-
 import { PART_TIMEOUT_MS } from './limits.ts'
 import { readJournal, readLogFiles } from './logs.ts'
 import { readMachineFacts } from './machine.ts'
-import { listHotFunctions } from './profile.ts'
+import { describePlace, listHotFunctions } from './profile.ts'
 import { Redactor, selectSettings } from './redact.ts'
 import { type Manifest, NODE_STATES, type PartName } from './support-file.ts'
 
@@ -83,8 +83,9 @@ export async function collectParts(directory: string, profileSeconds: number): P
 
     const { state, profile } = contact
     const hotFunctions = profile === undefined ? [] : listHotFunctions(profile as Profiler.Profile)
+    const stack = contact.stack?.map(describePlace)
     const name = settings?.name ?? report?.name ?? basename(resolve(directory))
-    return { manifest: { name, writtenAt: Date.now(), state, missing, hotFunctions }, parts, report }
+    return { manifest: { name, writtenAt: Date.now(), state, missing, hotFunctions, stack }, parts, report }
   })
 }
 

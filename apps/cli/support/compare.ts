@@ -16,7 +16,7 @@ import {
   MAX_SUPPORT_BYTES,
 } from './limits.ts'
 import { rankWaitCauses } from './slow-cause.ts'
-import { decodeSupportFile, type SupportView } from './support-file.ts'
+import { decodeSupportFile, type Manifest, type SupportView } from './support-file.ts'
 
 /** The number of digits with which the table shows an id. */
 const ID_DIGITS = 8
@@ -115,15 +115,23 @@ function buildTable(views: readonly NamedView[]): OutputPassage {
 
 /** Gives a running node's own verdict, and the summary of its profile. */
 function describeNode(view: NamedView): readonly string[] {
-  const { label, report, hotFunctions } = view
+  const { label, report } = view
   const story = report && isRunning(view) ? tellStory(report, []) : undefined
   const wait = story?.reasons.find(({ isWaiting }) => isWaiting) ?? story?.reasons[0]
   const reason = story?.state === 'fail' && wait !== undefined ? ` ${quote(wait.text)}` : ''
   return [
     ...(story === undefined ? [] : [`${label} says: ${quote(story.title)}${reason}`]),
-    ...(hotFunctions.length === 0 ? [] : [`The main thread of ${label} spends its time in:`]),
-    ...hotFunctions.slice(0, MAX_HOT_FUNCTIONS).map((line) => `  ${quote(line)}`),
+    ...describeMainThread(label, view),
   ]
+}
+
+export function describeMainThread(
+  label: string,
+  { hotFunctions, stack }: Pick<Manifest, 'hotFunctions' | 'stack'>,
+): readonly string[] {
+  const lines = (stack ?? hotFunctions).slice(0, MAX_HOT_FUNCTIONS).map((line) => `  ${quote(line)}`)
+  const verb = stack === undefined ? 'spends its time' : 'is blocked'
+  return lines.length === 0 ? [] : [`The main thread of ${label} ${verb} in:`, ...lines]
 }
 
 function toCell(text: string): string {

@@ -26,7 +26,7 @@ export const SAME_MOMENT_MS = 60_000
 export const MAX_USUAL_HEIGHT_GAP = 3
 /** Minimum length of a private setting that is also searched in texts. Shorter ones are common words. */
 export const MIN_HIDDEN_LENGTH = 12
-/** Maximum number of functions that the summary of a profile names. */
+/** Maximum number of functions that the summary of a profile or stack names. */
 export const MAX_HOT_FUNCTIONS = 5
 /** Maximum length of a name or value in the table. */
 export const MAX_CELL_LENGTH = 40

@@ -2,6 +2,7 @@
 import type { Profiler } from 'node:inspector'
 import { basename } from 'node:path'
 import { addTo, indexBy, sortDescending } from '../../../core/base/index.ts'
+import type { CodePlace } from '../../../node/monitoring/index.ts'
 import { MAX_HOT_FUNCTIONS } from './limits.ts'
 
 /** Lists the functions with the most samples, each with its share and its caller. */
@@ -11,15 +12,19 @@ export function listHotFunctions({ nodes, samples = [] }: Profiler.Profile): rea
   const counts = new Map<string, number>()
   for (const id of samples) {
     const caller = callers.get(id)
-    addTo(counts, nameOf(byId.get(id)) + (caller?.callFrame.url ? `, called by ${nameOf(caller)}` : ''))
+    addTo(
+      counts,
+      describePlace(byId.get(id)!.callFrame) +
+        (caller?.callFrame.url ? `, called by ${describePlace(caller.callFrame)}` : ''),
+    )
   }
 
   return sortDescending(counts, ([, count]) => count)
+    .filter(([, count]) => 100 * count >= samples.length)
     .slice(0, MAX_HOT_FUNCTIONS)
     .map(([name, count]) => `${Math.round((100 * count) / samples.length)}% ${name}`)
 }
 
-function nameOf(node: Profiler.ProfileNode | undefined): string {
-  const { functionName, url, lineNumber = 0 } = node?.callFrame ?? {}
+export function describePlace({ functionName, url, lineNumber }: CodePlace): string {
   return (functionName || '(anonymous)') + (url ? ` (${basename(url)}:${lineNumber + 1})` : '')
 }

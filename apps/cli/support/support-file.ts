@@ -55,6 +55,8 @@ export interface Manifest {
   /** Why each missing part is missing. */
   readonly missing: Readonly<Record<string, string>>
   readonly hotFunctions: readonly string[]
+  /** The calls in which a blocked main thread is, the innermost first. */
+  readonly stack?: readonly string[] | undefined
 }
 
 /** The parts that are compared. The report of a node that does not run is its last saved one. */
@@ -74,6 +76,7 @@ const MANIFEST = z.object({
   state: z.enum(Object.keys(NODE_STATES) as NodeState[]),
   missing: recordOf(TEXT),
   hotFunctions: listOf(TEXT),
+  stack: listOf(TEXT).optional(),
 })
 const BLOCKS = listOf(z.object({ height: z.number(), blockId: TEXT, stateRoot: TEXT }))
 

@@ -15,7 +15,7 @@ import {
 import type { CommandContext } from '../context.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import { type Collected, collectParts } from './collect.ts'
-import { compareFiles } from './compare.ts'
+import { compareFiles, describeMainThread } from './compare.ts'
 import { encodeSupportFile, NODE_STATES, PARTS } from './support-file.ts'
 
 interface SupportOptions {
@@ -68,7 +68,7 @@ async function requireHome(home: string): Promise<void> {
 }
 
 function describeContent({ manifest, report }: Collected): readonly OutputPassage[] {
-  const { name, state, missing, hotFunctions, writtenAt } = manifest
+  const { name, state, missing, writtenAt } = manifest
   const rows = Object.entries(PARTS).map(([part, holds]) => {
     const reason = missing[part]
     return [part, reason === undefined ? holds : `missing: ${oneLine(reason)}`]
@@ -79,7 +79,6 @@ function describeContent({ manifest, report }: Collected): readonly OutputPassag
     '',
     `The node ${oneLine(name)} ${NODE_STATES[state]}.`,
     state !== 'running' && age !== undefined && `Its status and history were saved ${age} ago.`,
-    hotFunctions.length > 0 && 'Its main thread spends its time in:',
-    ...hotFunctions.map((line) => `  ${line}`),
+    ...describeMainThread(oneLine(name), manifest),
   ]
 }

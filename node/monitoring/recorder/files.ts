@@ -28,6 +28,15 @@ export interface RecorderAnswer {
   /** A profile of the main thread, in the format of Chrome's developer tools. */
   readonly profile?: object
   readonly profileFault?: string
+  /** The calls in which a blocked main thread is, the innermost first. */
+  readonly stack?: readonly CodePlace[] | undefined
+}
+
+export interface CodePlace {
+  readonly functionName: string
+  readonly url: string
+  /** Counts from 0. */
+  readonly lineNumber: number
 }
 
 export type RecorderPaths = Readonly<

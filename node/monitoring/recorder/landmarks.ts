@@ -15,9 +15,9 @@ export class Landmarks {
   readonly #byHeight = new Map<number, Landmark>()
 
   add(height: number, blockId: Uint8Array, stateRoot: Uint8Array): void {
-    this.#byHeight.set(height, { height, blockId: toHex(blockId), stateRoot: toHex(stateRoot) })
     const lowestBit = height & -height
     this.#byHeight.delete(height - MAX_LANDMARKS_OF_A_LEVEL * lowestBit)
+    this.#byHeight.set(height, { height, blockId: toHex(blockId), stateRoot: toHex(stateRoot) })
   }
 
   /** Lists the lowest first. */

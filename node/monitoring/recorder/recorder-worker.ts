@@ -4,7 +4,7 @@
  * nothing, and skips a write that fails.
  *
  * The profiler is reached inside the process, so no debugger's port opens. A request chooses only the length of the
- * profile, which has the names of functions and no values.
+ * profile. An answer has the names of functions, but no values.
  */
 import {
   appendFileSync,
@@ -16,6 +16,7 @@ import {
   watch,
   writeFileSync,
 } from 'node:fs'
+import type { Debugger, Session } from 'node:inspector/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type MessagePort, workerData } from 'node:worker_threads'
@@ -46,7 +47,7 @@ const PRIVATE = { mode: 0o600 }
 /** Is resolved by the next views that were asked for. */
 let fresh = Promise.withResolvers<string>()
 let answering = Promise.resolve()
-let disconnectProfiler = (): void => {}
+const sessions = new Set<Session>()
 
 mkdirSync(paths.folder, { recursive: true, mode: 0o700 })
 for (const name of readdirSync(paths.folder))
@@ -64,7 +65,7 @@ port.on('message', ({ kind, text }: RecorderMessage) => {
   fresh = Promise.withResolvers()
 })
 port.on('close', () => {
-  disconnectProfiler()
+  for (const session of sessions) session.disconnect()
   process.exit()
 })
 
@@ -107,34 +108,58 @@ function takeRequest(name: string): void {
 
 /** Asks for the views after a requested profile, so that they cover its time. */
 async function buildAnswer(seconds: number): Promise<RecorderAnswer> {
-  const asked = seconds > 0 ? await profileMainThread(seconds) : undefined
+  const asked = seconds > 0 ? await inspect((session) => takeProfile(session, seconds)) : undefined
   port.postMessage('views')
   const views = await Promise.race([fresh.promise, wait(MAIN_THREAD_TIMEOUT_MS, undefined)])
-  if (views === undefined) return asked ?? profileMainThread(BLOCKED_PROFILE_SECONDS)
-  return { ...asked, views: JSON.parse(views) }
+  if (views !== undefined) return { ...asked, views: JSON.parse(views) }
+
+  const profiled = asked ?? (await inspect((session) => takeProfile(session, BLOCKED_PROFILE_SECONDS)))
+  return { ...profiled, stack: profiled.profile && (await inspect(takeStack)).stack }
 }
 
-/** V8 interrupts running JavaScript for the profiler's commands, but not a system call or native code. */
-async function profileMainThread(seconds: number): Promise<RecorderAnswer> {
-  const inTime = <T>(reply: Promise<T>): Promise<T> => {
-    const fault = new Error(
-      'the main thread runs no JavaScript: it waits for the system, or runs native code',
-    )
-    return Promise.race([reply, wait(MAIN_THREAD_TIMEOUT_MS).then(() => Promise.reject(fault))])
-  }
+async function takeProfile(session: Session, seconds: number): Promise<RecorderAnswer> {
+  await inTime(session.post('Profiler.enable'))
+  await inTime(session.post('Profiler.start'))
+  await wait(1000 * seconds)
+  return { profile: (await inTime(session.post('Profiler.stop'))).profile }
+}
 
+/** A profile misses a loop that was compiled while it ran. So this pauses the thread until the session ends. */
+async function takeStack(session: Session): Promise<RecorderAnswer> {
+  const urls = new Map<string, string>()
+  session.on('Debugger.scriptParsed', ({ params }) => urls.set(params.scriptId, params.url))
+  const paused = new Promise<Debugger.CallFrame[]>((resolve) =>
+    session.once('Debugger.paused', ({ params }) => resolve(params.callFrames)),
+  )
+  await inTime(session.post('Debugger.enable'))
+  await inTime(session.post('Debugger.pause'))
+
+  const stack = (await inTime(paused)).map(({ functionName, location: { scriptId, lineNumber } }) => ({
+    functionName,
+    url: urls.get(scriptId) ?? '',
+    lineNumber,
+  }))
+  return { stack }
+}
+
+async function inspect(act: (session: Session) => Promise<RecorderAnswer>): Promise<RecorderAnswer> {
   try {
     using cleanup = new DisposableStack()
     const session = new (process.getBuiltinModule('node:inspector/promises').Session)()
     session.connectToMainThread()
-    cleanup.defer(() => session.disconnect())
-    disconnectProfiler = () => session.disconnect()
-
-    await inTime(session.post('Profiler.enable'))
-    await inTime(session.post('Profiler.start'))
-    await wait(1000 * seconds)
-    return { profile: (await inTime(session.post('Profiler.stop'))).profile }
+    sessions.add(session)
+    cleanup.defer(() => {
+      sessions.delete(session)
+      session.disconnect()
+    })
+    return await act(session)
   } catch (error) {
     return { profileFault: (error as Error).message }
   }
+}
+
+/** V8 interrupts running JavaScript for a session's commands, but not a system call or native code. */
+function inTime<T>(reply: Promise<T>): Promise<T> {
+  const fault = new Error('the main thread runs no JavaScript: it waits for the system, or runs native code')
+  return Promise.race([reply, wait(MAIN_THREAD_TIMEOUT_MS).then(() => Promise.reject(fault))])
 }

@@ -178,6 +178,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'storage/level-database.ts openChainDatabase': 'openLevelDatabase; what is in the segments, openChainStore',
   'storage/level-scrub.ts openScrubbedLevelDatabase': 'the tables, through the check behind isDamagedTable',
   'storage/files.ts openWriteAndSync': 'nothing: it writes a file',
+  'storage/buckets.ts readEntries': 'nothing: it returns the entries of a range',
   'storage/level-tables.ts decodeTable': 'only the tables of tests, with the readers behind isDamagedTable',
   'storage/level-tables.ts readTable': 'nothing: it returns the bytes of a file',
   'storage/indexed-database.ts openSharedIndexedDatabase': 'nothing: it calls openIndexedDatabase',

@@ -71,7 +71,10 @@ describe('the documents', () => {
   })
 
   it('are all in the index', () => {
-    assert.deepEqual(checkIndex(DOCUMENTS, 'docs/README.md'), [])
+    const specification = DOCUMENTS.filter(({ path }) => path.startsWith('docs/specification/'))
+    const manual = DOCUMENTS.filter((document) => !specification.includes(document))
+    assert.deepEqual(checkIndex(manual, 'docs/README.md'), [])
+    assert.deepEqual(checkIndex(specification, 'docs/specification/README.md'), [])
   })
 
   it('have the pages and headings that the source, its texts and ops/ cite', () => {

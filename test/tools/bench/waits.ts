@@ -23,6 +23,7 @@ import { systemClock } from '../../../node/index.ts'
 import type { BallotTimes } from '../../../node/mempool/ballot-times.ts'
 import { BallotWaits } from '../../../node/monitoring/health/ballot-waits.ts'
 import { DiskTimer } from '../../../node/monitoring/health/disk-timer.ts'
+import { SLOW_BALLOT_MS, WAIT_WINDOW_MS } from '../../../node/monitoring/health/limits.ts'
 import type { Diagnostics, WaitCause } from '../../../node/monitoring/index.ts'
 import { createMetrics } from '../../../node/monitoring/metrics/metrics.ts'
 import { readSamples } from '../../support/node/metrics.ts'
@@ -64,7 +65,16 @@ async function runCases(cases: readonly Case[], report: BenchReporter, options: 
   const perCase = rate * options.seconds
   const failed: Case[] = []
 
-  await withStage(cases.length * perCase + ballots, async (stage) => {
+  await withStage(cases.length * perCase + ballots + 1, async (stage) => {
+    // Validators that start at different moments can lose rounds. The wait of this ballot then leaves the figures.
+    const first = await cast(stage, {
+      ballots: stage.network.spare.slice(-1),
+      rate: 1,
+      warmUp: 0,
+      seconds: 1,
+    })
+    if ((first.window.fromDue.max ?? 0) > SLOW_BALLOT_MS) await sleep(WAIT_WINDOW_MS)
+
     for (const [index, name] of cases.entries()) {
       const seconds = name === 'healthy' ? Math.ceil(options.seconds / 2) : options.seconds
       const load =

@@ -14,6 +14,7 @@ export type {
   OwnPaper,
   PreparedBallot,
   QuestionDigits,
+  ReceiptContent,
   Standing,
 } from './api.ts'
 export { auditFigures } from './archive/audit-figures.ts'

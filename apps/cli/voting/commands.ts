@@ -110,7 +110,8 @@ one receipt file. --answers and --challenge need the id of one.`)
 The exit code is 1 if the ballot does not count: a later ballot was cast with the same credential, the voter
 was struck off after voting on paper, the code was revoked, the election was cancelled, or the ballot is not
 on the board. For a file with several ballot papers, it is 1 if any of its ballots does not count, and --json
-has one entry for each in "receipts".
+has one entry for each in "receipts". After a disposal, a valid receipt passes, but the network can no longer tell
+whether its ballot was counted: --json then has "disposedAt" in place of "counts".
 
 A tracker shows whether its ballot counts, but not whose ballot it is, or what it says. Only a receipt is
 evidence if a ballot goes missing.`)

@@ -9,6 +9,7 @@ import {
   invalidText,
   isOfFormerValidators,
   notOpenText,
+  type ReceiptContent,
   type Standing,
   splitReceipts,
   type TrustRoot,
@@ -57,26 +58,28 @@ export async function runReceiptCheck(
 ): Promise<void> {
   const kind = await classifyArgument(fileOrText, options.election)
   const texts = kind === 'file' ? await readReceipts(fileOrText, context) : [undefined]
-  const checked: CheckedBallot[] = []
+  const checked: (CheckedBallot | DisposedBallot)[] = []
   await withVoterNetwork(options, context, async (connection) => {
     const find = (): Promise<FoundBallot> => findBallot(connection, fileOrText, options.election)
     for (const text of texts) checked.push(await checkBallot(connection, text, find))
   })
 
-  for (const [index, { standing, record, failure }] of checked.entries()) {
+  for (const [index, ballot] of checked.entries()) {
+    const { record, failure } = ballot
     if (index > 0) context.say('')
-    sayStanding(
-      standing,
-      record,
-      kind === 'tracker' && standing.counts ? [WHAT_A_TRACKER_PROVES] : [],
-      context,
-    )
+    if ('receipt' in ballot) context.say(...disposedLines(ballot))
+    else {
+      const notes = kind === 'tracker' && ballot.standing.counts ? [WHAT_A_TRACKER_PROVES] : []
+      sayStanding(ballot.standing, record, notes, context)
+    }
     localiseTimes(failure, context)
     if (checked.length > 1 && failure) context.say(`It does not count: ${failure.message}`)
   }
 
   const failed = checked.filter(({ failure }) => failure !== undefined)
-  const receipts = checked.map(checkFields)
+  const receipts = checked.map((ballot) =>
+    'receipt' in ballot ? disposedFields(ballot) : checkFields(ballot),
+  )
   context.end(fileFields(receipts))
   const failure = failed[0]?.failure
   if (failure === undefined) return
@@ -104,32 +107,81 @@ interface CheckedBallot {
   readonly failure: OfficeError | undefined
 }
 
+/** A ballot that the nodes have deleted, so that only its receipt and its election's record tell of it. */
+interface DisposedBallot extends Omit<CheckedBallot, 'standing'> {
+  readonly receipt: ReceiptContent
+  /** Whether former validators could have signed the receipt. */
+  readonly isOld: boolean
+  readonly disposedAt: number
+}
+
 /** Reads the status of the ballot with the receipt `text`. Without one, `find` identifies it. */
 async function checkBallot(
   connection: NetworkConnection,
   text: string | undefined,
   find: () => Promise<FoundBallot>,
-): Promise<CheckedBallot> {
+): Promise<CheckedBallot | DisposedBallot> {
   const { client, trust } = connection
   const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
   const found = receipt ? undefined : await find()
-  const proved = orFail(
-    await asResult(found ? client.ballotStatus(found.uuid, found.ballotId) : client.receiptStatus(text!)),
+  const read = await asResult(
+    found ? client.ballotStatus(found.uuid, found.ballotId) : client.receiptStatus(text!),
   )
+  if (!read.ok && read.error.code !== 'disposed') orFail(read)
   const { record } = orFail(await asResult(client.election(found?.uuid ?? receipt!.election)))
+  const isOld = (): boolean => isOfFormerValidators(text!, { trust, light: client.light })
 
-  const isOld =
-    text !== undefined && !proved.isOnBoard && isOfFormerValidators(text, { trust, light: client.light })
+  const disposedAt = record.disposal?.doneAt
+  if (receipt && !read.ok && disposedAt !== undefined) {
+    const failure = explainNoCount(statusOf(record), record.reconciliation?.sealed !== undefined, record)
+    return { receipt, isOld: isOld(), disposedAt, record, failure }
+  }
+
+  const proved = orFail(read)
   const standing = { status: statusOf({ ...record, phase: proved.phase }), ...proved }
-  return { standing, record, failure: explainUncounted(standing, receipt && { ...receipt, isOld }, record) }
+  const held = receipt && { ...receipt, isOld: !proved.isOnBoard && isOld() }
+  return { standing, record, failure: explainUncounted(standing, held, record) }
 }
 
-type BallotFields = Readonly<Record<string, unknown>> & { readonly ok: boolean; readonly counts: boolean }
+function disposedLines({ receipt, isOld, disposedAt, record, failure }: DisposedBallot): readonly string[] {
+  const { tracker, height, time, counts } = receipt
+  return compact([
+    `${oneLine(record.draft.name)}, ballot`,
+    `  ${tracker}`,
+    isOld ? 'The receipt has valid signatures.' : 'The receipt is genuine.',
+    `It shows the ballot on the board at height ${height} (${localTime(time)}).`,
+    counts ? 'At that height it was the ballot that counts for its credential.' : UNCOUNTED,
+    isOld && 'The validators have changed since, and former ones could have forged the receipt.',
+    `The election was disposed of on ${localTime(disposedAt)}, so the nodes have deleted its ballots.`,
+    !failure && 'Only a saved dossier or archive can still tell whether this ballot was counted.',
+  ])
+}
+
+/** `counts` is missing if the network can no longer tell. */
+type BallotFields = Readonly<Record<string, unknown>> & {
+  readonly ok: boolean
+  readonly counts: boolean | undefined
+}
 
 /** Puts a ballot that does not count at the top, so that a script for single receipts does not miss it. */
 function fileFields(receipts: readonly BallotFields[]): BallotFields {
-  const leading = receipts.find(({ counts }) => !counts) ?? receipts[0]!
+  const leading = receipts.find(({ counts }) => counts === false) ?? receipts[0]!
   return { ...leading, receipts: receipts.length > 1 ? receipts : undefined }
+}
+
+function disposedFields({ receipt, isOld, disposedAt, record, failure }: DisposedBallot): BallotFields {
+  return {
+    ok: failure === undefined,
+    election: receipt.election,
+    tracker: receipt.tracker,
+    counts: failure && false,
+    disposedAt: isoTime(disposedAt),
+    isOld,
+    phase: record.phase,
+    status: statusOf(record),
+    height: receipt.height,
+    time: isoTime(receipt.time),
+  }
 }
 
 function checkFields({ standing, record, failure }: CheckedBallot): BallotFields {
@@ -154,13 +206,13 @@ function checkFields({ standing, record, failure }: CheckedBallot): BallotFields
 
 type FullStanding = Standing & { readonly status: ElectionStatus }
 
-function explainUncounted(
-  { isOnBoard, counts, isStruckOff, isSealed, height, replacedBy, whyInvalid, status }: FullStanding,
-  receipt: { readonly height: number; readonly isOld: boolean } | undefined,
+/** Explains why no ballot of an election is counted, if that is so. */
+function explainNoCount(
+  status: ElectionStatus,
+  isSealed: boolean,
   record: ElectionRecord,
 ): OfficeError | undefined {
-  if (counts) return undefined
-  if (isOnBoard && hasEndedWithoutResult({ status }))
+  if (hasEndedWithoutResult({ status }))
     return new OfficeError('not-open', notOpenText(record) ?? 'the election was cancelled')
 
   if (isSealed)
@@ -169,6 +221,18 @@ function explainUncounted(
       'the ballot stays sealed and is not counted, because the count would show how too few voters voted. ' +
         'The result says whether they could change the outcome',
     )
+  return undefined
+}
+
+function explainUncounted(
+  { isOnBoard, counts, isStruckOff, isSealed, height, replacedBy, whyInvalid, status }: FullStanding,
+  receipt: { readonly height: number; readonly isOld: boolean } | undefined,
+  record: ElectionRecord,
+): OfficeError | undefined {
+  if (counts) return undefined
+  const noCount = isOnBoard ? explainNoCount(status, Boolean(isSealed), record) : undefined
+  if (noCount !== undefined) return noCount
+
   if (isOnBoard && whyInvalid !== undefined) return new OfficeError('code-invalid', invalidText(whyInvalid))
   if (isOnBoard && isStruckOff)
     return new OfficeError(

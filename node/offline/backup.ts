@@ -113,6 +113,13 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
   }
 }
 
+/** Tells a restored home of its backup and of those beside it, which may hold records that it disposes of again. */
+export function noteRestoredBackup(home: string, manifest: BackupManifest, place: string): Promise<void> {
+  return updateBackupNote(home, async () => ({
+    older: [...(await listOlderBackups({}, manifest, place)), await describeBackup({ ...manifest, place })],
+  }))
+}
+
 async function describeBackup(backup: BackupManifest & { readonly place: string }): Promise<NotedBackup> {
   const { madeAt, height, place, erased } = backup
   return {

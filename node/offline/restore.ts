@@ -18,6 +18,7 @@ import { NodeError } from '../system/error.ts'
 import { createDirectoryAtomically } from '../system/files/durable-folders.ts'
 import { rethrowAsNodeError } from '../system/process/lifetime.ts'
 import { buildRepairAdvice, type RepairAdvice } from './advice.ts'
+import { noteRestoredBackup } from './backup.ts'
 import type { OnHeight } from './check-chain.ts'
 import { type CheckedHome, checkHome, listBackupDamage, summariseChainHead } from './check-home.ts'
 import {
@@ -81,6 +82,7 @@ export async function restoreHome(options: RestoreOptions): Promise<RestoredHome
     const recovery = planRestoredRecovery(manifest, checked, options)
     const restored = await recovery.finally(checked.chain.close)
     if (listed.height > 0) await markHasBlocks(draft)
+    await noteRestoredBackup(draft, listed, resolve(options.backup))
     return restored
   }).catch(rethrowAsNodeError)
 }

@@ -1,5 +1,6 @@
 /** Checks what a measure does to other decisions and to elections, before a validator signs it. */
 
+import { shell } from '../../../core/base/index.ts'
 import { checkOfficeLead, type Measure } from '../../../core/ledger/index.ts'
 import type { Home } from '../../../node/keys/index.ts'
 import { OfficeError, orFail } from '../../office/base/index.ts'
@@ -45,7 +46,10 @@ export async function confirmEffects(
   if (measure.kind === 'removeFile') {
     // It cannot be undone, so a script needs `--yes`.
     context.progress('finding all elections that have this file')
-    const facts = await fetchRemovalLines(connection.client, measure)
+    const facts = [
+      ...(await fetchRemovalLines(connection.client, measure)),
+      shell`To look at the files first: psephos election files ${measure.uuid} --out FOLDER ${context.given.network}`,
+    ]
     if (await context.agrees(facts.join('\n'), 'Sign this motion?')) return
     throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(context, 'To sign')}`)
   }

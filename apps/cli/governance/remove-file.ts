@@ -1,7 +1,7 @@
 /** Finds the file that a validator wants removed, and shows each approver all that the removal deletes. */
 
 import type { Client, RemovableFile } from '../../../client/index.ts'
-import { compact, includesAny, shell, toHex } from '../../../core/base/index.ts'
+import { compact, includesAny, toHex } from '../../../core/base/index.ts'
 import { type FileReference, filesOf } from '../../../core/election/rules/index.ts'
 import {
   companionOf,
@@ -98,6 +98,5 @@ export async function fetchRemovalLines(client: Client, measure: FileRemoval): P
     ...lines,
     `Public reason: "${oneLine(measure.reason)}"`,
     'Ballots stay valid. The removal cannot be undone, and strangers may have kept copies.',
-    shell`To look at the files first: psephos election files ${measure.uuid} --out FOLDER --home DIR`,
   ]
 }

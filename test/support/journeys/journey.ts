@@ -30,6 +30,8 @@ export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
     governance propose parameter,
     governance propose join, governance propose leave, governance propose address, governance propose upgrade,
     governance approve, governance list, change successor`),
+  disposal: list(`governance propose remove-file, election dispose, election hold, governance hold,
+    governance propose lift-hold`),
   trustee:
     list(`trustee init, trustee month-keys, trustee backup, trustee restore, trustee run, trustee allow,
     trustee forget`),

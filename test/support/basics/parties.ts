@@ -1,6 +1,6 @@
 /** Seeded bytes and named parties. All keys in tests are derived from names. */
 import { strict as assert } from 'node:assert'
-import { concat } from '../../../core/base/index.ts'
+import { concat, fromHex } from '../../../core/base/index.ts'
 import { createSigner, publicKeyOf, type Random, type Signer, sha256 } from '../../../core/crypto/index.ts'
 import type { Transaction, Unsigned } from '../../../core/ledger/index.ts'
 import { transactionAuthorKeyOf } from '../../../core/ledger/transactions/sign.ts'
@@ -16,9 +16,9 @@ export function seededRandom(seed: string): Random {
   }
 }
 
-/** Returns the private key of a named party. */
+/** Returns the private key of a named party. The name `key HEX` stands for the key of a stored network. */
 export function privateKeyOf(name: string): Uint8Array {
-  return sha256(`private key of ${name}`)
+  return /^key [0-9a-f]{64}$/.test(name) ? fromHex(name.slice(4))! : sha256(`private key of ${name}`)
 }
 
 const publicKeys = new Map<string, Uint8Array>()

@@ -156,6 +156,10 @@ describe('a disposal at desk, command and library', () => {
             )
             if (kept) await scene.browser.sign(page)
           }
+
+          // A signer can repeat the same evidence, but state no other.
+          assert.equal((await (await planAtLibrary(scene, uuid, file)).sign()).isMade, false)
+          await assert.rejects(planAtLibrary(scene, uuid, undefined), { code: 'already-signed' })
         }
         await withFrontEnds(desk, compare, 'registrar 1')
 

@@ -1,6 +1,6 @@
 /** Plans the request to dispose of a vote's ballots, rolls and files. `signChange` signs the plan. */
 
-import { equalBytes, isSameValue } from '../../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import {
   type DisposalAct,
   disposalFigures,
@@ -44,7 +44,7 @@ export function planDisposal(
     request: { ...part.request, change: { ...part.request.change, evidence: stated } },
   }))
   const own = listSignatures(requests).find(({ registrar }) => equalBytes(registrar, signer.publicKey))
-  if (own && !isSameValue(own.evidence, stated)) {
+  if (own && evidenceText(own.evidence) !== evidenceText(stated)) {
     const values = { id: group.id, request: idOf(requests[0]!) }
     throw new Refusal('already-signed', say.disposal.refused.otherEvidence, 'retract-first', values)
   }
@@ -58,6 +58,10 @@ export function planDisposal(
     acts: undefined,
     view: (viewer) => viewDisposal(group.records, requests, stated, viewer),
   }
+}
+
+function evidenceText(evidence: Uint8Array | 'none'): string {
+  return evidence === 'none' ? evidence : toHex(evidence)
 }
 
 /** Fails if a disposal is neither possible nor decided. */

@@ -3,10 +3,9 @@
 import { createUuid } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import type { PublicationPlan } from '../../office/acts/index.ts'
 import { isChangeable, type PlanContext } from '../../office/acts/index.ts'
 import type { Problem } from '../../office/base/index.ts'
-import { type DraftFileContext, loadDraftFiles } from '../../office/importing/index.ts'
+import { type DraftFileContext, fetchPublished, loadDraftFiles } from '../../office/importing/index.ts'
 import { lacksSecrecy } from '../../office/network/index.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { fieldsIn } from '../store/draft.ts'
@@ -23,11 +22,6 @@ export async function fetchDraftContext({ network, now }: Desk): Promise<DraftFi
 /** Returns the problems of a draft, including those with the network's officers. */
 export async function fetchDraftProblems(desk: Desk, draft: DraftContent): Promise<readonly Problem[]> {
   return draftProblems(draft, desk.now, (await fetchDraftContext(desk)).genesis)
-}
-
-/** Returns the drafts of a plan in the shape of records. */
-export function plannedRecords({ content }: PublicationPlan) {
-  return content.drafts.map((draft) => ({ ...draft, draft }))
 }
 
 /** Returns the record as a cancellation would leave it; unchanged if the registrars cannot cancel it. */
@@ -54,5 +48,6 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
       // A correction is checked in full before its original is cancelled.
       return record && uuid === fieldsIn(file).corrects ? asIfCancelled(record, desk.now) : record
     },
+    fetchFiles: async (record) => fetchPublished(await network.client(), record),
   }
 }

@@ -14,7 +14,7 @@ import { provedLimitsOf } from '../record/ballot-limits.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { companionOf, findCompanionError, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
-import { listOriginals } from '../record/group.ts'
+import { awaitsPaperCheck, listOriginals } from '../record/group.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
 import { isListsOrNumbers } from '../record/questions-ssz.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
@@ -164,15 +164,11 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   return withElection(state, election)
 }
 
-/**
- * Whether no deadline may begin an election's count. The ledger cannot tell whether a copy has the strikes of its
- * originals, so only the registrars' release shows that no paper voter counts twice.
- */
+/** Whether no deadline may begin an election's count. */
 function mustBeReleased(drafted: WithCompanion, block: ApplyContext): true | undefined {
-  const { reconcile, release, paper } = provisionsOf(drafted)
-  if (reconcile || !release || paper === false || !applies('releasedCopies', block)) return reconcile
-  const originals = listOriginals(drafted, createRecordFinder(block.find))
-  return originals.some((original) => original.paper ?? original.tickets) || undefined
+  const { reconcile } = provisionsOf(drafted)
+  if (reconcile || !applies('releasedCopies', block)) return reconcile
+  return awaitsPaperCheck(drafted, listOriginals(drafted, createRecordFinder(block.find))) || undefined
 }
 
 function findClosingYearError({ closesAt }: ElectionDraft): string | undefined {

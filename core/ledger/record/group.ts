@@ -6,6 +6,7 @@
 import { toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
+import { provisionsOf } from './course.ts'
 import { electorateUuid } from './poll.ts'
 import { pollIdIn } from './poll-id.ts'
 import { membershipOf, memberUuids } from './series.ts'
@@ -24,6 +25,15 @@ export function listOriginals(record: WithCompanion, find: FindRecord): readonly
     if (earlier === undefined) return originals
     originals.push(earlier)
   }
+}
+
+/**
+ * Whether a copy waits for a release that must check its originals' paper voters. The ledger cannot tell whether the
+ * copy has their strikes, so only that release shows that none of them counts twice.
+ */
+export function awaitsPaperCheck(copy: WithCompanion, originals: readonly ElectionRecord[]): boolean {
+  const { release = false, paper } = provisionsOf(copy)
+  return release && paper !== false && originals.some((original) => original.paper ?? original.tickets)
 }
 
 /** Returns the first election in a chain of corrected copies. */

@@ -3,8 +3,16 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
-import { buildCurrentDraft, electorateUuid, type OfficeChange } from '../../../core/ledger/index.ts'
+import {
+  buildCurrentDraft,
+  companionOf,
+  electorateUuid,
+  missingPieces,
+  type OfficeChange,
+} from '../../../core/ledger/index.ts'
+import { aCouncil, saveCouncilFiles } from '../../support/ledger/appearance.ts'
 import { agreed, frozenWith } from '../../support/ledger/changes.ts'
+import { aFileRemoval, enact } from '../../support/ledger/disposals.ts'
 import { agreeOn, castVotes, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
@@ -126,6 +134,37 @@ describe('after a change of officers', () => {
         /Changes from the original.*Trustees: "Notary, trustee 1" ->/s,
       )
       assert.deepEqual(b.recordOf(chain, election).draft.mandatoryTrustees, [])
+    }, aNetwork()))
+
+  it("a ward's copy lacks a removed picture and document, but can change no other", () =>
+    inTown(async ({ chain, run, administer, path, write }) => {
+      const council = aCouncil(3)
+      saveCouncilFiles(council, path('.'))
+      const times = { opensAt: '+1h', closesAt: '+2h' }
+      const poll = {
+        ...BARE_TERMS,
+        ...council.fields,
+        ...times,
+        name: 'Town',
+        electorates: ['North', 'South'],
+      }
+      const draft = (file: object) => administer('draft', write('b.json', JSON.stringify(file)), '--json')
+      const ward = electorateUuid(JSON.parse(await says(draft(poll), /"ok":true/)).poll, 1)
+      enact(chain, aFileRemoval(chain, ward, 1, [2]))
+      enact(chain, aFileRemoval(chain, ward, 2))
+      await administer('withdraw', ward, '--reason', 'Wrong day')
+
+      await says(run('election', 'copy', ward, '--out', path('a.json')), /is a copy/)
+      const text = readFileSync(path('a.json'), 'utf8')
+      assert.doesNotMatch(text, /answer-2|\.pdf/)
+      for (const changed of [text.replace('answer-1', 'answer-3'), text.replace('More buses', 'No buses')])
+        await says(draft(JSON.parse(changed)), /must keep its description/, 1)
+      const { election } = JSON.parse(await says(draft(JSON.parse(text)), /"ok":true/))
+      const [original, copy] = [b.recordOf(chain, ward), b.recordOf(chain, election)]
+      assert.deepEqual(
+        [companionOf(copy).appearance, missingPieces(copy)],
+        [companionOf(original).appearance, 0],
+      )
     }, aNetwork()))
 
   for (const joining of [undefined, 'registrar 4'])

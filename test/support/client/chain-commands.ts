@@ -9,7 +9,7 @@ import type { SubmitOutcome } from '../../../network/index.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { extend, privateKeyOf, type TestChain } from '../ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
-import { type PeerLies, viewOf } from './certified-peers.ts'
+import { erasedViewOf, type PeerLies } from './certified-peers.ts'
 import { aWebPeer } from './web-peers.ts'
 
 export interface ChainCommands {
@@ -58,7 +58,7 @@ export function withChainCommands(
     write('genesis.json', genesisFile(chain.genesis))
     if (chain.blocks.length === 0) extend(chain, [])
     const submit = (batch: readonly Transaction[]): readonly SubmitOutcome[] => batch.map(take)
-    const peer = await aWebPeer(chain.networkId, () => viewOf(chain), { ...lies, submit })
+    const peer = await aWebPeer(chain.networkId, () => erasedViewOf(chain), { ...lies, submit })
     const network = ['--genesis', path('genesis.json'), '--peer', peer.address]
     const key: ChainCommands['key'] = async (name) => {
       const office = name.startsWith('registrar') ? 'registrar' : 'administrator'

@@ -13,6 +13,7 @@ export function aPlanContext({ genesis, networkId }: TestChain, now: number = Da
     offices: certifiedGenesis(genesis, { amendments: [], height: 1, time: 0 }),
     newUuid: () => aDraft().uuid,
     findRecord: async () => undefined,
+    fetchFiles: async () => ({ logo: undefined, booklet: undefined, documents: [] }),
   }
 }
 

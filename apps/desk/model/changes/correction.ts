@@ -19,6 +19,7 @@ import {
   type PublicationPlan,
   planChange,
   planDraftWithdrawal,
+  plannedRecords,
   planRollSecrecy,
   signChange,
 } from '../../../office/acts/index.ts'
@@ -28,7 +29,6 @@ import { COPY_LEAD_MIN_MS, COPY_LEAD_MS } from '../../limits.ts'
 import { accessOf, type DraftContent } from '../../store/draft.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
-import { plannedRecords } from '../draft-context.ts'
 import { timeIn } from '../draft-editing.ts'
 import { unlessFailed } from '../failures.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'

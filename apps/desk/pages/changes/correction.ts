@@ -7,13 +7,14 @@ import {
   type DifferenceRow,
   earlierPaperVoters,
   listDifferences,
+  plannedRecords,
   viewCorrection,
 } from '../../../office/acts/index.ts'
 import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { planCorrection, signCorrection, withReachableOpening } from '../../model/changes/correction.ts'
 import { folderOf } from '../../model/desk.ts'
-import { fetchDraftProblems, plannedRecords } from '../../model/draft-context.ts'
+import { fetchDraftProblems } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { recordsOf, resolveElection } from '../../model/members.ts'

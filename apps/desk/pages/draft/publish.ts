@@ -2,13 +2,19 @@
 
 import { countsEveryBallot, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { canSealParts, PUBLICATION, type PublicationPlan, viewDrafts } from '../../../office/acts/index.ts'
+import {
+  canSealParts,
+  PUBLICATION,
+  type PublicationPlan,
+  plannedRecords,
+  viewDrafts,
+} from '../../../office/acts/index.ts'
 import { type Problem, say, userText } from '../../../office/base/index.ts'
 import type { ExchangePlanRejection } from '../../../office/importing/index.ts'
 import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { lacksEligible } from '../../model/draft.ts'
-import { fetchDraftProblems, plannedRecords } from '../../model/draft-context.ts'
+import { fetchDraftProblems } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'

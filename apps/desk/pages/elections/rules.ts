@@ -12,8 +12,8 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { plannedRecords } from '../../../office/acts/index.ts'
 import type { Html } from '../../../office/base/index.ts'
-import { plannedRecords } from '../../model/draft-context.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'

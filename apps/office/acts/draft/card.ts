@@ -3,7 +3,7 @@
 import { custodyLines, ENGLISH_CUSTODY, holderText } from '../../../../client/custody/index.ts'
 import type { Custody } from '../../../../client/index.ts'
 import { durationText } from '../../../../core/base/index.ts'
-import type { AccompaniedDraft } from '../../../../core/ledger/index.ts'
+import type { AccompaniedDraft, ElectionRecord } from '../../../../core/ledger/index.ts'
 import { briefTime } from '../../base/format/local-time.ts'
 import { pairs } from '../../base/format/text.ts'
 import { englishLines } from '../view-lines.ts'
@@ -18,7 +18,7 @@ export interface CardOptions {
 
 /** Returns the card's lines. Times and trust come after the texts, so that no long text pushes them away. */
 export function electionCard(
-  draft: AccompaniedDraft,
+  draft: AccompaniedDraft & Pick<ElectionRecord, 'reconciliation'>,
   custody: Custody,
   { timeZone, rows = [] }: CardOptions,
 ): readonly string[] {
@@ -34,7 +34,7 @@ export function electionCard(
     ...englishLines(viewBallots([{ election: asElection(draft) }])),
     '',
     ...pairs([...named]).split('\n'),
-    ...provisionsPreview(asElection(draft), timeZone),
+    ...provisionsPreview({ ...draft, draft }, timeZone),
     ...unusualFacts(custody),
     ...custodyLines(custody).dangers.map((danger) => `warning: ${danger}`),
   ]

@@ -29,6 +29,7 @@ export interface DifferenceRow {
   readonly isPlain: boolean
 }
 
+type Compared = WithCompanion & Pick<ElectionRecord, 'reconciliation'>
 type Path = DraftDifference['path']
 
 /** Compares each copy with its original. A difference that all share has one row. */
@@ -164,7 +165,8 @@ function findTopic(path: Path, locale: ViewLocale): readonly [label: string, des
     case 'provisions':
       return [
         locale.changes.headings.provisions,
-        ({ draft, companion }) => provisionLines(present({ draft, companion }), locale),
+        ({ draft, companion, reconciliation }: Compared) =>
+          provisionLines(present({ draft, companion, reconciliation }), locale),
       ]
     case 'rules':
       return [t.rules, (election) => quorumLines(companionOf(election).rules, locale)]

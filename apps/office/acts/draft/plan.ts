@@ -13,16 +13,21 @@ import {
   refuse,
   sumBigInts,
 } from '../../../../core/base/index.ts'
+import type { Booklet } from '../../../../core/election/files/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
   type AccompaniedDraft,
+  awaitsPaperCheck,
   companionOf,
   countsEveryBallot,
   type ElectionDraft,
   type ElectionRecord,
   type ElectionSummary,
+  haveSameTexts,
+  isDisposed,
   isRoster,
+  missingPieces,
   provisionsOf,
   registrarsOf,
   shownDraft,
@@ -30,6 +35,8 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
+import { hasRemainingFiles } from '../../importing/drafts/appearance/copy.ts'
+import type { PublishedFiles } from '../../importing/drafts/appearance/published.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
 import {
   defaultTermsOf,
@@ -37,6 +44,7 @@ import {
   hasUnequalWeights,
   hasWeightedRelease,
   keptTermsOf,
+  withLongestWait,
   withTerms,
   withWeightedRelease,
 } from '../../importing/drafts/default-terms.ts'
@@ -111,6 +119,10 @@ export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, '
   readonly custodies: readonly Custody[]
   /** The election that a copy corrects. */
   readonly original?: ElectionRecord
+  /** Whether only a release begins a copy's count, because of earlier paper voters. */
+  readonly hasNoDeadline?: boolean
+  /** What remains of the booklet that a copy shares with its original after a removal. */
+  readonly keptBooklet?: Booklet | undefined
   /** The other elections of which a warning speaks, because they have the name of a draft. */
   readonly namesakes: readonly ElectionSummary[]
   /** How many voters of the list get each ballot paper. */
@@ -138,6 +150,7 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   /** The number of elections that the network has ever had. */
   readonly drafted?: number
   readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
+  readonly fetchFiles: (record: ElectionRecord) => Promise<PublishedFiles>
 }
 
 /** A plan's context, with the draft file before it got any default. Ids follow from that file. */
@@ -161,13 +174,20 @@ export async function planPublication(
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
   requireCurrent(original ? [original] : [])
   const file = withRelease(json, original)
-  const reading = {
+  let reading: Reading = {
     ...context,
     written: file,
     vacantSeats: original ? listVacantSeats(original, context) : [],
     separatesPictures: !context.lacksSecrecy && !(original && hasFixedPieces(original)),
   }
-  const read = await readElections(withDefaults(file, context, original), reading)
+  let read = await readElections(withDefaults(file, context, original), reading)
+  const kept =
+    read.ok && original ? await fetchKeptFiles(read.value.drafts[0]!, original, context) : undefined
+  if (kept && original) {
+    reading = { ...reading, keptAppearance: companionOf(original).appearance }
+    read = await readElections(withDefaults(file, context, original), reading)
+  }
+
   let elections = await readEarlierRun(file, read, reading)
   // An earlier run can have had another list of voters, or none.
   const published = read.ok && !elections && (await context.findRecord(read.value.drafts[0]!.uuid))
@@ -203,8 +223,37 @@ export async function planPublication(
   return ok({
     ...plan,
     original,
+    hasNoDeadline:
+      !context.lacksSecrecy && awaitsPaperCheck(asElection(draft), await fetchLineage(original, context)),
+    keptBooklet: kept?.booklet,
     problems: [...plan.problems, ...findMakerProblems(original, draft, context)],
   })
+}
+
+/** Reads an election, and all that it corrects. */
+async function fetchLineage(
+  record: ElectionRecord,
+  context: PlanContext,
+): Promise<readonly ElectionRecord[]> {
+  const { corrects } = companionOf(record)
+  const earlier = corrects === undefined ? undefined : await context.findRecord(corrects)
+  return [record, ...(earlier ? await fetchLineage(earlier, context) : [])]
+}
+
+/**
+ * Returns an electorate's files if its copy lacks only the parts that the validators have removed. The copy must
+ * then name its original's files, and the ledger leaves those parts out.
+ */
+async function fetchKeptFiles(
+  copy: AccompaniedDraft,
+  original: ElectionRecord,
+  context: PlanContext,
+): Promise<PublishedFiles | undefined> {
+  const hasFiles = original.pieces !== undefined && missingPieces(original) === 0 && !isDisposed(original)
+  if (!hasFiles || original.ending?.electorates === undefined) return undefined
+  if (haveSameTexts(original, asElection(copy))) return undefined
+  const published = await context.fetchFiles(original)
+  return hasRemainingFiles(copy, original, published) ? published : undefined
 }
 
 /** Whether an election has a booklet with pieces of a fixed size. Its copy must name the same pieces to share them. */
@@ -249,7 +298,8 @@ export function withDefaults(
 
   const model = published ?? original
   const isWeighted = model ? hasWeightedRelease(model) : lacksSecrecy && context.hasUnequalWeights
-  const file = isWeighted ? withWeightedRelease(termed) : termed
+  const waiting = lacksSecrecy && (original?.paper ?? original?.tickets) ? withLongestWait(termed) : termed
+  const file = isWeighted ? withWeightedRelease(waiting) : waiting
 
   // The roll will have only the people who enrol.
   const { questions } = file

@@ -25,6 +25,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
+import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
 import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { saveTranslations } from '../../importing/drafts/translations.ts'
@@ -60,6 +61,7 @@ export async function fetchPlanContext(
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
     findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,
+    fetchFiles: (record) => fetchPublished(client, record),
   }
 }
 

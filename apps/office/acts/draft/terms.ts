@@ -38,6 +38,8 @@ import { mayBeElectorate } from './preview.ts'
 export interface Terms extends ShownBallot {
   readonly custody: Custody
   readonly original?: ElectionRecord | undefined
+  /** Whether only a release begins the count. */
+  readonly hasNoDeadline?: boolean | undefined
 }
 
 export interface PublishedTerms extends Terms {
@@ -52,7 +54,8 @@ type Fact = readonly [label: string, value: string]
 export async function fetchTerms(client: Client, election: ElectionRecord): Promise<PublishedTerms> {
   const { logo, booklet } = await fetchPublished(client, election)
   const original = (await readOriginals(client, election)).at(-1)?.record
-  return { election, logo, booklet, original, custody: await client.custody(election.draft.uuid) }
+  const custody = await client.custody(election.draft.uuid)
+  return { election, logo, booklet, original, custody, hasNoDeadline: election.reconciliation?.hasNoDeadline }
 }
 
 /** Returns a function that writes times in an election's zone. */
@@ -87,14 +90,15 @@ export function viewPowers(
       (fact) => JSON.stringify(fact),
       ([label, value], name): Fact => [`${locale.name(name)}: ${label}`, value],
     )
-    const list = wordEach(elections, locale, ({ election, original }) => {
-      const { withdrawals, oneBallot, returnCodes } = provisionsOf(election)
+    const list = wordEach(elections, locale, ({ election, original, hasNoDeadline }) => {
+      const { withdrawals, oneBallot, returnCodes, reconcile } = provisionsOf(election)
       // A copy's roll inherits the acceptance.
       const isAccepted = countsEveryBallot(election) || original?.secrecy?.isAcceptedWithRoll
       const countsAll = isAccepted && !exchangeIn(election.draft.questions)
       return [
         publishesBallots(election) && locale.rules.budgets.publicBallots,
         countsAll && locale.changes.provisions.everyBallot,
+        hasNoDeadline && !reconcile && locale.changes.awaited.release,
         withdrawals && t.withdrawals,
         oneBallot && t.oneBallot,
         returnCodes && t.returnCodes,
@@ -107,7 +111,7 @@ export function viewPowers(
   }
 }
 
-function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly Fact[] {
+function listFacts({ election, custody, hasNoDeadline }: Terms, locale: ViewLocale): readonly Fact[] {
   const { terms: t, disposal } = locale.office
   const days = keepDaysOf(provisionsOf(election))
   const { duration, names } = locale.format
@@ -129,7 +133,7 @@ function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly F
     spares !== undefined && [t.spares, spares < MAX_SPARES ? `${spares}` : t.yesNo[0]!],
     paper !== undefined && !isMeeting && [t.paper, t.yesNo[paper ? 0 : 1]!],
     leastBallots !== undefined && !isMeeting && [t.leastBallots, `${leastBallots}`],
-    release && !reconcile && [t.release, duration(maxCountWaitMs(election))],
+    release && !reconcile && !hasNoDeadline && [t.release, duration(maxCountWaitMs(election))],
     days !== undefined && [disposal.keep, disposal.keepDays({ days })],
     [
       t.registrars,

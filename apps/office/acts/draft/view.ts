@@ -1,10 +1,10 @@
 /** The act that publishes an election, a poll, several ballot papers or a meeting, and what its administrator sees. */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { collect, compact, unique } from '../../../../core/base/index.ts'
+import { collect, compact, present, unique } from '../../../../core/base/index.ts'
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
 import { choicesIn } from '../../../../core/election/rules/index.ts'
-import { companionOf, countsEveryBallot } from '../../../../core/ledger/index.ts'
+import { companionOf, countsEveryBallot, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { bookletIn } from '../../importing/drafts/appearance/text.ts'
 import { hasCodes } from '../../importing/drafts/default-terms.ts'
@@ -29,10 +29,19 @@ export const RESUMPTION: typeof PUBLICATION = {
   sign: signPublication,
 }
 
+/** Returns the drafts of a plan in the shape of records. */
+export function plannedRecords({
+  content,
+  hasNoDeadline,
+}: PublicationPlan): readonly (ReturnType<typeof asElection> & Pick<ElectionRecord, 'reconciliation'>)[] {
+  const reconciliation = hasNoDeadline ? { struckWeight: 0n, hasNoDeadline } : undefined
+  return content.drafts.map((draft) => ({ ...asElection(draft), ...present({ reconciliation }) }))
+}
+
 function viewPublication(plan: PublicationPlan): View {
   const t = say.publication
-  const { poll, original, content } = plan
-  const first = asElection(content.drafts[0]!)
+  const { poll, original } = plan
+  const first = plannedRecords(plan)[0]!
   const isMeeting = companionOf(first).series?.kind === 'meeting'
   return {
     title: t.title,
@@ -43,7 +52,8 @@ function viewPublication(plan: PublicationPlan): View {
 }
 
 /** Returns the terms of each draft, with the look that the very bytes of the plan give it. */
-function listTerms({ content, custodies, documentAt, allotted, papers }: PublicationPlan): readonly Terms[] {
+function listTerms(plan: PublicationPlan): readonly Terms[] {
+  const { content, custodies, documentAt, allotted, papers, keptBooklet, hasNoDeadline } = plan
   return content.drafts.map((draft, i, drafts) => {
     const election = asElection(draft)
     const bytes = findFile(draft.files ?? [], companionOf(election).appearance?.organiser?.logo)
@@ -53,7 +63,8 @@ function listTerms({ content, custodies, documentAt, allotted, papers }: Publica
       election,
       custody: custodies[i]!,
       logo: logo?.ok ? logo.value : undefined,
-      booklet: bookletIn(draft),
+      booklet: keptBooklet ?? bookletIn(draft),
+      hasNoDeadline,
       documentAt: documentAt && ((question) => documentAt(before + question)),
       voters: choicesIn(papers?.series).includes(i) ? undefined : allotted?.[i],
     }

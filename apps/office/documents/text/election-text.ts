@@ -276,7 +276,8 @@ export function electionText(
     const isMoved = record.course?.awaitsOpening || openingOf(record) !== draft.opensAt
     const state = known.filter(([name]) => ROWS_OF_STATE.includes(name) || (name === 'opens' && isMoved))
     const closes = ['closes', briefTime(closingOf(record), timeZone)] as const
-    const card = electionCard({ ...draft, ...present({ companion: record.companion }) }, custody, {
+    const { companion, reconciliation } = record
+    const card = electionCard({ ...draft, ...present({ companion, reconciliation }) }, custody, {
       timeZone,
       rows: [closes, ...state],
     })

@@ -9,7 +9,7 @@ import { isVacancy } from '../../../../client/index.ts'
 import { collect, isoTime } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
-import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { MAX_SPARES, MAX_WAIT_MS } from '../../../../core/election/rules/index.ts'
 import { closingOf, type ElectionRecord, type Genesis, provisionsOf } from '../../../../core/ledger/index.ts'
 import { readTime } from '../tables/times.ts'
 import { timeZoneOf } from './draft-file.ts'
@@ -60,6 +60,15 @@ export function withWeightedRelease(file: Fields): Fields {
   if (wholeIn(file.leastBallots) === 1 || isNo(file.release) || isYes(file.reconcile)) return file
   const { release = true, releaseWithin = writtenDuration(WEIGHTED_RELEASE_MS) } = file
   return { ...file, release, releaseWithin }
+}
+
+/**
+ * Gives a copy with earlier paper voters the longest wait. Before protocol version 7, a deadline begins its count
+ * without the check of a release. `file` has its other defaults already.
+ */
+export function withLongestWait(file: Fields): Fields {
+  if (!isYes(file.release) || isYes(file.reconcile) || isNo(file.paper ?? true)) return file
+  return { ...file, releaseWithin: file.releaseWithin ?? writtenDuration(MAX_WAIT_MS) }
 }
 
 /** Whether an election has the terms that {@link withWeightedRelease} adds. */

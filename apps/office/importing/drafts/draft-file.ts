@@ -15,7 +15,7 @@ import {
   toHex,
   without,
 } from '../../../../core/base/index.ts'
-import type { ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
+import type { Appearance, ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -66,6 +66,8 @@ export interface DraftFileContext {
   readonly listedScale?: bigint | undefined
   /** Whether the booklet is cut between its pictures, which needs protocol version 7. */
   readonly separatesPictures?: boolean | undefined
+  /** The appearance whose statements, pictures and documents stand in for those of the file. */
+  readonly keptAppearance?: Appearance | undefined
   /** The series to which the election belongs. */
   readonly series?: ElectionSeries
   /** Provisions that are added to those of the file. */
@@ -97,13 +99,14 @@ function parseDraft(
     vacantSeats = [],
     listedScale = 1n,
     separatesPictures,
+    keptAppearance: kept,
   }: DraftFileContext,
 ): AccompaniedDraft {
   const parsed = requireDraftFile(FILE, json, FILE.shape)
   const file = { ...parsed, weightScale: parsed.weightScale ?? Number(listedScale) }
   const {
     questions: written,
-    appearance,
+    appearance: own,
     statements,
     files,
   } = orReject(splitAppearance(file, loaded, separatesPictures))
@@ -149,6 +152,7 @@ function parseDraft(
   if (unfit) rejectDraft(`"returnCodes": ${textOf(unfit)}`)
   const provisions = hasFields(allProvisions) ? allProvisions : undefined
   const { timeZone, corrects } = file
+  const appearance = kept ? present({ ...own, questions: kept.questions, booklet: kept.booklet }) : own
 
   const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
   return orReject(attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, statements))

@@ -2,10 +2,24 @@
 
 import { join } from 'node:path'
 import type { Client } from '../../../../../client/index.ts'
-import { hasFields, objectFrom, present } from '../../../../../core/base/index.ts'
+import { hasFields, isSameValue, objectFrom, present, toHex } from '../../../../../core/base/index.ts'
+import type { Booklet } from '../../../../../core/election/files/index.ts'
 import type { Translations } from '../../../../../core/election/rules/index.ts'
-import { companionOf, type ElectionRecord } from '../../../../../core/ledger/index.ts'
-import { documentName, fetchPublished, logoName, pictureName, savePublished } from './published.ts'
+import {
+  type AccompaniedDraft,
+  companionOf,
+  type ElectionRecord,
+  type WithCompanion,
+} from '../../../../../core/ledger/index.ts'
+import {
+  documentName,
+  fetchPublished,
+  logoName,
+  type PublishedFiles,
+  pictureName,
+  savePublished,
+} from './published.ts'
+import { bookletIn } from './text.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -50,6 +64,34 @@ export async function copyWithFiles(
     questions,
     translations: mergeTranslations(translations, booklet?.translations),
   })
+}
+
+/** Whether a copy has exactly the statements, pictures and documents that remain of its original's. */
+export function hasRemainingFiles(
+  copy: AccompaniedDraft,
+  original: ElectionRecord,
+  published: PublishedFiles,
+): boolean {
+  const describe = (
+    election: WithCompanion,
+    booklet: Booklet | undefined,
+    isKept: (i: number) => boolean,
+  ) => {
+    const { questions = [] } = companionOf(election).appearance ?? {}
+    return election.draft.questions.map((_, i) => [
+      questions[i]?.randomOrder ?? false,
+      (isKept(i) && questions[i]?.document) || false,
+      (booklet?.profiles[i] ?? []).flatMap(({ statement, picture }, answer) =>
+        statement || picture ? [[answer, statement ?? '', picture ? toHex(picture.bytes) : '']] : [],
+      ),
+      booklet?.translations ?? {},
+    ])
+  }
+
+  return isSameValue(
+    describe({ ...copy, draft: copy }, bookletIn(copy), () => true),
+    describe(original, published.booklet, (i) => published.documents[i] !== undefined),
+  )
 }
 
 function addProfiles(question: CopiedQuestion, profiles: readonly Fields[]): Fields {

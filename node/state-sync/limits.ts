@@ -44,8 +44,8 @@ export const PIECES_RETRY_MS = 500
 /** Maximum number of requests in a row that a peer may fail in one attempt. */
 export const MAX_FAILED_REQUESTS = 4
 /**
- * How long the first attempt goes on after it has lost a source. A slow peer could otherwise hold the node with a
- * height that no other peer has. The time doubles whenever it runs out, so every state arrives in the end.
+ * How long the first attempt goes on after it has lost a source, or found a new one. A slow peer could otherwise hold
+ * the node with a height that no other peer has. The time doubles whenever it runs out, so every state arrives in the end.
  */
 export const FIRST_PATIENCE_MS = 60_000
 /** How long the node executes blocks after its first failed attempt, and after any. The time doubles in between. */

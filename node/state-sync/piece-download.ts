@@ -1,7 +1,8 @@
 /**
  * Fetches the pieces of one state from several peers. Each peer takes the next missing pieces as soon as it is free,
  * so a fast peer sends more. Overdue pieces also go to a second peer. A peer that sends a false piece is
- * disconnected, and a peer that sends none is left out. No deadline applies while all peers are left.
+ * disconnected, and a peer that sends none is left out. No deadline applies while all peers are left, and no
+ * better one has come.
  */
 import { tabulate } from '../../core/base/index.ts'
 import type { Change, MissingPiece, SnapshotPlan } from '../../core/ledger/index.ts'
@@ -17,13 +18,15 @@ interface Options {
   readonly plan: SnapshotPlan
   readonly height: number
   readonly peers: readonly PeerName[]
-  /** How long the download goes on after a peer is left out. */
+  /** How long the download goes on after a peer is left out, or a better one has come. */
   readonly patienceMs: number
 }
 
 interface Dependencies extends Pick<CommonDependencies, 'clock' | 'transport' | 'logger'> {
   readonly staged: StagedPieces
   readonly onProgress: () => void
+  /** Whether a new attempt would ask a peer that this one does not. */
+  readonly hasNewPeer: () => boolean
 }
 
 export class PieceDownload {
@@ -75,9 +78,10 @@ export class PieceDownload {
   }
 
   async #keepFetching(peer: PeerName): Promise<void> {
-    const { clock, onProgress } = this.#dependencies
+    const { clock, onProgress, hasNewPeer } = this.#dependencies
     const { signal } = this.#done
     while (!signal.aborted && this.#sources.has(peer)) {
+      if (hasNewPeer()) this.#startPatience()
       const pieces = this.#takePieces(peer)
       if (pieces.length === 0) {
         await sleep(clock, PIECES_RETRY_MS, this.#changed.signal, signal)
@@ -167,6 +171,10 @@ export class PieceDownload {
 
   #dropSource(peer: PeerName): void {
     this.#sources.delete(peer)
+    this.#startPatience()
+  }
+
+  #startPatience(): void {
     this.#patience ??= this.#dependencies.clock.setTimer(this.#options.patienceMs, () => {
       this.#isOverdue = true
       this.#done.abort()

@@ -3,9 +3,10 @@
  * longer serve the next block whole. An *attempt* verifies a head (`trusted-head.ts`), fetches the pieces of its
  * state (`piece-download.ts`), and installs both in one step. `../backfill/` then fetches the older blocks.
  *
- * Block sync pauses during an attempt, and runs between two. So a node never hangs because no peer has a state, as
- * below protocol version 7. A peer's claim alone pauses only a chain without blocks. Each attempt verifies the staged
- * pieces against its own head, so an earlier attempt can only save it work.
+ * Block sync pauses while a distant state is fetched, and runs between two attempts. So a node never hangs because no
+ * peer has a state, as below protocol version 7. A peer's claim alone pauses only a chain without blocks. An attempt
+ * ends if blocks reach its head first. Each attempt verifies the staged pieces against its own head, so an earlier
+ * attempt can only save it work.
  */
 import { compareBytes } from '../../core/base/index.ts'
 import {
@@ -15,11 +16,13 @@ import {
   type ReadImage,
   type SnapshotPlan,
 } from '../../core/ledger/index.ts'
+import type { PeerName } from '../../network/index.ts'
 import type { Staging } from '../../storage/index.ts'
 import type { BlockSync, Shortcut } from '../block-sync/block-sync.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { SYNC_PROGRESS_MS } from '../chain/limits.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
+import { createLinkedAbortController } from '../system/linked-abort.ts'
 import {
   BLOCKED_WAIT_MS,
   FIRST_PATIENCE_MS,
@@ -58,7 +61,7 @@ export class StateSync implements Shortcut {
   /** The running attempt, or the removal of pieces that no attempt needs. */
   #work: Promise<void> | undefined
   #isSearching = false
-  #fetching: { readonly height: number; readonly plan: SnapshotPlan } | undefined
+  #fetching: { readonly height: number; readonly plan: SnapshotPlan; readonly abort: () => void } | undefined
   #attempts = 0
   #retryAt = 0
   #retryMs = FIRST_RETRY_MS
@@ -86,11 +89,17 @@ export class StateSync implements Shortcut {
   }
 
   get isProvenBehind(): boolean {
-    return this.#fetching !== undefined
+    return this.#provenLag > 0
   }
 
+  /** Any peer can call the next block cut, and then send a near state slowly. So blocks go on beside that. */
   get pausesBlocks(): boolean {
-    return this.isProvenBehind || (this.#isSearching && this.#dependencies.chain.height() === 0)
+    const isEmpty = this.#dependencies.chain.height() === 0
+    return this.#provenLag >= MIN_LAG_OF_EMPTY || (this.#isSearching && isEmpty)
+  }
+
+  get #provenLag(): number {
+    return (this.#fetching?.height ?? 0) - this.#dependencies.chain.height()
   }
 
   get progress(): StateSyncProgress | undefined {
@@ -124,8 +133,9 @@ export class StateSync implements Shortcut {
     if (peers.length > 0) this.#run(() => this.#attempt(peers, minHeight))
   }
 
-  /** Removes the staged pieces once blocks have brought the chain close to its peers. They hold rolls and boards. */
+  /** Drops the attempt and its staged pieces once blocks have made them needless. They hold rolls and boards. */
   afterCommit(): void {
+    if (!this.isProvenBehind) this.#fetching?.abort()
     if (this.#staged.isEmpty || this.#work !== undefined) return
     if (this.#pickPeers(this.#computeMinHeight()).length === 0) this.#run(() => this.#staged.clear())
   }
@@ -166,12 +176,18 @@ export class StateSync implements Shortcut {
   }
 
   async #attempt(peers: readonly PeerAhead[], minHeight: number): Promise<void> {
-    const { chain, clock, sync } = this.#dependencies
+    const { chain, clock, logger, sync } = this.#dependencies
     this.#attempts++
     this.#isSearching = true
     const finder = new HeadFinder(this.#options, this.#dependencies)
     const target = await finder.find(peers, minHeight, this.#stopping.signal)
     this.#isSearching = false
+    if (target === undefined && this.#isBlocked && this.#retryMs === MAX_RETRY_MS)
+      logger.warn(
+        'no peer has the next block, or proves a state that follows this chain: start a node that has the whole ' +
+          'history. If none is left, keep this home, and make another with psephos restore --without-chain',
+        { height: chain.height() + 1 },
+      )
 
     const isInstalled =
       target !== undefined && target.header.height > chain.height() && (await this.#fetchAndInstall(target))
@@ -186,10 +202,11 @@ export class StateSync implements Shortcut {
     const { chain, logger, sync } = this.#dependencies
     const { height } = target.header
     const plan = planSnapshot(target.header)
-    this.#fetching = { height, plan }
+    const { signal, abort, letGo } = createLinkedAbortController(this.#stopping.signal)
+    this.#fetching = { height, plan, abort }
     sync.afterShortcut(false)
 
-    const image = await this.#download(plan, target)
+    const image = await this.#download(plan, target, signal).finally(letGo)
     if (image === undefined) return false
 
     const { genesis, networkId, release } = chain.state()
@@ -216,12 +233,16 @@ export class StateSync implements Shortcut {
   async #download(
     plan: SnapshotPlan,
     { header: { height }, peer: first }: SyncTarget,
+    signal: AbortSignal,
   ): Promise<Change[] | undefined> {
     const { clock, logger } = this.#dependencies
-    const { signal } = this.#stopping
     // More peers may have connected while the head was verified.
-    const others = this.#pickPeers(this.#dependencies.chain.height() + 1).map(({ peer }) => peer)
-    const peers = [...new Set([first, ...others])].slice(0, MAX_SOURCES)
+    const listSources = (): readonly PeerName[] => {
+      const others = this.#pickPeers(this.#dependencies.chain.height() + 1).map(({ peer }) => peer)
+      return [...new Set([first, ...others])].slice(0, MAX_SOURCES)
+    }
+    const peers = listSources()
+    const hasNewPeer = (): boolean => listSources().some((peer) => !peers.includes(peer))
 
     let loggedAt = Number.NEGATIVE_INFINITY
     const onProgress = (): void => {
@@ -231,7 +252,7 @@ export class StateSync implements Shortcut {
     }
     const download = new PieceDownload(
       { plan, height, peers, patienceMs: this.#patienceMs },
-      { ...this.#dependencies, staged: this.#staged, onProgress },
+      { ...this.#dependencies, staged: this.#staged, onProgress, hasNewPeer },
     )
     onProgress()
 

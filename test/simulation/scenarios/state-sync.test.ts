@@ -17,9 +17,15 @@ import {
 } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { markHomeRestored } from '../../../node/home/marks.ts'
-import { NodeError } from '../../../node/index.ts'
+import { type Logger, NodeError, SILENT } from '../../../node/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
-import { MIN_LAG, MIN_LAG_OF_EMPTY } from '../../../node/state-sync/limits.ts'
+import {
+  FIRST_PATIENCE_MS,
+  MAX_RETRY_MS,
+  MIN_LAG,
+  MIN_LAG_OF_EMPTY,
+} from '../../../node/state-sync/limits.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { createMemoryFiles } from '../../../storage/index.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { aMotionFor } from '../../support/ledger/governance-builders.ts'
@@ -181,6 +187,26 @@ describe('state sync', () => {
         assert.ok((await catchUp(network)) > 0)
       })
 
+  it('leaves its only source, which sends slowly, for a peer that connects later', async () => {
+    const started = await aLoneValidator()
+    network = started.network
+    const disk = aDisk()
+    await network.start(1, disk)
+    await anOpenElection(network, 3, 1, LIMIT_MS)
+    await growTo(network)
+    await network.stop(1)
+    started.peers[0]!.snapshot = (honest) =>
+      async function* (from, request, signal) {
+        await sleep(network.clock, 0.9 * FIRST_PATIENCE_MS, signal)
+        yield* honest(from, request, signal)
+      }
+
+    const { node } = await network.start(JOINER, aDisk())
+    await network.run(10_000)
+    await network.start(1, disk)
+    await network.runUntil(() => node.chain.height() > 0, 2.5 * FIRST_PATIENCE_MS, 'the state')
+  })
+
   it('punishes the sender of a false piece, and no other peer', async () => {
     const started = await aLoneValidator({}, 1)
     network = started.network
@@ -263,11 +289,11 @@ describe('state sync', () => {
       await network.stop(JOINER)
       await anOpenElection(network, 3, 1, LIMIT_MS)
       started.peers[0]!.blocks = cut
-      return disk
+      return { disk, peer: started.peers[0]! }
     }
 
     it('fetches the state, and punishes no peer', async () => {
-      const disk = await fallBehind()
+      const { disk } = await fallBehind()
       const transport = withFaults(network.hub.transport(nameOf(JOINER)), {})
       await network.start(JOINER, {
         ...disk,
@@ -276,8 +302,38 @@ describe('state sync', () => {
       assert.ok((await catchUp(network)) > 0)
     })
 
+    it('takes whole blocks that come while the state stalls, and drops the attempt', async () => {
+      const { disk, peer } = await fallBehind()
+      peer.snapshot = stall
+      const { node } = await network.start(JOINER, disk)
+      const isFetching = (): boolean => /fetches the state/.test(node.diagnostics().waiting ?? '')
+      await network.runUntil(isFetching, 60_000, 'the attempt')
+
+      delete peer.blocks
+      await network.run(20_000)
+      assert.deepEqual(
+        [isFetching(), node.isProvenBehind(), node.vitals().isCatchingUp],
+        [false, false, false],
+      )
+      assert.equal(await catchUp(network), 0)
+    })
+
+    it('says what to do if no peer proves a state either', async () => {
+      const { disk, peer } = await fallBehind()
+      peer.light = refuse
+      const warnings: string[] = []
+      const logger: Logger = {
+        ...SILENT,
+        warn: (message) => void warnings.push(message),
+        child: () => logger,
+      }
+      await network.start(JOINER, { ...disk, logger })
+      const hasAdvice = (): boolean => warnings.some((text) => text.includes('restore --without-chain'))
+      await network.runUntil(hasAdvice, 4 * MAX_RETRY_MS, 'the advice')
+    })
+
     it('says why a replay stops, and what to do', async () => {
-      const disk = await fallBehind()
+      const { disk } = await fallBehind()
       const { node } = await network.start(JOINER, disk, { isReplaying: true })
       await network.run(30_000)
       assert.equal(node.chain.installedHeight(), 0)

@@ -119,7 +119,7 @@ export class Eraser {
       )
     if (due.length === 0) return true
     // An unfinished state sync may hold lists of an earlier state.
-    for await (const _ of store.staging.entries()) return false
+    await store.staging.clear()
 
     const elections = due.filter(({ index }) => index !== undefined)
     const counts = { elections: elections.length, files: due.length - elections.length }

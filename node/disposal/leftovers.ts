@@ -12,8 +12,8 @@ import { MAX_BACKUP_MS } from './limits.ts'
 
 export type RemoveLeftovers = () => Promise<void>
 
-/** Matches the folders with the links of a backup that runs, or was killed. */
-const BACKUP_LINKS = /^backup-\d+$/
+/** Matches the links of a backup, and a backup that a repair has unpacked. Their commands may still run. */
+const WORKING_COPY = /^(?:backup-\d+|unpacked-\w+)$/
 
 /** The caller must hold the database's lock, so that no repair is at work. */
 export function createLeftoverRemover(home: string, clock: Pick<Clock, 'now'>): RemoveLeftovers {
@@ -29,7 +29,7 @@ export function createLeftoverRemover(home: string, clock: Pick<Clock, 'now'>): 
 
     for (const name of await listFolder(data)) {
       const path = join(data, name)
-      const staged = BACKUP_LINKS.test(name) ? await stat(path).catch(() => undefined) : undefined
+      const staged = WORKING_COPY.test(name) ? await stat(path).catch(() => undefined) : undefined
       if (staged !== undefined && staged.mtimeMs < clock.now() - MAX_BACKUP_MS) await removeRecursively(path)
     }
   }

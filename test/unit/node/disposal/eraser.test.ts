@@ -282,6 +282,21 @@ describe('a node whose chain has disposed of an election', () => {
     await network.stopAll()
   })
 
+  it('erases the pieces of an abandoned state sync, and does not wait for it', async () => {
+    const { chain, heights, ballotHeight } = model()
+    const database = await writeChainContent(await contentAt(heights.disposed), aDisk().database)
+    const { staging } = await openChainStore(database, chain.networkId)
+    await staging.write([{ key: Uint8Array.of(1), value: chain.blocks[ballotHeight - 1]!.transactions[0]! }])
+    const network = aNetwork()
+    await startAt(network, heights.disposed, { database })
+    await network.run(5000)
+    assert.deepEqual(
+      [await listFoundIn(database), await Array.fromAsync(staging.entries())],
+      [ALL.slice(1), []],
+    )
+    await network.stopAll()
+  })
+
   it('goes on if it may not delete an old copy', async () => {
     const { disposed } = model().heights
     const database = await writeChainContent(await contentAt(disposed), aDisk().database)
@@ -297,12 +312,12 @@ describe('a node whose chain has disposed of an election', () => {
     inTemporaryDirectory(async (home) => {
       const { heights, chain } = model()
       const { time } = chain.blocks[heights.disposed - 1]!.header
-      const going = ['chain/lost', 'chain.trial', 'chain.preview', 'backup-1']
+      const going = ['chain/lost', 'chain.trial', 'chain.preview', 'backup-1', 'unpacked-a1B2c3']
       const staying = ['chain.set-aside-2020-01-01T00-00-00-000Z', 'backup-2', 'chain']
       const pathOf = (name: string): string => join(dataPaths(home).data, name)
       for (const name of [...going, ...staying]) mkdirSync(pathOf(name), { recursive: true })
-      for (const days of [0, 2])
-        utimesSync(pathOf(`backup-${2 - days / 2}`), 0, (time - days * DAY_MS) / 1000)
+      for (const name of going) utimesSync(pathOf(name), 0, (time - 2 * DAY_MS) / 1000)
+      utimesSync(pathOf('backup-2'), 0, time / 1000)
 
       const network = aNetwork()
       const database = await writeChainContent(await contentAt(heights.disposed), aDisk().database)

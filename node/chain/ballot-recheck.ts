@@ -100,8 +100,7 @@ export class BallotRecheck {
     while (this.#mayWork() && height < store.height()) {
       const verifiedCount = await this.#verifyBallotsOfBlock(height + 1)
       if (verifiedCount === undefined) return
-      // A state sync moves the mark past its gap.
-      height = Math.max(height + 1, store.proofsVerifiedTo())
+      height++
 
       const isWorthSaving = verifiedCount > 0 || height - store.proofsVerifiedTo() >= RECHECK_BLOCKS
       if (isWorthSaving || height === store.height()) await store.markProofsVerified(height)
@@ -111,6 +110,8 @@ export class BallotRecheck {
         logger.info('verifying proofs', { from: height + 1, to: store.height() })
       }
       await clock.pause()
+      // A state sync moves the mark past its gap. No wait may lie between this and the next read.
+      height = Math.max(height, store.proofsVerifiedTo())
     }
 
     if (this.#hasUnverifiedBlocks()) return

@@ -2,15 +2,13 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
-import { aBrowser } from '../../support/desk/desk.ts'
 import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { JourneyTown } from '../../support/journeys/town.ts'
 import { until } from '../../support/journeys/until.ts'
-import { aPortrait } from '../../support/ledger/appearance.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
-import { findTracesInFolder, type Traces, takeMiddle } from '../../support/storage/traces.ts'
+import type { Traces } from '../../support/storage/traces.ts'
 
 const GUIDE = 'disposal'
 const HOME = 'town/node-1'
@@ -29,7 +27,7 @@ describe('the guide to disposals', () => {
       await holdElection(clerk, colleague, town)
       const { ada, others } = await collectTraces(clerk, colleague)
       const all = new Map([...ada, ...others])
-      const search = (folder: string): Promise<readonly string[]> => listFound(clerk, folder, all)
+      const search = (folder: string): Promise<readonly string[]> => colleague.searches(folder, all)
       const isErased = (folder: string, left: Traces = new Map()): Promise<void> =>
         until(`${folder} is erased`, async () => `${await search(folder)}` === `${[...left.keys()]}`)
       assert.deepEqual(await search(HOME), [...all.keys()])
@@ -41,7 +39,7 @@ describe('the guide to disposals', () => {
       await town.closes()
       await town.reaches('tallied')
       await colleague.follows('ending', 'election declare')
-      await saveDossier(clerk, town)
+      await saveDossier(clerk, colleague, town)
       await clerk.runs('psephos backup --home DIR --out backups/old')
 
       await dispose(clerk, colleague, town)
@@ -105,10 +103,12 @@ async function publishRoll(colleague: Colleague, town: JourneyTown, folder: stri
 }
 
 async function holdElection(clerk: TerminalUser, colleague: Colleague, town: JourneyTown): Promise<void> {
-  const answers = ['Ada', 'Bo'].map((name, index) => {
-    clerk.computer.write(`${name}.png`, aPortrait(index))
-    return { name, picture: `${name}.png`, statement: `${name} will build the bridge.` }
-  })
+  const answers = ['Ada', 'Bo'].map((name) => ({
+    name,
+    picture: `${name}.png`,
+    statement: `${name} will build the bridge.`,
+  }))
+  for (const [seed, { picture }] of answers.entries()) await colleague.drawsPortrait(picture, seed)
   clerk.computer.write('voters.csv', 'name\nCy\nDee\nEve\n')
   await town.drafts({ name: 'Mayor', questions: [{ question: 'Who?', answers, min: 1, max: 1 }] }, colleague)
   await publishRoll(colleague, town, 'letters')
@@ -125,7 +125,7 @@ async function collectTraces(
   await colleague.runs('psephos election files UUID --out published --home DIR')
   const [ada, bo] = (await colleague.sees(/certified files: (.*)/))
     .match(/[^\s,]+\.(?:jpg|webp|png)/g)!
-    .map((name) => takeMiddle(read(`published/${name}`)))
+    .map((name) => read(`published/${name}`).subarray(4000, 4032))
   await colleague.runs('psephos export UUID --out open.bel --genesis genesis.json')
   const ciphertexts = [...computer.read('open.bel').matchAll(/"beta":"([0-9a-f]{64})"/g)]
   assert.equal(ciphertexts.length, 4)
@@ -138,19 +138,9 @@ async function collectTraces(
   return { ada: new Map([["Ada's portrait", ada!]]), others }
 }
 
-/** Returns the names of the traces that any file in a folder has. */
-async function listFound(
-  { computer }: TerminalUser,
-  folder: string,
-  traces: Traces,
-): Promise<readonly string[]> {
-  const found = await findTracesInFolder(join(computer.home, folder), traces)
-  return [...traces.keys()].filter((name) => found.some((line) => line.endsWith(name)))
-}
-
-async function saveDossier(clerk: TerminalUser, town: JourneyTown): Promise<void> {
+async function saveDossier(clerk: TerminalUser, colleague: Colleague, town: JourneyTown): Promise<void> {
   const desk = await clerk.starts('psephos desk', 'secret:')
-  const browser = await aBrowser((await desk.sees(/secret: (http\S+) \S/))[1]!)
+  const browser = await colleague.opensDesk((await desk.sees(/secret: (http\S+) \S/))[1]!)
   const election = clerk.fill('UUID')
   const id = (await clerk.runs('sha256sum genesis.json')).match(/[0-9a-f]{64}/)![0]
   await browser.send('network', { address: town.page, id })

@@ -39,6 +39,7 @@ describe('an operator', () => {
     // The health checks also measure the machine, which the test does not control.
     if ((await terminal.exitCode()) !== 0) await terminal.sees(/follow the advice for: health $/)
     await operator.follows('monitoring', 'psephos status')
+    await operator.runs('psephos support --home DIR')
     await operator.runs(operator.looksUp('monitoring', 'psephos confirm-clock'), AGREE)
     const top = await operator.starts(operator.looksUp('monitoring', 'psephos top'), 'City of Athens')
     top.press('q')

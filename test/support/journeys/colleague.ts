@@ -9,9 +9,11 @@ import { cpSync, lchownSync, lstatSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { withSkippingClock } from '../basics/shifted-clock.ts'
+import type { DeskBrowser } from '../desk/desk.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { reservePorts } from '../processes/ports.ts'
 import { HERE, type NodeProcess, startNode } from '../processes/processes.ts'
+import type { Traces } from '../storage/traces.ts'
 import { withComputer } from './computer.ts'
 import { TerminalUser } from './person.ts'
 import { type ExpectedText, findText, type PromptReply } from './terminal.ts'
@@ -91,6 +93,23 @@ export class Colleague {
     await person.runs(`cp -p "${folder}"/*.key "${folder}"/genesis.json .`)
     await town.hasBlock()
     return town
+  }
+
+  /** Saves a candidate's portrait. Like the next two methods, it loads its helper late, because few journeys need it. */
+  async drawsPortrait(path: string, seed: number): Promise<void> {
+    this.#person.computer.write(path, (await import('../ledger/appearance.ts')).aPortrait(seed))
+  }
+
+  /** Opens a running desk at the address that it has printed. */
+  async opensDesk(address: string): Promise<DeskBrowser> {
+    return (await import('../desk/desk.ts')).aBrowser(address)
+  }
+
+  /** Returns the names of the traces that any file in a folder has, also after decompression. */
+  async searches(folder: string, traces: Traces): Promise<readonly string[]> {
+    const { findTracesInFolder } = await import('../storage/traces.ts')
+    const found = await findTracesInFolder(join(this.#person.computer.home, folder), traces)
+    return [...traces.keys()].filter((name) => found.some((line) => line.endsWith(name)))
   }
 
   async stopNodes(): Promise<void> {

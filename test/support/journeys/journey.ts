@@ -25,7 +25,7 @@ export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
     enrolment roll, enrolment forget`),
   operator:
     list(`setup, start, keys create, admit, status, top, doctor, pages check, pages export, backup, db check,
-    db stat, db compact, restore, repair, confirm-clock`),
+    db stat, db compact, restore, repair, confirm-clock, support`),
   members: list(`init, genesis create, genesis join, keys protect, keys unprotect, keys rotate, keys retire,
     governance propose parameter,
     governance propose join, governance propose leave, governance propose address, governance propose upgrade,

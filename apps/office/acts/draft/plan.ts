@@ -331,10 +331,10 @@ async function readEarlierRun(json: unknown, usual: Planned, context: Reading): 
     : undefined
 }
 
-/** Lets a copy wait for its release if it must, unless its file says otherwise. */
+/** Lets a copy wait for its release if it must, also if it has taken `release: false` from its original. */
 function withRelease(json: unknown, original: ElectionRecord | undefined): unknown {
   if (!original || !mustCopyAwaitRelease(original)) return json
-  return { ...(json as object), release: CORRECTS.parse(json).release ?? 'true' }
+  return { ...(json as object), release: 'true' }
 }
 
 function findMakerProblems(

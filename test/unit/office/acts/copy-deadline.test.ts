@@ -13,8 +13,8 @@ import { agreeOn, CANCEL } from '../../../support/ledger/endings.ts'
 import * as b from '../../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../../support/office/publication.ts'
 
-/** One registrar signs a strike, and the election is cancelled. Publishes a copy whose file states no terms. */
-async function publishCopy(protocolVersion: number) {
+/** One registrar signs a strike, and the election is cancelled. Publishes a copy with these terms. */
+async function publishCopy(protocolVersion: number, terms: object = {}) {
   const chain = b.aChain(b.aGenesis({ protocolVersion, trustees: [b.aTrustee('trustee 1')] }))
   const corrects = b.anOpenElection(chain)
   b.extend(chain, [b.aStrike(chain, corrects, 'registrar 1', [0])])
@@ -23,11 +23,14 @@ async function publishCopy(protocolVersion: number) {
   const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], min: 1, max: 1 }]
   const file = { corrects, uuid: 'Second1Bridge2', name: 'Again', questions, opensAt: '+1d', closesAt: '+2d' }
   const plan = unwrap(
-    await planPublication(file, {
-      ...aPlanContext(chain, chain.state.head.time),
-      lacksSecrecy: protocolVersion < 7,
-      findRecord: async (uuid) => electionRecord(chain.state, uuid),
-    }),
+    await planPublication(
+      { ...file, ...terms },
+      {
+        ...aPlanContext(chain, chain.state.head.time),
+        lacksSecrecy: protocolVersion < 7,
+        findRecord: async (uuid) => electionRecord(chain.state, uuid),
+      },
+    ),
   )
   b.extend(chain, [draftBy(chain, plan.content.drafts[0]!)])
   const parts = [viewDrafts(plan), viewDifferences([plan.original!], plannedRecords(plan))]
@@ -40,6 +43,11 @@ describe('the copy of an election with a half-signed strike', () => {
     assert.equal(record.reconciliation?.hasNoDeadline, true)
     assert.match(preview, /waits until the registrars release it/)
     assert.doesNotMatch(preview, /Release count within|They have up to/)
+  })
+
+  it("waits for its release, although it has the original's `release: false`", async () => {
+    const { record } = await publishCopy(7, { release: false })
+    assert.equal(provisionsOf(record).release, true)
   })
 
   it('gets the latest deadline that protocol version 6 allows', async () => {

@@ -46,7 +46,7 @@ import type { KeyPorts } from './keys/unlocked-keys.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { BallotWaits } from './monitoring/health/ballot-waits.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
-import { buildDiagnostics, type Diagnostics, stripDiskSpace } from './monitoring/health/diagnostics.ts'
+import { buildDiagnostics, type Diagnostics, stripPrivateFigures } from './monitoring/health/diagnostics.ts'
 import { DiskTimer } from './monitoring/health/disk-timer.ts'
 import { createHeightTimingTracker } from './monitoring/health/heights.ts'
 import type { MachineMonitor } from './monitoring/health/machine.ts'
@@ -167,7 +167,7 @@ export async function startNode(
       isTrustee: parts.trustees.list().length > 0,
     })
 
-  registerRpcHandlers({ ...parts, diagnostics: () => stripDiskSpace(diagnostics()) })
+  registerRpcHandlers({ ...parts, diagnostics: () => stripPrivateFigures(diagnostics()) })
   await startParts(parts, stack)
   if (ports.scrubsBlocks) void parts.blocks.scrub()
   stack.defer('the log of readiness', startLoggingReadiness(parts, vitals))

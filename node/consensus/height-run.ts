@@ -85,7 +85,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly onEvidence: (evidence: Evidence) => void
 }
 
-/** When the last message of each kind came from each validator, by its index, on the monotonic clock. */
+/** When each validator's first proposal and its last message of each other kind came, by its index, on the monotonic clock. */
 type MessageArrivals = Readonly<Record<AuthenticMessage['kind'], Map<number, number>>>
 
 export class HeightRun {
@@ -285,11 +285,7 @@ export class HeightRun {
     this.#state = next.state
     if (this.#isActive) this.#dependencies.meter.enterConsensusStep(phaseOf(next.state))
     if (phaseOf(next.state) !== 'waiting-for-work') this.begunAt ??= this.#dependencies.clock.monotonic()
-    if (isNews)
-      this.arrivals[input.message.kind].set(
-        input.message.signed.validator,
-        this.#dependencies.clock.monotonic(),
-      )
+    if (isNews) this.#noteArrival(input.message)
 
     this.#pendingEffects.removeAnsweredBy(input)
     for (const effect of next.effects) this.#pendingEffects.add(effect)
@@ -455,6 +451,11 @@ export class HeightRun {
     } else if (isInStore)
       logger.warn('the database lacks a block of the journal', { height: this.height, blockId: id })
     else throw new NodeError('storage-damaged', `journal record ${index} has a block which its input lacks`)
+  }
+
+  #noteArrival({ kind, signed: { validator } }: AuthenticMessage): void {
+    if (kind !== 'proposal' || !this.arrivals.proposal.has(validator))
+      this.arrivals[kind].set(validator, this.#dependencies.clock.monotonic())
   }
 
   #logStep(input: Input['type'] | 'replay', rules: readonly Rule[]): void {

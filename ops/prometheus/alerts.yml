@@ -127,11 +127,12 @@ groups:
   - name: node
     rules:
       # `up` has no label of the node. So a target counts as a node if it has answered as one, or has this alert already.
-      # In the job `psephos`, it also counts if it has never answered.
+      # In the job `psephos`, it also counts if it has never answered. A pod that is deleted or cannot be scheduled has no `up` at all.
       - alert: PsephosNodeDown
         expr: >-
           up == 0 and on (job, instance) (last_over_time(psephos_consensus_height[1d])
           or last_over_time(ALERTS{alertname="PsephosNodeDown"}[1d]) or up{job="psephos"})
+          or last_over_time(up{job="psephos",pod!=""}[1d]) unless on (job, instance) up
         for: 1m
         labels: { severity: critical }
         annotations:

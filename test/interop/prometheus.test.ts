@@ -137,6 +137,18 @@ describe('promtool', () => {
     assert.equal(await runRuleTests([{ input_series, promql_expr_test }], '30m'), '')
   })
 
+  it('sees a node as down while its pod is gone, but not a target that was taken off the list', async () => {
+    const input_series = [
+      { series: 'up{job="psephos",instance="votes/city-0",pod="city-0"}', values: '1x5 stale _x20 1x20' },
+      { series: 'up{job="psephos",instance="retired"}', values: '1x5 stale' },
+    ]
+    const promql_expr_test = [
+      expectFiring('PsephosNodeDown', '15m', 'instance', 'votes/city-0'),
+      expectFiring('PsephosNodeDown', '35m', 'instance'),
+    ]
+    assert.equal(await runRuleTests([{ input_series, promql_expr_test }]), '')
+  })
+
   it('understands every expression of the dashboards', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'rules.yml')

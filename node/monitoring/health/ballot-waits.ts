@@ -54,7 +54,7 @@ interface TimedBlock {
   readonly at: number
   readonly waits: readonly BlockWaits[]
   readonly queued: number
-  /** The first proposer, and the time until the last proposal. Absent if this node saw none. */
+  /** The first proposer, and the time until its proposal, or else the last one. Absent if this node saw none. */
   readonly turn?: { readonly name: string; readonly ms: number } | undefined
   /** How long the block waited for each validator that completed a quorum. */
   readonly voteMs: ReadonlyMap<string, number>
@@ -96,8 +96,10 @@ export class BallotWaits {
 
     const proposedAt = arrivals && Math.max(...arrivals.proposal.values())
     const hasProposal = proposedAt !== undefined && begunAt !== undefined && proposedAt >= begunAt
-    const name = names[proposerOf(height, 0, names.length)] ?? ''
-    const turn = hasProposal ? { name, ms: proposedAt - begunAt } : undefined
+    const first = proposerOf(height, 0, names.length)
+    const turn = hasProposal
+      ? { name: names[first] ?? '', ms: (arrivals?.proposal.get(first) ?? proposedAt) - begunAt }
+      : undefined
 
     const waits = this.#timeBallots(block, hasProposal ? proposedAt : at, at)
     const held = mempool.waitingBallotCount + mempool.verifyingCount

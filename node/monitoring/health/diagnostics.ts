@@ -46,7 +46,7 @@ import { listNodeProblems, type NodeCondition } from './conditions.ts'
 import { assessLiveCopySync, type CopyReport } from './copies.ts'
 import type { PastHeight, PastHeights } from './heights.ts'
 import type { Incidents } from './incidents.ts'
-import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
+import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, MIN_PUBLIC_BALLOTS, NEAR_LIMIT_SHARE } from './limits.ts'
 import { findNextDisposal, type NextDisposal } from './next-disposal.ts'
 import type { PeerRelease, PeerReleases } from './peer-releases.ts'
 import { measureVitals, type VitalsSources } from './vitals.ts'
@@ -261,7 +261,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
 
   const wait = safety.answer.waits.find(({ text }) => text !== undefined)
   const slow = heights.slow()
-  const waits = sources.waits.report(vitals)
+  const { cause, ...waits } = sources.waits.report(vitals)
   const situations = listNodeProblems({
     vitals: { ...vitals, validators },
     weakPoints: tolerance.weakPoints,
@@ -269,7 +269,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     report: heightReport,
     isBehindWal: sources.wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
-    waitCause: waits.cause,
+    waitCause: cause,
   })
 
   const peers = transport.peers()
@@ -315,7 +315,11 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     disposals: countDisposals(state),
     nextDisposal: findNextDisposal(state),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
-    waits,
+    // In an outage, ballots wait for another reason, which the first situation names.
+    waits: present({
+      ...waits,
+      cause: situations.some(({ text }) => text === cause?.text) ? cause : undefined,
+    }),
     ...summariseElections(state),
     waitingElections,
     waiting:
@@ -391,15 +395,19 @@ function summariseElections(state: State): Pick<Diagnostics, 'elections' | 'stat
 }
 
 /**
- * Removes the free disk space from a report for peers, because anyone can connect as a peer. The operator can
- * read the free space over HTTP.
+ * Removes from a report what only the operator may read over HTTP, because anyone can connect as a peer: the free
+ * disk space, and the waits of single ballots, which tell when a ballot came and which node took it (T38).
  */
-export function stripDiskSpace(report: Diagnostics): Diagnostics {
+export function stripPrivateFigures(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
     return check.name === 'disk' ? rest : check
   })
-  return { ...report, checks }
+  if (report.waits === undefined) return { ...report, checks }
+
+  const { recent, oldest: _, ...waits } = report.waits
+  const hasMany = recent !== undefined && recent.ballots >= MIN_PUBLIC_BALLOTS
+  return { ...report, checks, waits: hasMany ? { ...waits, recent } : waits }
 }
 
 /**

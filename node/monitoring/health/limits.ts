@@ -37,6 +37,8 @@ export const SLOW_BALLOTS_MS = 10_000
 export const MIN_SLOW_BLOCKS = 3
 /** How long a ballot must wait to be reported at once. Two lost rounds take less. */
 export const STUCK_BALLOT_MS = 15_000
+/** Minimum number of recent ballots whose waits a peer may read. Fewer would tell of single voters. */
+export const MIN_PUBLIC_BALLOTS = 20
 /** The bounds by which waits are counted, from 50 ms to a minute. Each is at most 20% above the one before. */
 export const WAIT_BOUNDS_MS: readonly number[] = [1, 10, 100, 1000]
   .flatMap((scale) =>

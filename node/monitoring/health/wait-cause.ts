@@ -24,9 +24,9 @@ import {
 export interface WaitFigures {
   /** A ballot that waits longer than this is slow. */
   readonly limitMs: number
-  /** The ballots that became final. Absent if there were none. */
+  /** The ballots that became final. Absent if there were none. Peers get it only for many ballots. */
   readonly recent?: RecentWaits
-  /** The oldest ballot that a block could take, and its time in each stage so far. */
+  /** The oldest ballot that a block could take, and its time in each stage so far. Peers never get it. */
   readonly oldest?: { readonly ageMs: number; readonly stageMs: StageTimes }
   /** The most ballots that a recent block has left waiting. */
   readonly queued: number
@@ -79,7 +79,7 @@ export interface WaitCause {
 
 /** The figures, and the verdict on them. */
 export interface WaitReport extends WaitFigures {
-  /** Why ballots are slow. Absent unless they have been slow for a while. */
+  /** Why ballots are slow. Absent unless they have been slow for a while, and if an outage explains it. */
   readonly cause?: WaitCause
 }
 

@@ -11,10 +11,15 @@ export type ObserveBatch = (value: number, count: number) => void
 
 /** Registers a histogram. Returns a function that adds a series, which shows zeros until it has values. */
 export function registerBatchHistogram(
-  options: { readonly name: string; readonly help: string; readonly buckets: readonly number[] },
+  options: {
+    readonly name: string
+    readonly help: string
+    readonly labelNames: readonly string[]
+    readonly buckets: readonly number[]
+  },
   registry: Registry,
 ): (labels: Labels) => ObserveBatch {
-  const { name, help } = options
+  const { name, help, labelNames } = options
   const bounds = [...options.buckets, Infinity]
   const allSeries: { readonly labels: Labels; readonly counts: Float64Array; sum: number }[] = []
 
@@ -32,7 +37,7 @@ export function registerBatchHistogram(
         { metricName: `${name}_count`, labels, value: total },
       ]
     })
-  const about = { name, help, type: 'histogram', aggregator: 'sum' }
+  const about = { name, help, labelNames, type: 'histogram', aggregator: 'sum' }
   // The registry needs only a name and `get`, although its types ask for one of its own classes.
   registry.registerMetric({
     ...about,

@@ -74,12 +74,15 @@ function createWaitRecorder(instruments: Instruments): Meter['recordBallotWait']
     "Time from a ballot's arrival here until its block is stored here. Voters notice that of the origin client; " +
       'the other is gossip. Bad: above 2 for one ballot in twenty; psephos status names the cause.',
     WAIT_BOUNDS_MS.map((ms) => ms / MS_PER_SECOND),
+    'origin',
   )
   const addStageSeries = instruments.batchHistogram(
     'ballot_stage_seconds',
     'The parts of that wait: verification, mempool (until a proposal), consensus, and disk (the time in which ' +
       'this node writes and syncs). Bad: above 1.',
     LONG_TIMES,
+    'origin',
+    'stage',
   )
   const addSeries = (origin: BallotOrigin) => ({
     observeWait: addWaitSeries({ origin }),

@@ -43,8 +43,9 @@ export class Instruments {
     name: string,
     help: string,
     buckets: readonly number[],
+    ...labelNames: readonly string[]
   ): ReturnType<typeof registerBatchHistogram> {
-    return registerBatchHistogram({ name: PREFIX + name, help, buckets }, this.registry)
+    return registerBatchHistogram({ name: PREFIX + name, help, labelNames, buckets }, this.registry)
   }
 
   #createOptions<L extends string>(name: string, help: string, labels: readonly L[]) {

@@ -1,7 +1,10 @@
 /** What whole nodes measure and say while the last of four validators has a fault, and people vote through it. */
 import { strict as assert } from 'node:assert'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
+import { proposerOf } from '../../../consensus/index.ts'
 import { sumOf } from '../../../core/base/index.ts'
+import type { Diagnostics } from '../../../node/monitoring/health/diagnostics.ts'
+import { LATE_VALIDATOR_MS, STUCK_BALLOT_MS } from '../../../node/monitoring/health/limits.ts'
 import { createMetrics } from '../../../node/monitoring/metrics/metrics.ts'
 import { sleep } from '../../../node/system/index.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
@@ -10,6 +13,8 @@ import { readSamples } from '../../support/node/metrics.ts'
 import {
   aNodeNetwork,
   anOpenElection,
+  aRunningNetwork,
+  castThrough,
   electionAt,
   nameOf,
   peerIdOf,
@@ -89,5 +94,39 @@ describe('the wait of ballots', () => {
     assert.ok(Math.abs(total('ballot_wait_seconds_sum') - total('ballot_stage_seconds_sum')) < 0.001)
     assert.equal(total('mempool_oldest_ballot_age_seconds'), 0)
     await Promise.all([network.stopAll(), network.run(1000)])
+  })
+
+  it('tells peers nothing of a single ballot, and blames no working validator for an outage', async () => {
+    const network = await aRunningNetwork(4)
+    const { uuid } = await anOpenElection(network, 2, 4, 3_600_000)
+    const reportOf = (index: number): Diagnostics => network.running.get(index)!.node.diagnostics()
+    const stranger = network.hub.transport('stranger')
+    await stranger.start()
+    const fetchWaits = async (index: number) => {
+      const peer = network.running.get(index)!.transport.self
+      const [report] = await Array.fromAsync(stranger.request(peer, 'diagnostics', new Uint8Array(0)))
+      return (JSON.parse(new TextDecoder().decode(report)) as Diagnostics).waits!
+    }
+
+    await castThrough(network, 0, uuid, 0, [[1, 0]])
+    await network.runUntil(() => reportOf(0).waits?.recent?.ballots === 1, 5000, 'the first ballot')
+    assert.equal((await fetchWaits(0)).recent, undefined)
+
+    await network.run(100)
+    const height = network.height(0)
+    const [proposer, second, third, entry] = [0, 1, 2, 3].map((round) => proposerOf(height + 1, round, 4))
+    for (const index of [second!, third!]) await network.stop(index)
+    await castThrough(network, entry!, uuid, 1, [[1, 0]])
+    await network.run(2 * STUCK_BALLOT_MS)
+    const { waits, waiting } = reportOf(entry!)
+    assert.ok(waiting !== undefined && waits!.oldest!.ageMs > STUCK_BALLOT_MS)
+    assert.equal(waits!.cause, undefined)
+    assert.equal((await fetchWaits(entry!)).oldest, undefined)
+
+    for (const index of [second!, third!]) await network.start(index)
+    await network.runUntil(() => network.height(entry!) > height, 120_000, 'the next block')
+    const delays = reportOf(entry!).waits!.validators.find(({ name }) => name === nameOf(proposer!))!
+    assert.ok(delays.proposalMs < LATE_VALIDATOR_MS, JSON.stringify(delays))
+    await Promise.all([stranger.stop(), network.stopAll(), network.run(1000)])
   })
 })

@@ -49,7 +49,8 @@ type Upgrade = NonNullable<StatusReport['protocol']['upgrade']>
  */
 const REPORT = z.looseObject({
   ...fields<StatusReport>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
-  ...fields<StatusReport>(NUMBER, 'height', 'now', 'clients', 'proofsVerifiedTo'),
+  ...fields<StatusReport>(NUMBER, 'height', 'clients', 'proofsVerifiedTo'),
+  now: TIME,
   ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
   release: TEXT,
   isResting: FLAG,

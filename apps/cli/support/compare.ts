@@ -90,7 +90,9 @@ function buildTable(views: readonly NamedView[]): OutputPassage {
     ...views.map((view) => toCell(`${cellOf(view) ?? '-'}`)),
   ]
   const validators = unique(views.flatMap(({ report }) => report?.validators.map(({ name }) => name) ?? []))
-  const dateOf = ({ writtenAt }: NamedView): string => new Date(writtenAt).toISOString()
+  // The figures of a node that does not run are older than its file.
+  const dateOf = ({ report, writtenAt }: NamedView): string =>
+    new Date(report?.now ?? writtenAt).toISOString()
 
   return {
     rows: [

@@ -101,6 +101,11 @@ describe('the comparison of support files', () => {
   it('finds no difference between nodes that agree', async () =>
     assert.deepEqual(await listTopics(aFile(0), aFile(1), aFile(2)), []))
 
+  it('dates the figures of a node that is down by its last status, and not by its file', async () => {
+    const { stdout } = await compare([aFile(0, { now: 60_000 }, { state: 'down', writtenAt: 3_600_000 })])
+    assert.match(stdout, /time \(UTC\) +00:01:00/)
+  })
+
   it('finds each kind of difference', async () => {
     const clock = { ...reports[1]!.checks[0]!, name: 'clock', state: 'warn', value: 9000 } as const
     const cases: readonly (readonly [string, Partial<Diagnostics>, Partial<Manifest>?])[] = [

@@ -22,6 +22,7 @@ import {
   type ScriptedResponses,
   startScriptedServer,
 } from '../../support/enrolment/scripted-server.ts'
+import { reservePorts } from '../../support/processes/ports.ts'
 
 const NETWORK = 'ab'.repeat(32)
 const ELECTION = 'WnyhTPYF4WmyKH'
@@ -75,12 +76,12 @@ describe('enrolment servers', () => {
   })
 
   it('may be dead', async () => {
-    const [address] = await withDesks([() => [200, {}]], async (addresses) => addresses)
-    const { receipts, refusals } = await handInAt([address!, 'http://desk.example/'], ENTRY, FACTS)
+    const address = `http://127.0.0.1:${await reservePorts(1)}/`
+    const { receipts, refusals } = await handInAt([address, 'http://desk.example/'], ENTRY, FACTS)
     assert.equal(receipts.length, 0)
     assert.match(refusals[1]?.message ?? '', /begins with https/)
     assert.match(refusals[0]?.message ?? '', /does not answer/)
-    await assert.rejects(readDesk(address!, NETWORK), { code: 'desk-failed' })
+    await assert.rejects(readDesk(address, NETWORK), { code: 'desk-failed' })
   })
 
   it('are refused with receipts that prove nothing', async () => {

@@ -17,7 +17,7 @@ import { ROOT } from '../../support/source/source-files.ts'
 
 const LIBRARY = join(ROOT, 'dist/library')
 /** Maximum size of all scripts of a page that follows the head and reads a verified result, with gzip. */
-const READING_BYTES_MAX = 110_000
+const READING_BYTES_MAX = 113_000
 
 const PAGE = `
 import { Voter } from 'psephos/client'

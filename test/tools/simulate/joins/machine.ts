@@ -47,6 +47,8 @@ export class JoinMachine {
   disk: JoinDisk
   node: StoppableNode | undefined
   cuts: AimedCut[] = []
+  /** Maximum delay of its requests. On a slow link, a join lasts into the erasure. */
+  maxDelayMs = 60
   /** The answers of an adversary. A correct machine has none. */
   tampering: Tampering | undefined
   /** Is called after each vote that the node has sent. */
@@ -168,6 +170,7 @@ export class JoinMachine {
 
   #watchTransport(life: ProcessLife, plain: Transport): Transport {
     const { clock, dice, checkers } = this.#world
+    const { maxDelayMs } = this
     const transport = this.tampering ? tamperWith(plain, this.tampering) : plain
     return {
       ...withFaults(transport, {
@@ -184,7 +187,7 @@ export class JoinMachine {
         transport.penalise(peer, points, reason)
       },
       request: async function* (...request) {
-        await new Promise<void>((resolve) => clock.after(dice.between(1, 60), () => resolve()))
+        await new Promise<void>((resolve) => clock.after(dice.between(1, maxDelayMs), () => resolve()))
         await life.whileAlive()
         yield* transport.request(...request)
       },

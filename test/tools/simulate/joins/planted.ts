@@ -16,7 +16,7 @@ function aBug(
 }
 
 const AFTER_POWER_CUTS: readonly PlantedBug[] = [
-  aBug('gap-in-second-batch', 'a state and its gap are stored at once', ['new', 1, 'filled', 'kept'], {
+  aBug('gap-in-second-batch', 'a state and its gap are stored at once', ['new', 1, 'kept', 'filled'], {
     file: 'storage/chain-store.ts',
     find: 'await this.#advance([head], batch, height, ({ gaps }) => ({ gaps: [...gaps, ...skipped], lists }))',
     replace: `await this.#advance([head], batch, height)
@@ -53,14 +53,20 @@ const AFTER_POWER_CUTS: readonly PlantedBug[] = [
       find: '(await hasMark(paths.restored)) ? undefined : await openFile(chainHeight)',
       replace: 'await openFile(chainHeight)',
     },
+    {
+      file: 'node/safety/rules.ts',
+      find: 'const finding = node && find(node)',
+      replace: "const finding = node && rule === 'blocks' && find(node)",
+    },
+    { file: 'node/safety/safety.ts', find: 'if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false', replace: 'if (guards !== undefined) return true' },
   ),
 ]
 
 const IN_JOINS: readonly PlantedBug[] = [
-  aBug('summary-unchecked', 'each piece is verified', ['new', 1, 'blame', 'crash'], {
-    file: 'core/ledger/snapshot/plan.ts',
-    find: ' || !equalBytes(root, header.stateRoot)',
-    replace: '',
+  aBug('liar-mistaken', 'a false piece costs only its sender', ['new', 1, 'blame'], {
+    file: 'node/state-sync/piece-download.ts',
+    find: 'transport.penalise(peer,',
+    replace: 'transport.penalise(this.#options.peers[0],',
   }),
   aBug('cut-block-awaited', 'a node fetches a state if its next block is cut', ['behind', 1, 'joined'], {
     file: 'node/state-sync/state-sync.ts',

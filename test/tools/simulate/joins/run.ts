@@ -104,6 +104,7 @@ async function planFaults(world: World, profile: string): Promise<void> {
   const sometime = (act: () => void): void => void clock.after(dice.between(0, FAULTS_MS), act)
   for (const machine of founders) machine.startAfter(0)
   for (const machine of joiners) machine.startAfter(dice.between(0, FAULTS_MS))
+  for (const machine of joiners) if (dice.chance(0.25)) machine.maxDelayMs = 700
   if (profile === 'restored') await planRestore(world, joiners[0]!)
 
   if (dice.chance(0.8)) {

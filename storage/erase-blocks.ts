@@ -68,8 +68,11 @@ export function sealSegments(store: ErasableStore): Promise<number> {
  */
 export async function* eraseBlocks(erasure: BlockErasure, open: number): AsyncGenerator<number, number[]> {
   const { database } = erasure.parts
-  const files = [...(await database.segments.list())].filter(([segment]) => segment < open)
+  const sizes = new Map(await database.segments.list())
   const usages = yield* surveySegments(database)
+  // The blocks of a lost file are damaged, and the index still has their entries.
+  for (const segment of usages.keys()) sizes.getOrInsert(segment, 0)
+  const files = [...sizes].filter(([segment]) => segment < open)
   const total = Math.max(
     1,
     sumOf(files, ([, size]) => size),

@@ -267,6 +267,14 @@ describe('an erasure', () => {
     await assertErased(store, database)
   })
 
+  it('reports the blocks of a lost segment as damaged', async () => {
+    const { database, store } = await aFilledStore()
+    const { segment } = (await (await Segments.open(database)).locate(2))!
+    await database.segments.remove(segment)
+
+    assert.ok((await erase(store)).includes(2))
+  })
+
   it('does not begin on a disk without room, so that the node can go on', async () => {
     const below = await fill(aChainDatabase())
     const segments = { ...below.segments, measureFreeSpace: async () => 1e6 }

@@ -40,7 +40,9 @@ describe('nodes that join and erase while their power is cut', () => {
     assert.deepEqual(first, new Set(JOINS.checkers))
   })
 
-  for (const bug of byDepth(JOINS.bugs.slice(0, 1), JOINS.bugs))
+  // Most seeds convict this bug, so it stays cheap if a change of the node moves them.
+  const usual = JOINS.bugs.filter(({ name }) => name === 'backfill-not-resumed')
+  for (const bug of byDepth(usual, JOINS.bugs))
     it(`are convicted with the bug ${bug.name}`, async () => {
       const verdict = judge(bug, await new BugTrials(JOINS).withBug(bug, bug.seeds))
       assert.ok(verdict.convicted, `npm run simulate -- --joins --planted ${bug.name}: ${verdict.detail}`)

@@ -16,14 +16,14 @@ function aBug(
 }
 
 const AFTER_POWER_CUTS: readonly PlantedBug[] = [
-  aBug('gap-in-second-batch', 'a state and its gap are stored at once', ['new', 1, 'kept', 'filled'], {
+  aBug('gap-in-second-batch', 'a state and its gap are stored at once', ['new', 12, 'kept', 'filled'], {
     file: 'storage/chain-store.ts',
     find: 'await this.#advance([head], batch, height, ({ gaps }) => ({ gaps: [...gaps, ...skipped], lists }))',
     replace: `await this.#advance([head], batch, height)
       const missing = { gaps: [...this.#missing.gaps, ...skipped], lists }
       await this.#writes.runExclusive(() => this.#write(new HistoryBatch(), { missing }))`,
   }),
-  aBug('backfill-not-resumed', 'a backfill resumes after a crash', ['new', 1, 'filled'], {
+  aBug('backfill-not-resumed', 'a backfill resumes after a crash', ['new', 2, 'filled'], {
     file: BACKFILL,
     find: 'let waitMs = BACKFILL_RETRY_MS',
     replace: 'let waitMs = BACKFILL_RETRY_MS; if (store.installed().height > 0) return',
@@ -31,7 +31,7 @@ const AFTER_POWER_CUTS: readonly PlantedBug[] = [
   aBug(
     'segment-removed-first',
     'a segment is deleted after its blocks have moved',
-    ['new', 1, 'kept', 'crash'],
+    ['new', 3, 'kept', 'crash'],
     {
       file: ERASE_BLOCKS,
       find: 'for (const step of splitIntoSteps(records)) {',
@@ -39,7 +39,7 @@ const AFTER_POWER_CUTS: readonly PlantedBug[] = [
         'await erasure.parts.database.segments.remove(segment); for (const step of splitIntoSteps(records)) {',
     },
   ),
-  aBug('moved-segment-stays', 'an erasure deletes the segment that a crash has left', ['new', 1, 'gone'], {
+  aBug('moved-segment-stays', 'an erasure deletes the segment that a crash has left', ['new', 17, 'gone'], {
     file: ERASE_BLOCKS,
     find: 'size !== usage.bytes',
     replace: 'usage.bytes > 0 && size !== usage.bytes',
@@ -47,7 +47,7 @@ const AFTER_POWER_CUTS: readonly PlantedBug[] = [
   aBug(
     'restored-home-signs',
     'a restored validator signs only above all that it may have signed',
-    ['restored', 1, 'single-signing'],
+    ['restored', 46, 'single-signing'],
     {
       file: 'node/keys/signing-record.ts',
       find: '(await hasMark(paths.restored)) ? undefined : await openFile(chainHeight)',
@@ -58,7 +58,11 @@ const AFTER_POWER_CUTS: readonly PlantedBug[] = [
       find: 'const finding = node && find(node)',
       replace: "const finding = node && rule === 'blocks' && find(node)",
     },
-    { file: 'node/safety/safety.ts', find: 'if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false', replace: 'if (guards !== undefined) return true' },
+    {
+      file: 'node/safety/safety.ts',
+      find: 'if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false',
+      replace: 'if (guards !== undefined) return true',
+    },
   ),
 ]
 
@@ -83,7 +87,7 @@ const IN_JOINS: readonly PlantedBug[] = [
     find: 'return gaps.length + lists.size > 0',
     replace: 'return gaps.length > 0',
   }),
-  aBug('disposed-stored-again', 'a backfill stores nothing that is disposed of', ['new', 1, 'gone'], {
+  aBug('disposed-stored-again', 'a backfill stores nothing that is disposed of', ['new', 27, 'gone'], {
     file: 'node/chain/old-block.ts',
     find: 'encodeBlock(cutDisposed(state, block))',
     replace: 'encodeBlock(block)',

@@ -72,12 +72,12 @@ const IN_JOINS: readonly PlantedBug[] = [
     find: 'transport.penalise(peer,',
     replace: 'transport.penalise(this.#options.peers[0],',
   }),
-  aBug('cut-block-awaited', 'a node fetches a state if its next block is cut', ['behind', 1, 'joined'], {
+  aBug('cut-block-awaited', 'a node fetches a state if its next block is cut', ['behind', 17, 'joined'], {
     file: 'node/state-sync/state-sync.ts',
     find: 'if (this.#isBlocked) return height + 1',
     replace: 'if (this.#isBlocked) return Infinity',
   }),
-  aBug('one-cut-believed', 'a cut block needs the copies of f + 1 validators', ['new', 1, 'kept'], {
+  aBug('one-cut-believed', 'a cut block needs the copies of f + 1 validators', ['new', 13, 'kept'], {
     file: 'node/block-sync/old-blocks.ts',
     find: 'seated.length > maxFaulty(validators.length)',
     replace: 'seated.length > 0',

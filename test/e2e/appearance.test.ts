@@ -59,9 +59,10 @@ describe('an election with files', () => {
           1,
           await startNode(copy, ['--observe', '--genesis', town.genesis, '--listen', listen], HERE),
         )
-        const { addresses } = await until('the late node has the result', async () => {
+        const { addresses } = await until('the late node has the result and its history', async () => {
           const status = await statusOf(copy)
-          return status.height >= height ? status : undefined
+          const isWhole = !status.history?.missingBlocks && !status.history?.missingElections
+          return status.height >= height && isWhole ? status : undefined
         })
         await town.kill(0)
         const late = ['--genesis', town.genesis, '--peer', addresses[0]!]

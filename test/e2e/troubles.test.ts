@@ -63,8 +63,8 @@ describe('a validator', () => {
           await draft(town)
         })
         const text = await (await fetch(`${town.http[0]}/metrics`)).text()
-        assert.match(text, /^psephos_log_lines_dropped_total [1-9]/m)
-        assert.match(text, /^psephos_pages_connections_refused_total [1-9]/m)
+        assert.match(text, /^psephos_log_lines_dropped_total\{.*\} [1-9]/m)
+        assert.match(text, /^psephos_pages_connections_refused_total\{.*\} [1-9]/m)
         assert.equal(await node.stop(), 0)
       } finally {
         await Promise.all([node.stop(), town.transport.stop()])

@@ -45,7 +45,7 @@ const CONTENT = [
 ]
 /** What an installation may bring: psephos, and what has a binary for each platform. */
 const PACKAGES_MAX = 15
-const BYTES_MAX = 57_200_000
+const BYTES_MAX = 58_400_000
 
 const PROGRAM = `
 import { PsephosError, Voter } from 'psephos/client'

@@ -87,7 +87,7 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
 
   async function assertReloads({ child, stderr }: Started): Promise<void> {
     for (const signal of ['SIGUSR1', 'SIGUSR2', 'SIGHUP'] as const) child.kill(signal)
-    await until('the reload', async () => stderr().includes('new settings are in use') || undefined)
+    await until('the reload', async () => stderr().includes('the settings have not changed') || undefined)
     assert.doesNotMatch(stderr(), /Debugger|Warning/)
   }
 

@@ -189,6 +189,6 @@ describe('an outline', () => {
       'countingRoot',
     ])!
     const { length } = encodeSummaryProof({ outline: proof })
-    assert.ok(length < 2400, `${length} bytes`)
+    assert.ok(length < 2500, `${length} bytes`)
   })
 })

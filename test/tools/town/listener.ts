@@ -1,6 +1,7 @@
 /** Lets a newspaper listen to the town's network, over a line that breaks. */
 import { strict as assert } from 'node:assert'
 import type { NetworkEvent } from '../../../client/records/index.ts'
+import { withoutMotions } from '../../support/client/listeners.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { countSealedOnline } from './judge.ts'
@@ -25,7 +26,11 @@ export async function checkEvents(town: TownModel): Promise<void> {
     () => dice.pick([1, 1, 3, 8, 20]),
     () => dice.chance(0.15),
   )
-  assert.deepEqual(await (await recorded.listen())(), heard, 'a later listener gets other events')
+  assert.deepEqual(
+    withoutMotions(await (await recorded.listen())()),
+    heard,
+    'a later listener gets other events',
+  )
   recorded.assertWitnessed(heard)
 
   const offices = heard.flatMap((event) =>

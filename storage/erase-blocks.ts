@@ -6,7 +6,7 @@
  * A file is deleted only after the batches that move its records, so a power cut leaves at most unused bytes.
  * No file changes in place, because backups may share it.
  */
-import { sumOf } from '../core/base/index.ts'
+import { getOrInsert, sumOf } from '../core/base/index.ts'
 import { compressBlock, decompressBlock } from './block-compression.ts'
 import type { RewritableChainStore, StoreParts } from './chain-store.ts'
 import type { ErasedPlaces } from './erased-places.ts'
@@ -71,7 +71,7 @@ export async function* eraseBlocks(erasure: BlockErasure, open: number): AsyncGe
   const sizes = new Map(await database.segments.list())
   const usages = yield* surveySegments(database)
   // The blocks of a lost file are damaged, and the index still has their entries.
-  for (const segment of usages.keys()) sizes.getOrInsert(segment, 0)
+  for (const segment of usages.keys()) getOrInsert(sizes, segment, () => 0)
   const files = [...sizes].filter(([segment]) => segment < open)
   const total = Math.max(
     1,

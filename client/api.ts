@@ -2,7 +2,7 @@
  * The interfaces and plain data types of `psephos/client`. They do not depend on types from other packages.
  * All times are in milliseconds since 1970, according to the validators' clocks.
  */
-export type { Booklet, Picture, Profile } from '../core/election/files/index.ts'
+export type { Booklet, Picture, Profile } from '../core/election/files/types.ts'
 export type * from './api/ballots.ts'
 export type * from './api/custody.ts'
 export type * from './api/decision.ts'

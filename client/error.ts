@@ -1,5 +1,6 @@
 /** Defines `PsephosError`, the client's only error class, and its error codes. */
-import { type CodedError, hasErrorCode, ok, type Result, refuse } from '../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../core/base/result.ts'
+import { hasErrorCode } from '../core/base/unknown.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */
 export type PsephosErrorCode =

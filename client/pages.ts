@@ -2,10 +2,11 @@
  * The client for web pages, which reach peers over HTTP and WebSockets. `browsers.ts` adds the wrapper of
  * `library/`, for which the voters' page has no room.
  */
-import { loadArithmetic, loadSecrets } from '../core/crypto/index.ts'
-import { createPageTransport } from '../network/browser.ts'
-import { isWebAddress } from '../network/index.ts'
-import { openSharedIndexedDatabase } from '../storage/browser.ts'
+import { loadArithmetic } from '../core/crypto/points.ts'
+import { loadSecrets } from '../core/crypto/secrets.ts'
+import { createPageTransport } from '../network/hosts/page-transport.ts'
+import { isWebAddress } from '../network/http/requests.ts'
+import { openSharedIndexedDatabase } from '../storage/indexed-database.ts'
 import type * as api from './api.ts'
 import { SECRETS_WAIT_MS } from './limits.ts'
 import { type ClientPlatform, openLightClient, openVoter } from './voter.ts'

@@ -2,8 +2,8 @@
  * The entry point of `psephos/client` for Node.js programs. Web pages get `browsers.ts` instead, which
  * exports the same names. A program reaches peers over TCP and WebSockets.
  */
-import { fetchLoopbackDirectly } from '../network/index.ts'
-import { openLevelDatabase } from '../storage/index.ts'
+import { fetchLoopbackDirectly } from '../network/http/direct-fetch.ts'
+import { openLevelDatabase } from '../storage/level-database.ts'
 import type * as api from './api.ts'
 import { createClientTransport } from './connection/connect.ts'
 import { createLightOpener, createVoterOpener } from './library/opener.ts'

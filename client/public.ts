@@ -2,42 +2,45 @@
  * The names of `psephos/client`. `programs.ts` and `browsers.ts` add `LightClient` and `Voter`, which differ
  * by platform.
  */
-export type { MistakeRule } from '../core/election/counting/index.ts'
+export type { MistakeRule } from '../core/election/counting/preferences.ts'
 export type {
   Appearance,
+  ElectionOrganiser,
+  FileReference,
+  QuestionAppearance,
+} from '../core/election/rules/appearance.ts'
+export type { Companion, Translations } from '../core/election/rules/companion.ts'
+export type {
+  ClosingRange,
+  ElectionSeries,
+  MeetingSeries,
+  PaperAudience,
+  PaperSeries,
+  Provisions,
+} from '../core/election/rules/provisions.ts'
+export type {
   BallotRange,
   BasePart,
   BudgetBallot,
   BudgetRule,
-  ClosingRange,
-  Companion,
   ContestRule,
-  ElectionOrganiser,
   ElectionRules,
-  ElectionSeries,
   EqualSharesRule,
-  FileReference,
   ListsRule,
   Majority,
   MajorityBase,
-  MeetingSeries,
   MotionRule,
   NoRule,
-  PaperAudience,
-  PaperSeries,
   ProjectCategory,
-  Provisions,
-  QuestionAppearance,
   QuestionRule,
   RankedRule,
   RequiredShare,
   SeatsRule,
   StatedBase,
   TieRule,
-  Translations,
   TurnoutQuorum,
-} from '../core/election/rules/index.ts'
-export type { CountAwaits, Lot } from '../core/ledger/index.ts'
+} from '../core/election/rules/types.ts'
+export type { CountAwaits, Lot } from '../core/ledger/types.ts'
 export type {
   Abortable,
   Booklet,

@@ -4,7 +4,7 @@
  *
  * The checkpoint is a file of its own, because released readers limit `site.json` to 64 KiB.
  */
-import { isTexts } from '../core/base/index.ts'
+import { isTexts } from '../core/base/unknown.ts'
 
 /** The name of the settings file, which is served from the pages' folder. */
 export const SITE_FILE = 'site.json'

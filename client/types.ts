@@ -3,21 +3,17 @@
  * certified data that it returns.
  */
 
-import type { Certificate } from '../consensus/index.ts'
-import type { UnsignedAnyBallot } from '../core/election/index.ts'
-import type {
-  Amendment,
-  BlockHeader,
-  Conviction,
-  ElectionSummary,
-  ElectionWithCeremony,
-  Genesis,
-  Governance,
-  Institution,
-  Office,
-  Party,
-} from '../core/ledger/index.ts'
-import type { PeerName, SubmitOutcome } from '../network/index.ts'
+import type { Certificate } from '../consensus/types.ts'
+import type { UnsignedAnyBallot } from '../core/election/question-types.ts'
+import type { ElectionSummary } from '../core/ledger/proofs/outline.ts'
+import type { Amendment } from '../core/ledger/state/amendments.ts'
+import type { Conviction } from '../core/ledger/state/evidence-ssz.ts'
+import type { Governance } from '../core/ledger/state/governance-ssz.ts'
+import type { Office } from '../core/ledger/state/measure.ts'
+import type { Institution } from '../core/ledger/state/offices.ts'
+import type { BlockHeader, ElectionWithCeremony, Genesis, Party } from '../core/ledger/types.ts'
+import type { SubmitOutcome } from '../network/messages/transactions.ts'
+import type { PeerName } from '../network/types.ts'
 import type * as api from './api.ts'
 
 /** The root of a client's trust: the genesis file, its hash, and a checkpoint that was verified from it. */

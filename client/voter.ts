@@ -1,26 +1,25 @@
 /** Implements `psephos/client` for all platforms. The entry points are `programs.ts` and `browsers.ts`. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { collect, equalBytes, fromHex, ignoreError, present, toHex } from '../core/base/index.ts'
-import {
-  createCredential,
-  createEnrolment,
-  enrolmentTexts,
-  isNumbers,
-  isUuid,
-} from '../core/election/index.ts'
-import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  firstUuidOf,
-  hasEnded,
-  isPollId,
-  networkIdOf,
-  parseGenesis,
-  provisionsOf,
-} from '../core/ledger/index.ts'
-import { interleaveValidatorAddresses, normaliseWebAddress } from '../network/index.ts'
-import type { Database } from '../storage/index.ts'
+import { equalBytes, fromHex, toHex } from '../core/base/bytes.ts'
+import { collect } from '../core/base/lists.ts'
+import { present } from '../core/base/present.ts'
+import { ignoreError } from '../core/base/unknown.ts'
+import { exchangeIn } from '../core/election/exchange/exchange.ts'
+import { checkedExchangesAmong } from '../core/election/exchange/find-exchanges.ts'
+import { isNumbers } from '../core/election/question-types.ts'
+import { isUuid } from '../core/election/setup/election.ts'
+import { createCredential } from '../core/election/voters/credentials.ts'
+import { createEnrolment, enrolmentTexts } from '../core/election/voters/enrolment.ts'
+import { networkIdOf, parseGenesis } from '../core/ledger/genesis.ts'
+import { provisionsOf } from '../core/ledger/record/course.ts'
+import { isPollId } from '../core/ledger/record/poll.ts'
+import { firstUuidOf } from '../core/ledger/record/series.ts'
+import { hasEnded } from '../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../core/ledger/types.ts'
+import { normaliseWebAddress } from '../network/http/requests.ts'
+import { interleaveValidatorAddresses } from '../network/page-addresses.ts'
+import type { Database } from '../storage/types.ts'
 import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, Voter } from './api.ts'
 import { type ConnectDependencies, connect } from './connection/connect.ts'
 import { logInAddress } from './enrolment/address.ts'

@@ -5,8 +5,8 @@
  * Nothing here depends on the consensus state. `step` checks later whether the nested votes justify the
  * message [R6] [R14].
  */
-import { type CodedError, ok, type Result, refuse } from '../core/base/index.ts'
-import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../core/base/result.ts'
+import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/signatures.ts'
 import { findStatementFormError, statementBytes } from './statement.ts'
 import type { AuthenticMessage, Message, Signed, StatementKind, ValidatorSet } from './types.ts'
 

@@ -2,9 +2,11 @@
  * Encodes, decodes and verifies certificates. A certificate is a quorum of commits for one block, and proves
  * to any third party that the block is final. Decoding a certificate does not verify it.
  */
-import { type CodedError, ok, type Result, refuse, toHex } from '../core/base/index.ts'
+
+import { toHex } from '../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../core/base/result.ts'
 import * as ssz from '../core/base/ssz/index.ts'
-import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
+import { SIGNATURE_BYTES } from '../core/crypto/signatures.ts'
 import { verifySigned } from './authenticate.ts'
 import { MAX_VALIDATORS } from './limits.ts'
 import { quorum } from './quorum.ts'

@@ -3,7 +3,7 @@
  * signed with the same kind, height and round. An honest validator never signs such a pair, so the evidence
  * can be verified without any other message.
  */
-import { type CodedError, type Result, refuse } from '../core/base/index.ts'
+import { type CodedError, type Result, refuse } from '../core/base/result.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { SIGNED, SIGNED_BYTES } from './message.ts'

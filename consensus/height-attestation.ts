@@ -6,8 +6,9 @@
  * The signature covers a nonce that the asking validator chose, so an old report cannot be replayed. Reports
  * have their own domain tag, so they can never be mistaken for a consensus statement.
  */
-import { assert, concatAll, utf8 } from '../core/base/index.ts'
-import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concatAll, utf8 } from '../core/base/bytes.ts'
+import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/signatures.ts'
 import type { ValidatorSet } from './types.ts'
 
 /** The domain tag for signed reports of a height. It is padded with zeros to 32 bytes. */

@@ -7,7 +7,7 @@
  * The decoders do not verify signatures; `authenticate` does.
  */
 import * as ssz from '../core/base/ssz/index.ts'
-import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
+import { SIGNATURE_BYTES } from '../core/crypto/signatures.ts'
 import { MAX_VALIDATORS } from './limits.ts'
 import { STATEMENT, STATEMENT_BYTES } from './statement.ts'
 import type { Message, Signed, StatementKind } from './types.ts'

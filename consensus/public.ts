@@ -1,46 +1,32 @@
 /** The names of `psephos/consensus`: verify certificates and evidence, and run the consensus protocol. */
 
-export {
-  type AuthenticMessage,
-  authenticate,
-  type BlockId,
-  type Certificate,
-  createState,
-  type Draft,
-  decodeCertificate,
-  decodeEvidence,
-  decodeMessage,
-  decodeSigned,
-  decodeStatement,
-  type Effect,
-  type Evidence,
-  encodeCertificate,
-  encodeEvidence,
-  encodeMessage,
-  encodeSigned,
-  encodeStatement,
-  type HeightOptions,
-  type HeightReport,
-  type Input,
-  MAX_MESSAGE_BYTES,
-  MAX_VALIDATORS,
-  type Message,
-  type MessageRefusalCode,
-  maxFaulty,
-  proposerOf,
-  quorum,
-  type Rule,
-  report,
-  type Signed,
-  type State,
-  type Statement,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-  step,
-  type Timing,
-  type ValidatorSet,
-  verifyCertificate,
-  verifyEvidence,
-  verifySigned,
-} from './index.ts'
+export { authenticate, verifySigned } from './authenticate.ts'
+export { decodeCertificate, encodeCertificate, verifyCertificate } from './certificate.ts'
+export { decodeEvidence, encodeEvidence, verifyEvidence } from './evidence.ts'
+export { MAX_VALIDATORS } from './limits.ts'
+export { decodeMessage, decodeSigned, encodeMessage, encodeSigned, MAX_MESSAGE_BYTES } from './message.ts'
+export { maxFaulty, proposerOf, quorum } from './quorum.ts'
+export { report } from './report.ts'
+export type { Rule } from './rule-numbers.ts'
+export { createState, type State } from './state.ts'
+export { decodeStatement, encodeStatement, statementBytes } from './statement.ts'
+export { step } from './step.ts'
+export type {
+  AuthenticMessage,
+  BlockId,
+  Certificate,
+  Draft,
+  Effect,
+  Evidence,
+  HeightOptions,
+  HeightReport,
+  Input,
+  Message,
+  MessageRefusalCode,
+  Signed,
+  Statement,
+  StatementKind,
+  StatementOf,
+  Timing,
+  ValidatorSet,
+} from './types.ts'

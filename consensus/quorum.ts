@@ -2,9 +2,9 @@
  * Chooses the proposer of a round [R2]. Also re-exports the quorum formulas [R1], which consensus shares with
  * governance.
  */
-import { assert } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
 
-export { maxFaulty, quorum } from '../core/base/index.ts'
+export { maxFaulty, quorum } from '../core/base/quorum.ts'
 
 /** Returns the index of a round's proposer: (height + round) modulo n. */
 export function proposerOf(height: number, round: number, n: number): number {

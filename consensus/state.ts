@@ -2,7 +2,8 @@
  * Defines the consensus state for one height. The state is immutable, and depends only on the inputs handled
  * since `createState` [R21].
  */
-import { assert, equalBytes } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { equalBytes } from '../core/base/bytes.ts'
 import { MAX_HEIGHT, MAX_TIMEOUT_MS, MAX_VALIDATORS } from './limits.ts'
 import { isIntegerInRange } from './statement.ts'
 import type {

@@ -6,7 +6,8 @@
  * purpose. Any field that a statement's kind does not use must be zero, so that each statement has only one
  * encoding.
  */
-import { assert, fromHex, toHex, utf8 } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { fromHex, toHex, utf8 } from '../core/base/bytes.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { MAX_HEIGHT, MAX_ROUND } from './limits.ts'
 import type { BlockId, Statement, StatementKind } from './types.ts'

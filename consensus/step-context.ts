@@ -2,7 +2,7 @@
  * Defines `StepContext`, the working data that `step` uses while it handles one input, and the operations on
  * it. `context.state` is replaced, never changed in place.
  */
-import { type CodedError, refuse } from '../core/base/index.ts'
+import { type CodedError, refuse } from '../core/base/result.ts'
 import { hasQuorumReachedRound } from './justification.ts'
 import { MAX_BLOCKS_REMEMBERED, MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from './limits.ts'
 import type { Rule } from './rule-numbers.ts'

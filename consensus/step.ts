@@ -2,7 +2,7 @@
  * Implements the consensus state machine. `step` takes one input and returns the new state and the effects.
  * It is a pure function, and never throws on an authenticated message [R21].
  */
-import { assert, unreachable } from '../core/base/index.ts'
+import { assert, unreachable } from '../core/base/assert.ts'
 import { onProposal, onVote } from './message-handlers.ts'
 import { onRoundChange, onTimeout } from './round-change.ts'
 import type { Rule } from './rule-numbers.ts'

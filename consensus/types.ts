@@ -2,7 +2,7 @@
  * Defines the types of the consensus protocol, which agrees on one opaque block id for each height. The code
  * in this folder knows nothing about ballots, and uses no clock, socket or disk.
  */
-import type { CodedError } from '../core/base/index.ts'
+import type { CodedError } from '../core/base/result.ts'
 
 /**
  * A block's id, as 64 lower-case hexadecimal digits. The id does not depend on the round or its proposer, so

@@ -15,7 +15,8 @@
  * A turn lasts until the microtask queue is empty. So a turn covers everything that the work does before it
  * waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
-import { assert, LruMap } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { LruMap } from '../core/base/lru-map.ts'
 import { toAbortError } from './deadline.ts'
 import { MAX_CHARGE_MS, MAX_SCHEDULER_QUEUES, MAX_SLICE_MS, MIN_SLICE_MS } from './limits.ts'
 import { monotonicNowMs } from './tuning.ts'

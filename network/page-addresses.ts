@@ -1,5 +1,7 @@
 /** Checks the web addresses of voters' pages, and tells them from a validator's other addresses. */
-import { type CodedError, collect, ok, type Result, refuse, unique } from '../core/base/index.ts'
+
+import { collect, unique } from '../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../core/base/result.ts'
 
 interface WithAddresses {
   readonly addresses: readonly string[]

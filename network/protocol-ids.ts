@@ -3,7 +3,8 @@
  * id, so that peers of different networks cannot talk to each other (T15). Signed data, in contrast, includes
  * the whole id.
  */
-import { assert, toHex } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { toHex } from '../core/base/bytes.ts'
 import { buildProtocolPathFromTag } from './protocol-path.ts'
 import type { Protocol, Topic } from './types.ts'
 

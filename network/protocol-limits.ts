@@ -5,7 +5,7 @@
  * Validators' votes and voters' ballots share one connection. A second connection would deliver a proposed
  * block long before the ballots that it names.
  */
-import { assert } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
 import * as queries from './messages/queries.ts'

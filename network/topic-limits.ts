@@ -1,5 +1,5 @@
 /** Defines the limits of the gossip topics. Pages do not gossip, so they do not load this file. */
-import { assert } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
 import { PULSE } from './messages/pulse.ts'

@@ -1,17 +1,15 @@
 /** Opens the real adapters of a node's ports: LevelDB, the home's files, libp2p, threads and the system clock. */
 
 import os from 'node:os'
-import { present } from '../core/base/index.ts'
-import { type HttpResponder, type Libp2pTransport, withHttpResponder } from '../network/index.ts'
-import {
-  createMemoryWal,
-  loadLastHeight,
-  openAppendOnlyFileDatabase,
-  openScrubbedLevelDatabase,
-  type ScrubListener,
-  systemFiles,
-  withSegmentFiles,
-} from '../storage/index.ts'
+import { present } from '../core/base/present.ts'
+import { type HttpResponder, withHttpResponder } from '../network/http/responses.ts'
+import type { Libp2pTransport } from '../network/peers/host.ts'
+import { loadLastHeight } from '../storage/chain-store.ts'
+import { openAppendOnlyFileDatabase } from '../storage/file-database.ts'
+import { systemFiles } from '../storage/files.ts'
+import { openScrubbedLevelDatabase, type ScrubListener } from '../storage/level-scrub.ts'
+import { withSegmentFiles } from '../storage/segment-files.ts'
+import { createMemoryWal } from '../storage/wal.ts'
 import { createStartCacheFile } from './chain/start-cache-file.ts'
 import { isPeerOfValidator, validatorsForGossip } from './chain/validators/validator-peers.ts'
 import { createVerifierPool } from './chain/verifier/verifier-pool.ts'

@@ -4,8 +4,10 @@
  */
 
 import { readFile } from 'node:fs/promises'
-import { present, reasonOf } from '../core/base/index.ts'
-import { genesisAt, type State } from '../core/ledger/index.ts'
+import { present } from '../core/base/present.ts'
+import { reasonOf } from '../core/base/text.ts'
+import { genesisAt } from '../core/ledger/state/amendments.ts'
+import type { State } from '../core/ledger/state/state.ts'
 import { type Adapters, openAdapters } from './adapters.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { genesisPath } from './home/home.ts'

@@ -6,16 +6,17 @@
  * `safety/` says whether the node may sign and decrypt. Its `onMayAct` turns all parts that sign on and off.
  */
 
-import { sumOf, toHex } from '../core/base/index.ts'
-import { arithmetic, type Random } from '../core/crypto/index.ts'
-import type { Genesis, Release } from '../core/ledger/index.ts'
-import type { SentLightBlock, Transport } from '../network/index.ts'
-import {
-  type ChainDatabase,
-  MAX_WAL_BYTES,
-  type RewritableChainStore,
-  type WriteAheadLog,
-} from '../storage/index.ts'
+import { toHex } from '../core/base/bytes.ts'
+import { sumOf } from '../core/base/collections.ts'
+import { arithmetic } from '../core/crypto/points.ts'
+import type { Random } from '../core/crypto/random.ts'
+import type { Release } from '../core/ledger/protocol-version.ts'
+import type { Genesis } from '../core/ledger/types.ts'
+import type { SentLightBlock } from '../network/messages/blocks.ts'
+import type { Transport } from '../network/types.ts'
+import type { RewritableChainStore } from '../storage/chain-store.ts'
+import { MAX_WAL_BYTES } from '../storage/limits.ts'
+import type { ChainDatabase, WriteAheadLog } from '../storage/types.ts'
 import { Backfill } from './backfill/backfill.ts'
 import { BlockSync } from './block-sync/block-sync.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'

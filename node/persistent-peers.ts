@@ -1,9 +1,10 @@
 /** Knows the peers that a daemon stays connected to. They change with the settings and with the validator set. */
 
-import { equalBytes } from '../core/base/index.ts'
-import type { Genesis } from '../core/ledger/index.ts'
-import { interleaveValidatorAddresses, type Libp2pTransport, multiaddrToPageUrl } from '../network/index.ts'
-import { selectDialableAddressesOfOnePeer } from '../network/multiaddrs.ts'
+import { equalBytes } from '../core/base/bytes.ts'
+import type { Genesis } from '../core/ledger/types.ts'
+import { interleaveValidatorAddresses, multiaddrToPageUrl } from '../network/page-addresses.ts'
+import { selectDialableAddressesOfOnePeer } from '../network/peers/addresses.ts'
+import type { Libp2pTransport } from '../network/peers/host.ts'
 import type { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { isPeerOfValidator } from './chain/validators/validator-peers.ts'
 import type { UnlockedHome } from './keys/unlocked-keys.ts'

@@ -1,5 +1,7 @@
 /** Runs the validator's process: reads the request, starts the daemon, and tells the user or the parent. */
-import { ignoreError, toHex } from '../core/base/index.ts'
+
+import { toHex } from '../core/base/bytes.ts'
+import { ignoreError } from '../core/base/unknown.ts'
 import { peerName } from './chain/validators/validator-peers.ts'
 import { startDaemon } from './daemon.ts'
 import { adviseStatus, adviseStopping, namePresetHome } from './home/advice.ts'

@@ -1,5 +1,5 @@
 /** Argument checks shared by all implementations of `Database`. */
-import { assert } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
 import { MAX_BATCH_OPERATIONS, MAX_KEY_BYTES, MAX_VALUE_BYTES } from './limits.ts'
 import type { BatchOperation, DatabaseRange } from './types.ts'
 

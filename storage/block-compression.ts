@@ -12,7 +12,7 @@
  * than the size limit.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { concat } from '../core/base/index.ts'
+import { concat } from '../core/base/bytes.ts'
 import { MAX_DEFLATED_BYTES, MAX_VALUE_BYTES } from './limits.ts'
 
 const PLAIN = 0

@@ -4,7 +4,8 @@
  * entry. If you change this layout, increase `SCHEMA_VERSION` and add a step to `migrations.ts`.
  */
 
-import { assert, concat } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concat } from '../core/base/bytes.ts'
 import type { ChainDatabase, Database, DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 /** The version of the layout below. */

@@ -11,7 +11,9 @@
  * checks the root of the stored state when it starts.
  */
 
-import { assert, concatAll, equalBytes, Mutex, toHex } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concatAll, equalBytes, toHex } from '../core/base/bytes.ts'
+import { Mutex } from '../core/base/mutex.ts'
 import { compressBlock, decompressBlock } from './block-compression.ts'
 import {
   BUCKET,

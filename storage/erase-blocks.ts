@@ -6,7 +6,7 @@
  * A file is deleted only after the batches that move its records, so a power cut leaves at most unused bytes.
  * No file changes in place, because backups may share it.
  */
-import { getOrInsert, sumOf } from '../core/base/index.ts'
+import { getOrInsert, sumOf } from '../core/base/collections.ts'
 import { compressBlock, decompressBlock } from './block-compression.ts'
 import type { RewritableChainStore, StoreParts } from './chain-store.ts'
 import type { ErasedPlaces } from './erased-places.ts'

@@ -2,7 +2,7 @@
  * Keeps the store's note of what it has erased. A *subject* is 32 bytes that name an election or a file. It is
  * noted only when no file of the database has its data any more, so the note is also true of each later copy.
  */
-import { toHex } from '../core/base/index.ts'
+import { toHex } from '../core/base/bytes.ts'
 import { BUCKET, buildBucketKey, keyRangeOfBucket, readEntries } from './buckets.ts'
 import type { Database } from './types.ts'
 

@@ -9,7 +9,7 @@
 
 import { open, rename } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { Mutex } from '../core/base/index.ts'
+import { Mutex } from '../core/base/mutex.ts'
 import { assertDatabaseBatch } from './argument-checks.ts'
 import { readEntries } from './buckets.ts'
 import { StorageError } from './errors.ts'

@@ -17,7 +17,8 @@ import {
 } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import { hasErrorCode, reasonOf } from '../core/base/index.ts'
+import { reasonOf } from '../core/base/text.ts'
+import { hasErrorCode } from '../core/base/unknown.ts'
 import { StorageError } from './errors.ts'
 import type { DurableFiles, OpenFile } from './types.ts'
 

@@ -12,7 +12,9 @@
  */
 
 import { hash } from 'node:crypto'
-import { concat, hasErrorCode, sumBigInts, toHex } from '../core/base/index.ts'
+import { concat, toHex } from '../core/base/bytes.ts'
+import { sumBigInts } from '../core/base/collections.ts'
+import { hasErrorCode } from '../core/base/unknown.ts'
 import { BUCKET, buildBucketKey } from './buckets.ts'
 import type { BatchOperation, Database, StateChange } from './types.ts'
 

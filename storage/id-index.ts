@@ -12,7 +12,8 @@
  * Among a billion ids, the chance that some pair shares 8 bytes is 1 in 40. An attacker needs about 2^64 hashes
  * for each id that is to match a given one.
  */
-import { assert, concat, concatAll } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concat, concatAll } from '../core/base/bytes.ts'
 import {
   BUCKET,
   buildBucketKey,

@@ -12,7 +12,8 @@
  * A browser may delete the database if the disk is full or the user asks it to, so the program must be able
  * to start again without the stored data.
  */
-import { compareBytes, reasonOf } from '../core/base/index.ts'
+import { compareBytes } from '../core/base/bytes.ts'
+import { reasonOf } from '../core/base/text.ts'
 import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import { LOCK_TIMEOUT_MS } from './limits.ts'

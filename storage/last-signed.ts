@@ -23,22 +23,12 @@
  * therefore have been lost (`double-sign-guards.ts`).
  */
 import { crc32 } from 'node:zlib'
-import {
-  assert,
-  type CodedError,
-  concat,
-  equalBytes,
-  fromHex,
-  fromJson,
-  isObject,
-  Mutex,
-  ok,
-  type Result,
-  refuse,
-  sha256,
-  toHex,
-  utf8,
-} from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concat, equalBytes, fromHex, fromJson, toHex, utf8 } from '../core/base/bytes.ts'
+import { Mutex } from '../core/base/mutex.ts'
+import { type CodedError, ok, type Result, refuse } from '../core/base/result.ts'
+import { sha256 } from '../core/base/sha256.ts'
+import { isObject } from '../core/base/unknown.ts'
 import { StorageError } from './errors.ts'
 import { NO_FILES, systemFiles, toStorageError, withStorageErrors } from './files.ts'
 import { LAST_SIGNED_COPY_BYTES, MAX_LAST_SIGNED_BYTES } from './limits.ts'

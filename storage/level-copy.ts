@@ -22,7 +22,8 @@
 
 import * as fs from 'node:fs/promises'
 import { join } from 'node:path'
-import { hasErrorCode, sumOf } from '../core/base/index.ts'
+import { sumOf } from '../core/base/collections.ts'
+import { hasErrorCode } from '../core/base/unknown.ts'
 import { StorageError } from './errors.ts'
 import { createPrivateDirectory, removeRecursively, toStorageError } from './files.ts'
 import { MAX_COPY_TRIES } from './limits.ts'

@@ -12,7 +12,7 @@
 import { mkdir, open, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { reasonOf } from '../core/base/index.ts'
+import { reasonOf } from '../core/base/text.ts'
 import { StorageError } from './errors.ts'
 import { toStorageError } from './files.ts'
 import { openChainDatabase, requireDatabaseUnlocked } from './level-database.ts'

@@ -8,7 +8,7 @@
  */
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { compareBytes } from '../core/base/index.ts'
+import { compareBytes } from '../core/base/bytes.ts'
 import { toStorageError } from './files.ts'
 
 const FOOTER_BYTES = 48

@@ -2,7 +2,8 @@
  * The Database port in memory, for tests, the simulator and `file-database.ts`. It keeps a sorted array of
  * entries. Inserting one moves the entries after it, which is fast enough for some hundred thousand of them.
  */
-import { assert, compareBytes } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { compareBytes } from '../core/base/bytes.ts'
 import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import type { Database } from './types.ts'

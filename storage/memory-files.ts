@@ -2,7 +2,7 @@
  * Implements the `DurableFiles` interface in memory, for tests that read, corrupt and copy files. Every write
  * counts as durable immediately.
  */
-import { assert } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
 import { StorageError } from './errors.ts'
 import type { DurableFiles } from './types.ts'
 

@@ -16,7 +16,8 @@
  * `test/fixtures` holds a sample database for each schema version.
  */
 
-import { concatAll, megabytes } from '../core/base/index.ts'
+import { concatAll } from '../core/base/bytes.ts'
+import { megabytes } from '../core/base/text.ts'
 import { decompressBlock } from './block-compression.ts'
 import {
   BUCKET,

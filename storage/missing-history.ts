@@ -4,7 +4,8 @@
  *
  * The block above each gap is stored. So a gap is filled from its top, where that block names its parent.
  */
-import { assert, concat, toHex } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concat, toHex } from '../core/base/bytes.ts'
 import {
   BUCKET,
   buildBucketKey,

@@ -31,7 +31,9 @@
  * damaged block. The CRC lets scrubs and backups find damage without decoding a block.
  */
 import { crc32 } from 'node:zlib'
-import { assert, concat, equalBytes, hasErrorCode } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concat, equalBytes } from '../core/base/bytes.ts'
+import { hasErrorCode } from '../core/base/unknown.ts'
 import {
   BUCKET,
   buildBucketKey,

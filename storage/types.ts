@@ -1,7 +1,7 @@
 /**
  * Defines the storage interfaces. Their durable and in-memory implementations pass the same contract tests.
  */
-import type { CodedError, Result } from '../core/base/index.ts'
+import type { CodedError, Result } from '../core/base/result.ts'
 
 /** One operation of a batch. Removing an absent key does nothing. */
 export type BatchOperation =

@@ -21,7 +21,8 @@
  *   nothing follows it.
  */
 import { crc32 } from 'node:zlib'
-import { assert, utf8 } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { utf8 } from '../core/base/bytes.ts'
 
 const MAGIC: Uint8Array = utf8('PSEPHOSJ')
 const VERSION = 2

@@ -13,7 +13,9 @@
  * When the WAL is opened, its last frame is dropped if a power cut left it incomplete. A synced frame looks the same
  * if the disk has later cut it off or zeroed it. In that case, the last-signed record still prevents double signing.
  */
-import { assert, concat, Mutex } from '../core/base/index.ts'
+import { assert } from '../core/base/assert.ts'
+import { concat } from '../core/base/bytes.ts'
+import { Mutex } from '../core/base/mutex.ts'
 import { StorageError } from './errors.ts'
 import { NO_FILE, NO_FILES, systemFiles, toStorageError, withStorageErrors } from './files.ts'
 import { MAX_WAL_BYTES, MAX_WAL_HISTORY_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'

@@ -4,8 +4,8 @@
  */
 
 import { join } from 'node:path'
-import { optionArgs, shell } from '../../core/base/index.ts'
-import type { ConnectionOptions } from '../office/network/index.ts'
+import { optionArgs, shell } from '../../core/base/shell.ts'
+import type { ConnectionOptions } from '../office/network/connection.ts'
 
 /** The options that advice repeats. */
 export interface RepeatedOptions extends ConnectionOptions {

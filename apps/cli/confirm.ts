@@ -1,27 +1,18 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
 
-import { assert } from '../../core/base/index.ts'
-import {
-  type Act,
-  type ActPlan,
-  type ApprovedPlan,
-  acceptDisclosure,
-  approve,
-  type DisclosureOptions,
-  ENGLISH_VIEWS,
-  hashOfPlan,
-  requireSignable,
-  type UnreportedAct,
-  viewerOf,
-  viewLines,
-  withConsequences,
-  wordView,
-} from '../office/acts/index.ts'
-import { joinLines, OfficeError, oneLine, problemLine } from '../office/base/index.ts'
-import type { SigningSession } from '../office/network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { withConsequences } from '../office/acts/consequences/consequences.ts'
+import { type ActPlan, type ApprovedPlan, approve, hashOfPlan, requireSignable } from '../office/acts/plan.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../office/acts/requests/disclosure.ts'
+import { type Act, type UnreportedAct, wordView } from '../office/acts/view.ts'
+import { ENGLISH_VIEWS, viewerOf, viewLines } from '../office/acts/view-lines.ts'
+import { problemLine } from '../office/base/diagnostics/problem.ts'
+import { OfficeError } from '../office/base/error.ts'
+import { oneLine } from '../office/base/format/text.ts'
+import { joinLines } from '../office/base/lists.ts'
+import type { SigningSession } from '../office/network/session.ts'
 import type { CommandContext } from './context.ts'
-import type { Prompter } from './prompter.ts'
-import { yesAdvice } from './prompter.ts'
+import { type Prompter, yesAdvice } from './prompter.ts'
 import { withRemedy } from './remedies.ts'
 
 export interface ActOptions {

@@ -1,24 +1,23 @@
 /** Connects a command to the network that its options name, and opens the key of its office. */
 
-import type { TrustRoot } from '../../client/index.ts'
-import { shell } from '../../core/base/index.ts'
-import { isWebAddress } from '../../network/index.ts'
-import { omitWebSocketsIfPossible } from '../../network/multiaddrs.ts'
-import { type PublicHome, readHome } from '../../node/home/index.ts'
-import { loadHomeWithKeys, loadKey } from '../../node/keys/index.ts'
-import { isFailure, OfficeError } from '../office/base/index.ts'
+import type { TrustRoot } from '../../client/types.ts'
+import { shell } from '../../core/base/shell.ts'
+import { isWebAddress } from '../../network/http/requests.ts'
+import { omitWebSocketsIfPossible } from '../../network/peers/addresses.ts'
+import { type PublicHome, readHome } from '../../node/home/home.ts'
+import { loadHomeWithKeys } from '../../node/keys/files/home-keys.ts'
+import { loadKey } from '../../node/keys/files/key-files.ts'
+import { isFailure, OfficeError } from '../office/base/error.ts'
 import {
   type ConnectionOptions,
   choosePeers,
-  findBypass,
   type MoreOptions,
   type NetworkConnection,
-  openSession,
-  type SigningOffice,
-  type SigningSession,
   trustOf,
   withClient,
-} from '../office/network/index.ts'
+} from '../office/network/connection.ts'
+import { findBypass } from '../office/network/proxy.ts'
+import { openSession, type SigningOffice, type SigningSession } from '../office/network/session.ts'
 import { completeCommands, repeatOptions } from './advice.ts'
 import type { Prompter } from './prompter.ts'
 import { withRemedy } from './remedies.ts'

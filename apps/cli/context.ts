@@ -1,6 +1,6 @@
 /** Defines the types of the context that every command receives from the process. */
 
-import type { StartValidator } from '../../node/launch/index.ts'
+import type { StartValidator } from '../../node/launch/request.ts'
 import type { GivenArgs, RepeatedOptions } from './advice.ts'
 import type { FullScreen } from './operating/screen.ts'
 import type { CommandOutput } from './output.ts'

@@ -1,10 +1,11 @@
 /** Reads a voter's private credential for the voters' commands. */
 
-import { parseLetterLink } from '../../client/index.ts'
-import { shell } from '../../core/base/index.ts'
-import type { ElectionDraft } from '../../core/ledger/index.ts'
-import { seriesIdIn } from '../../core/ledger/index.ts'
-import { localTime, OfficeError } from '../office/base/index.ts'
+import { parseLetterLink } from '../../client/voting/letter-link.ts'
+import { shell } from '../../core/base/shell.ts'
+import { seriesIdIn } from '../../core/ledger/record/series.ts'
+import type { ElectionDraft } from '../../core/ledger/types.ts'
+import { OfficeError } from '../office/base/error.ts'
+import { localTime } from '../office/base/format/local-time.ts'
 import type { CommandContext } from './context.ts'
 import { readSecret } from './passphrase.ts'
 

@@ -1,5 +1,5 @@
-import { type CommandFailure, describeFailure } from '../../node/system/index.ts'
-import { OfficeError } from '../office/base/index.ts'
+import { type CommandFailure, describeFailure } from '../../node/system/process/failure.ts'
+import { OfficeError } from '../office/base/error.ts'
 import { withRemedy } from './remedies.ts'
 
 /** Converts any error into a failure, with the remedy that a user of commands can take. */

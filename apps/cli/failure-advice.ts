@@ -1,8 +1,8 @@
 /** Tells a person at a terminal what to do about a failure whose message cannot know the command. */
 
 import type { Command } from 'commander'
-import { adviseStatus } from '../../node/home/index.ts'
-import type { CommandFailure } from '../../node/system/index.ts'
+import { adviseStatus } from '../../node/home/advice.ts'
+import type { CommandFailure } from '../../node/system/process/failure.ts'
 
 /** The file that a reader expects, by the code with which it refuses another. */
 const EXPECTED_FILES: Readonly<Record<string, string>> = {

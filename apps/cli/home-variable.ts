@@ -5,7 +5,7 @@
  */
 
 import type { Command, OptionValues } from 'commander'
-import { NEEDING_TYPED_HOME } from '../../node/home/index.ts'
+import { NEEDING_TYPED_HOME } from '../../node/home/advice.ts'
 import { fullName } from './command.ts'
 
 /** Says for some commands whether the user has named another subject than a home. */

@@ -4,12 +4,9 @@
  * loading any commands.
  */
 import { writeSync } from 'node:fs'
-import {
-  closeUnwantedDebugger,
-  enableCompileCache,
-  ignoreUserSignals,
-  loadVersion,
-} from '../../node/system/index.ts'
+import { enableCompileCache } from '../../node/system/process/compile-cache.ts'
+import { closeUnwantedDebugger, ignoreUserSignals } from '../../node/system/process/user-signals.ts'
+import { loadVersion } from '../../node/system/version.ts'
 
 const [first, ...others] = process.argv.slice(2)
 if ((first === '--version' || first === '-V') && others.length === 0) print(`${loadVersion()}\n`)

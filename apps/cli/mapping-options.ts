@@ -1,7 +1,7 @@
 /** Defines the options that state the mapping of a table (`apps/office/importing/tables/mapping.ts`). */
 
 import { type Command, InvalidArgumentError } from 'commander'
-import type { RowSelection } from '../office/importing/index.ts'
+import type { RowSelection } from '../office/importing/voters/mapping.ts'
 
 /** Maximum number of a row in a spreadsheet. */
 const ROW_MAX = 1 << 20

@@ -12,17 +12,12 @@
  * - Many short lines can push other text out of sight.
  */
 
-import { assert } from '../../core/base/index.ts'
-import { COLUMNS_USUAL, columnsOf, cutTo } from '../../node/system/index.ts'
-import {
-  FOR_PERSON,
-  FOR_SCRIPTS,
-  jsonEscape,
-  oneLine,
-  type Reporter,
-  toJson,
-  type Wording,
-} from '../office/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { COLUMNS_USUAL, columnsOf } from '../../node/system/terminal/text.ts'
+import { cutTo } from '../../node/system/terminal/wrap.ts'
+import type { Reporter } from '../office/base/diagnostics/reporter.ts'
+import { jsonEscape, oneLine, toJson } from '../office/base/format/text.ts'
+import { FOR_PERSON, FOR_SCRIPTS, type Wording } from '../office/base/format/wording.ts'
 import { layOut, type OutputPassage, type OutputSink, plainText, selectPassages } from './layout/layout.ts'
 import { withRemedy } from './remedies.ts'
 

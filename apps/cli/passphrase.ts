@@ -5,9 +5,18 @@
  */
 
 import { stat } from 'node:fs/promises'
-import { countWhere, ignoreError, present, shell, unicodeText } from '../../core/base/index.ts'
-import { findPassphraseError, type KeyProtection, normalisePassphrase } from '../../node/keys/index.ts'
-import { OfficeError, readAtMost, readInput, usageError } from '../office/base/index.ts'
+import { countWhere } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { shell } from '../../core/base/shell.ts'
+import { unicodeText } from '../../core/base/unicode.ts'
+import { ignoreError } from '../../core/base/unknown.ts'
+import {
+  findPassphraseError,
+  type KeyProtection,
+  normalisePassphrase,
+} from '../../node/keys/files/keystore.ts'
+import { OfficeError, usageError } from '../office/base/error.ts'
+import { readAtMost, readInput } from '../office/base/files/read-write.ts'
 import type { CommandContext } from './context.ts'
 import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'
 import { findCommandFile, loadCommand, runPassphraseCommand } from './passphrase-command.ts'

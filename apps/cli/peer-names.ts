@@ -1,6 +1,6 @@
 /** Names peers for people. The names come from the validators' certified addresses, never from a peer. */
-import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { isPeerOfValidator } from '../../node/index.ts'
+import type { GenesisValidator } from '../../core/ledger/types.ts'
+import { isPeerOfValidator } from '../../node/chain/validators/validator-peers.ts'
 
 /** Whether each of these peers is the node of a validator. */
 export function arePeersNamed(

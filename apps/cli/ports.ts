@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type Server } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import { OfficeError } from '../office/base/index.ts'
+import { OfficeError } from '../office/base/error.ts'
 import { FREE_PORTS, MAX_PORT_TRIES } from './limits.ts'
 
 /**

@@ -1,13 +1,8 @@
 /** Runs the command line with this process's arguments, streams and signals. */
 
 import { isatty } from 'node:tty'
-import {
-  allowsColours,
-  catchUncaught,
-  flushOutput,
-  listenForStop,
-  onHangUp,
-} from '../../node/system/index.ts'
+import { catchUncaught, flushOutput, listenForStop, onHangUp } from '../../node/system/process/own-process.ts'
+import { allowsColours } from '../../node/system/terminal/text.ts'
 import { createScreen } from './operating/screen.ts'
 import { runCommandLine } from './run.ts'
 import { createTerminal } from './terminal.ts'
@@ -35,7 +30,7 @@ export async function runProcess(version: string): Promise<void> {
     onHangUp,
     uncaught: catchUncaught(),
     startValidator: async ({ command, ...request }, signal) => {
-      const { launchValidator } = await import('../../node/launch/index.ts')
+      const { launchValidator } = await import('../../node/launch/launch.ts')
       return launchValidator(
         { ...request, command: { ...command, isDebug: args.includes('--debug') } },
         signal,

@@ -1,8 +1,8 @@
 /** The questions that a command can ask at the terminal. All questions for a yes or no take the same answers. */
 
-import type { PassphraseProvider } from '../../node/keys/index.ts'
-import type { Reporter } from '../office/base/index.ts'
-import { OfficeError } from '../office/base/index.ts'
+import type { PassphraseProvider } from '../../node/keys/files/key-files.ts'
+import type { Reporter } from '../office/base/diagnostics/reporter.ts'
+import { OfficeError } from '../office/base/error.ts'
 import { inPipe, type OutputPassage } from './layout/layout.ts'
 import type { CommandOutput } from './output.ts'
 

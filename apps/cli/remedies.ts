@@ -1,7 +1,10 @@
 /** Says how a user of commands takes each remedy of the office. */
 
-import { compact, lastArgument, optionArgs, shell, unique } from '../../core/base/index.ts'
-import type { OfficeError, Remedy, Spelling } from '../office/base/index.ts'
+import { compact, unique } from '../../core/base/lists.ts'
+import { lastArgument, optionArgs, shell } from '../../core/base/shell.ts'
+import type { Remedy } from '../office/base/diagnostics/remedy.ts'
+import type { OfficeError } from '../office/base/error.ts'
+import type { Spelling } from '../office/base/files/decode-text.ts'
 
 /** The values of the remedies. Each remedy has only those that its words name. */
 type Values = OfficeError['values'] &

@@ -4,9 +4,10 @@
  */
 
 import { CommanderError } from 'commander'
-import { namePresetHome } from '../../node/home/index.ts'
-import { COLUMNS_USUAL, columnsOf, describeCrash, type ExitCode } from '../../node/system/index.ts'
-import { OfficeError } from '../office/base/index.ts'
+import { namePresetHome } from '../../node/home/advice.ts'
+import { describeCrash, type ExitCode } from '../../node/system/process/failure.ts'
+import { COLUMNS_USUAL, columnsOf } from '../../node/system/terminal/text.ts'
+import { OfficeError } from '../office/base/error.ts'
 import { repeatOptions } from './advice.ts'
 import { type Command, fullName, type Invocation, withInner } from './command.ts'
 import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'

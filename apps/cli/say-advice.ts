@@ -1,7 +1,7 @@
 /** Fits advice to a person at a terminal. Pipes keep the released text. */
 
-import { omitHome } from '../../node/home/index.ts'
-import { FOR_PERSON } from '../office/base/index.ts'
+import { omitHome } from '../../node/home/advice.ts'
+import { FOR_PERSON } from '../office/base/format/wording.ts'
 import type { CommandContext } from './context.ts'
 import type { OutputPassage } from './layout/layout.ts'
 

@@ -1,6 +1,8 @@
 /** Fits commands to the service that runs a node: its user, its unit, and systemd's wait for the start. */
-import { adviseStopping, detectStartStopCommands, isSystemdUnitEnabled } from '../../node/home/index.ts'
-import { hasSystemd, runNotifying } from '../../node/system/index.ts'
+import { adviseStopping } from '../../node/home/advice.ts'
+import { detectStartStopCommands, isSystemdUnitEnabled } from '../../node/home/service.ts'
+import { runNotifying } from '../../node/system/process/systemd.ts'
+import { hasSystemd } from '../../node/system/time/machine-time.ts'
 import type { Invocation } from './command.ts'
 import type { CommandContext } from './context.ts'
 import { asHomeOwner, findOtherOwner } from './operating/owner.ts'

@@ -3,8 +3,8 @@
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
-import { COLUMNS_USUAL, columnsOf } from '../../node/system/index.ts'
-import { OfficeError } from '../office/base/index.ts'
+import { COLUMNS_USUAL, columnsOf } from '../../node/system/terminal/text.ts'
+import { OfficeError } from '../office/base/error.ts'
 import type { PromptTerminal } from './context.ts'
 import { layOut, plainText } from './layout/layout.ts'
 

@@ -9,8 +9,8 @@
  * - A copy of a virtual machine may include its virtual TPM.
  */
 import { spawnSync } from 'node:child_process'
-import { accessNamedPath } from '../../node/home/index.ts'
-import { OfficeError } from '../office/base/index.ts'
+import { accessNamedPath } from '../../node/home/owner.ts'
+import { OfficeError } from '../office/base/error.ts'
 import { TPM_WAIT_MS } from './limits.ts'
 
 /** Ends the name of the encrypted file, after that of the plain one. */

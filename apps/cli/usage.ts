@@ -1,6 +1,6 @@
 /** Finds the command that a user means, and describes mistakes in a command line. */
 import type { CommanderError } from 'commander'
-import { usageError } from '../office/base/index.ts'
+import { usageError } from '../office/base/error.ts'
 import { type Command, fullName, withInner } from './command.ts'
 
 /** What to do instead of the commands that people know from other programs. */

@@ -1,56 +1,47 @@
 /** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
-import { present, type Result } from '../../core/base/index.ts'
-import { choicesIn, type PaperSeries } from '../../core/election/rules/index.ts'
-import { keepHeapSmall } from '../../node/system/index.ts'
+import { present } from '../../core/base/present.ts'
+import type { Result } from '../../core/base/result.ts'
+import { choicesIn } from '../../core/election/rules/choice.ts'
+import type { PaperSeries } from '../../core/election/rules/provisions.ts'
+import { keepHeapSmall } from '../../node/system/process/garbage-collection.ts'
+import { textOf, warn } from '../office/base/diagnostics/message.ts'
+import { Refusal } from '../office/base/diagnostics/refusal.ts'
+import { ofFile } from '../office/base/error.ts'
+import { offerEncoding } from '../office/base/files/decode-text.ts'
+import { readInput } from '../office/base/files/read-write.ts'
+import { count, indent, oneLine, table } from '../office/base/format/text.ts'
+import { VOTERS_BYTES_MAX } from '../office/base/limits.ts'
+import { saveMapping } from '../office/importing/tables/mapping-file.ts'
+import type { VoterListLayout } from '../office/importing/voters/layout.ts'
+import { describeLayout, listSummary } from '../office/importing/voters/list-summary.ts'
+import type { MappingOptions } from '../office/importing/voters/mapping.ts'
+import { openColumns, openColumnWarning } from '../office/importing/voters/open-columns.ts'
+import type { MappingWarning } from '../office/importing/voters/proposal/mapping-warning.ts'
+import { rescaleList } from '../office/importing/voters/scale.ts'
 import {
-  count,
-  indent,
-  ofFile,
-  offerEncoding,
-  oneLine,
-  Refusal,
-  readInput,
-  table,
-  textOf,
-  VOTERS_BYTES_MAX,
-  warn,
-} from '../office/base/index.ts'
-import {
-  cellWarnings,
-  checkPostalAddresses,
-  describeLayout,
-  listSummary,
-  listWarnings,
-  loadVoterOptions,
-  type MappingOptions,
-  type MappingWarning,
   mapVoters,
-  openColumns,
-  openColumnWarning,
-  rescaleList,
-  saveMapping,
-  type VoterFileOptions,
   type VoterList,
-  type VoterListLayout,
   type VoterListRejection,
   type VoterOptions,
+} from '../office/importing/voters/voter-list.ts'
+import {
+  loadVoterOptions,
+  type VoterFileOptions,
   type VotersFile,
-} from '../office/importing/index.ts'
+} from '../office/importing/voters/voters-file.ts'
+import { cellWarnings, checkPostalAddresses, listWarnings } from '../office/importing/voters/warnings.ts'
+import { type CredentialsOptions, tableOf, type VoterTable } from '../office/register/codes/credentials.ts'
 import {
   allot,
   audienceColumns,
   audienceOf,
   audienceText,
-  type CredentialsOptions,
-  readForRegisters,
   requireAllotment,
-  tableOf,
-  type VoterTable,
-} from '../office/register/index.ts'
+} from '../office/register/rolls/series/allot.ts'
+import { readForRegisters } from '../office/register/turnout/registered-list.ts'
 import type { CommandContext } from './context.ts'
-import type { Prompter } from './prompter.ts'
-import { requireYes } from './prompter.ts'
+import { type Prompter, requireYes } from './prompter.ts'
 import { withRemedy } from './remedies.ts'
 
 /** The options of a command that can take a list of voters. */

@@ -1,6 +1,6 @@
 /** Draws whole HTML documents, without the desk's navigation and assets. */
 import type { Texts } from '../locales/compiled/desk.ts'
-import { type Html, html } from '../office/base/index.ts'
+import { type Html, html } from '../office/base/format/html.ts'
 import { languageOf } from './languages.ts'
 
 export const HTML_TYPE = 'text/html; charset=utf-8'

@@ -4,8 +4,8 @@
  */
 
 import { loadTexts, type Texts } from '../locales/compiled/desk.ts'
-import { bestLanguage, isDeskLanguage, LANGUAGES, type Language } from '../locales/index.ts'
-import { type Html, html } from '../office/base/index.ts'
+import { bestLanguage, isDeskLanguage, LANGUAGES, type Language } from '../locales/languages.ts'
+import { type Html, html } from '../office/base/format/html.ts'
 import type { LocalTexts } from './pages/frame/format.ts'
 import type { DeskPageRequest } from './pages/page.ts'
 import type { LetterSettings } from './store/election.ts'

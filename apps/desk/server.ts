@@ -9,17 +9,16 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
-import { ignoreError, toHex } from '../../core/base/index.ts'
-import { systemRandom } from '../../node/system/index.ts'
-import { limitHttpSocketsAndRequests, ServerCloser } from '../../node/web/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { ignoreError } from '../../core/base/unknown.ts'
+import { limitHttpSocketsAndRequests } from '../../network/http/server-limits.ts'
+import { ServerCloser } from '../../node/system/http/server-closer.ts'
+import { systemRandom } from '../../node/system/random.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
-import {
-  encryptBelow,
-  HANDOVER_BYTES_MAX,
-  html,
-  OfficeError,
-  VOTERS_BYTES_MAX,
-} from '../office/base/index.ts'
+import { OfficeError } from '../office/base/error.ts'
+import { encryptBelow } from '../office/base/files/encryption.ts'
+import { html } from '../office/base/format/html.ts'
+import { HANDOVER_BYTES_MAX, VOTERS_BYTES_MAX } from '../office/base/limits.ts'
 import { FormAnswers } from './answers.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { drawBarePage, drawForwarding, HTML_TYPE } from './bare-page.ts'

@@ -13,8 +13,9 @@
  */
 import { timingSafeEqual } from 'node:crypto'
 import type { IncomingHttpHeaders } from 'node:http'
-import { utf8 } from '../../core/base/index.ts'
-import { type Random, sha256 } from '../../core/crypto/index.ts'
+import { utf8 } from '../../core/base/bytes.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import type { Random } from '../../core/crypto/random.ts'
 
 const COOKIE = 'psephos-desk'
 

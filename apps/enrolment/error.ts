@@ -1,7 +1,7 @@
 /** Why an enrolment server refuses an entry or a log-in. */
 
-import type { DeskRefusal, DeskRefusalCode } from '../../client/index.ts'
-import type { CodedError } from '../../core/base/index.ts'
+import type { DeskRefusal, DeskRefusalCode } from '../../client/api/enrolment-messages.ts'
+import type { CodedError } from '../../core/base/result.ts'
 
 export class RejectedEntryError extends Error {
   override readonly name: string = 'RejectedEntryError'

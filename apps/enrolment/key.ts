@@ -5,20 +5,28 @@
  */
 
 import * as z from 'zod'
-import { isSigned, serverKeyBytes } from '../../client/index.ts'
-import { fromHex, fromJson, hasErrorCode, toHex } from '../../core/base/index.ts'
+import { isSigned, serverKeyBytes } from '../../client/enrolment/receipts.ts'
+import { fromHex, fromJson, toHex } from '../../core/base/bytes.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
 import {
   PRIVATE_KEY_BYTES,
   PUBLIC_KEY_BYTES,
   publicKeyOf,
   SIGNATURE_BYTES,
   sign,
-} from '../../core/crypto/index.ts'
-import { companionOf, firstUuidOf, provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
-import { readKeyFile } from '../../node/keys/index.ts'
-import { hexSchema, systemRandom } from '../../node/system/index.ts'
-import { OfficeError, say, textOf, usageError, writeNewFile } from '../office/base/index.ts'
-import { nameOf, type SigningSession } from '../office/network/index.ts'
+} from '../../core/crypto/signatures.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../core/ledger/record/course.ts'
+import { registrarSeatOf } from '../../core/ledger/record/registrars.ts'
+import { firstUuidOf } from '../../core/ledger/record/series.ts'
+import { readKeyFile } from '../../node/keys/private-file.ts'
+import { hexSchema } from '../../node/system/files/json-files.ts'
+import { systemRandom } from '../../node/system/random.ts'
+import { say, textOf } from '../office/base/diagnostics/message.ts'
+import { OfficeError, usageError } from '../office/base/error.ts'
+import { writeNewFile } from '../office/base/files/read-write.ts'
+import { nameOf } from '../office/network/party-names.ts'
+import type { SigningSession } from '../office/network/session.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
 const FILE = z.object({

@@ -8,19 +8,16 @@ import { createServer, type RequestListener, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net'
 import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
-import { decodeForm, isFormType, maxFormBytes } from '../../network/index.ts'
-import type { Logger } from '../../node/system/index.ts'
-import {
-  createTlsServer,
-  type HttpAddress,
-  hostOfIp,
-  limitHttpSocketsAndRequests,
-  MemoryQuota,
-  ServerCloser,
-  type WatchedCertificate,
-  watchTlsCertificateFiles,
-} from '../../node/web/index.ts'
-import { OfficeError } from '../office/base/index.ts'
+import { decodeForm, isFormType, maxFormBytes } from '../../network/http/form.ts'
+import { limitHttpSocketsAndRequests } from '../../network/http/server-limits.ts'
+import { hostOfIp } from '../../network/sockets/connection-pruning.ts'
+import { ServerCloser } from '../../node/system/http/server-closer.ts'
+import type { HttpAddress } from '../../node/system/listen-address.ts'
+import type { Logger } from '../../node/system/log/logger.ts'
+import { MemoryQuota } from '../../node/system/memory-quota.ts'
+import { createTlsServer } from '../../node/web/tls-server.ts'
+import { type WatchedCertificate, watchTlsCertificateFiles } from '../../node/web-host/certificate-watch.ts'
+import { OfficeError } from '../office/base/error.ts'
 import { RejectedEntryError, STATUS } from './error.ts'
 import {
   CONNECTIONS_MAX,

@@ -4,8 +4,9 @@
  * and no browser on this machine. Its nonce is random and fits no ticket, so its token cannot enrol anybody.
  */
 import { randomBytes } from 'node:crypto'
-import { type CodedError, listText, type Result, refuse } from '../../core/base/index.ts'
-import { ownVotes } from '../office/importing/index.ts'
+import { type CodedError, type Result, refuse } from '../../core/base/result.ts'
+import { listText } from '../../core/base/text.ts'
+import { ownVotes } from '../office/importing/voters/scale.ts'
 import { findPerson } from './entries/entry.ts'
 import { type IdentityClaims, type IndexedVoter, VoterIndex } from './entries/people.ts'
 import { buildTerms } from './entries/terms.ts'

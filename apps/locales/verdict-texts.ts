@@ -2,7 +2,7 @@
 import { type Texts as CountTexts, loadTexts as loadCounting } from './compiled/counting.ts'
 import { loadTexts as loadRules, type Texts as RuleTexts } from './compiled/rules.ts'
 import { loadTexts as loadVerdict, type Texts as VerdictTexts } from './compiled/verdict.ts'
-import type { Language } from './index.ts'
+import type { Language } from './languages.ts'
 
 interface Parts {
   readonly counting: CountTexts

@@ -1,6 +1,7 @@
 /** The types of `psephos/client` for elections, polls and their results. */
-import type { Companion } from '../../core/election/rules/index.ts'
-import type { CountAwaits, ElectionStatus, Lot } from '../../core/ledger/index.ts'
+import type { Companion } from '../../core/election/rules/companion.ts'
+import type { ElectionStatus } from '../../core/ledger/record/status.ts'
+import type { CountAwaits, Lot } from '../../core/ledger/types.ts'
 import type { ElectionDecision } from './decision.ts'
 import type { ElectionDisposal } from './disposal.ts'
 import type { ReadAt } from './light-client.ts'

@@ -1,5 +1,5 @@
 /** The types of `psephos/client` for the client that voters use. */
-import type { Booklet, Picture } from '../../core/election/files/index.ts'
+import type { Booklet, Picture } from '../../core/election/files/types.ts'
 import type {
   CastBallot,
   CastOptions,

@@ -2,15 +2,17 @@
  * Makes an archive's figures, with all that they may lack. An archive has only the electronic ballots of one
  * electorate, and the roll as it was signed. The companion says what else the draft allows.
  */
-import { present } from '../../core/base/index.ts'
-import type { AuditReport } from '../../core/election/audit/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
-import { type Companion, MAX_SPARES } from '../../core/election/rules/index.ts'
+import { present } from '../../core/base/present.ts'
+import type { AuditReport } from '../../core/election/audit/report.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import type { Companion } from '../../core/election/rules/companion.ts'
+import { MAX_SPARES } from '../../core/election/rules/limits.ts'
 import { hasElectorateIdentity } from '../../core/ledger/record/electorate.ts'
 import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
 import { readDescription } from '../queries/translations.ts'
 import { claimedResult, splitVotes, statedRules } from '../result/archive-figures.ts'
-import { type ElectionFigures, voteRows } from '../result/index.ts'
+import type { ElectionFigures } from '../result/figures.ts'
+import { voteRows } from '../result/rows.ts'
 import { type LoweredHurdle, lowerHurdles } from '../verdict/eligible.ts'
 
 /** The votes that an archive can be known to lack: those of other electorates, and those on paper. */

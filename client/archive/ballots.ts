@@ -1,13 +1,12 @@
 /** Reads the id and the public credential of each ballot, and the roll, in a verified archive. */
-import { type CodedError, fromUtf8, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
-import {
-  archiveParts,
-  type ByteSource,
-  parseEvent,
-  parsePublicCredentials,
-  parseSetup,
-  type RollEntry,
-} from '../../core/election/index.ts'
+
+import { fromUtf8, toHex } from '../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { archiveParts } from '../../core/election/archive/read-archive.ts'
+import { parseEvent, parseSetup } from '../../core/election/archive/read-events.ts'
+import type { ByteSource } from '../../core/election/archive/read-tar.ts'
+import type { RollEntry } from '../../core/election/types.ts'
+import { parsePublicCredentials } from '../../core/election/voters/roll.ts'
 
 /** A ballot on the board. */
 export interface ArchivedBallot {

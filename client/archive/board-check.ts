@@ -5,24 +5,12 @@
  * must be exactly the data files that the later event refers to. The check therefore only has to remember the
  * files since the most recent event.
  */
-import {
-  type CodedError,
-  equalBytes,
-  fromHex,
-  fromUtf8,
-  jsonOf,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-} from '../../core/base/index.ts'
-import {
-  type ArchivePart,
-  type BoardHead,
-  type EventType,
-  followingEvent,
-  isNamedByHash,
-} from '../../core/election/index.ts'
+
+import { equalBytes, fromHex, fromUtf8, jsonOf, toHex } from '../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { type ArchivePart, isNamedByHash } from '../../core/election/archive/read-archive.ts'
+import { followingEvent } from '../../core/election/archive/read-events.ts'
+import type { BoardHead, EventType } from '../../core/election/types.ts'
 import { EVENT_DATA_BYTES_MAX, EVENT_DATA_MAX } from '../limits.ts'
 
 type BoardError = CodedError<'archive-malformed' | 'other-board'>

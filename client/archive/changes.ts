@@ -5,30 +5,24 @@
  * the order of ballots and changes, and the holders of offices rest on the validators' word.
  */
 
-import { fromHex, indexesWhere, itemsAt, sumBigInts, toHex, without } from '../../core/base/index.ts'
-import type { RollEntry } from '../../core/election/index.ts'
-import {
-  agreedTotals,
-  applies,
-  areSameTotals,
-  CLOSING_NOTICE_MS,
-  closingOf,
-  countMissingSignatures,
-  type ElectionRecord,
-  eligibleOf,
-  findBallotShortage,
-  isAgreedAsWhole,
-  isSameRegistrarAct,
-  isVoterChange,
-  listVacantSeatsAt,
-  MAKER_SEAT,
-  type MadeChange,
-  madeChanges,
-  provisionsOf,
-  standsInForRegistrars,
-  type Transaction,
-  verifyAuthor,
-} from '../../core/ledger/index.ts'
+import { fromHex, toHex } from '../../core/base/bytes.ts'
+import { sumBigInts } from '../../core/base/collections.ts'
+import { indexesWhere, itemsAt, without } from '../../core/base/lists.ts'
+import type { RollEntry } from '../../core/election/types.ts'
+import { isVoterChange } from '../../core/ledger/changes/allowed.ts'
+import { CLOSING_NOTICE_MS } from '../../core/ledger/limits.ts'
+import { agreedTotals, areSameTotals } from '../../core/ledger/paper/paper-totals.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { closingOf, eligibleOf, madeChanges, provisionsOf } from '../../core/ledger/record/course.ts'
+import { MAKER_SEAT } from '../../core/ledger/record/maker.ts'
+import { findBallotShortage } from '../../core/ledger/record/preconditions.ts'
+import { isAgreedAsWhole, isSameRegistrarAct } from '../../core/ledger/record/requests-ssz.ts'
+import { standsInForRegistrars } from '../../core/ledger/requests/succession.ts'
+import { countMissingSignatures } from '../../core/ledger/requests/waiting.ts'
+import { listVacantSeatsAt } from '../../core/ledger/state/offices.ts'
+import { verifyAuthor } from '../../core/ledger/transactions/sign.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord, MadeChange } from '../../core/ledger/types.ts'
 import { PsephosError } from '../error.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { readGovernance } from '../queries/offices.ts'

@@ -2,9 +2,9 @@
  * Writes and checks the file that carries an election's companion beside its archive. The archive's
  * description names the file's hash, so the file needs no signature and may come from anyone.
  */
-import { fromUtf8, utf8 } from '../../core/base/index.ts'
-import { type Companion, decodeCompanion, splitDescription } from '../../core/election/rules/index.ts'
-import type { ElectionDraft, ElectionRecord } from '../../core/ledger/index.ts'
+import { fromUtf8, utf8 } from '../../core/base/bytes.ts'
+import { type Companion, decodeCompanion, splitDescription } from '../../core/election/rules/companion.ts'
+import type { ElectionDraft, ElectionRecord } from '../../core/ledger/types.ts'
 
 export interface CheckedCompanion {
   /** `none` if the election names no companion. A file is ignored then. */

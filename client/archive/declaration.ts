@@ -6,25 +6,31 @@
  * The maker of a proof chooses its blocks. So a verifier demands that none is older than a declaration in it:
  * an older block could lack the copy of an electorate, or the name of a successor.
  */
-import { collect, equalBytes, maxOf, ok, type Result, refuse, refusePart } from '../../core/base/index.ts'
-import { arrayShape, base64Shape, objectShape, type Shape } from '../../core/election/index.ts'
+
+import { equalBytes } from '../../core/base/bytes.ts'
+import { maxOf } from '../../core/base/collections.ts'
+import { collect } from '../../core/base/lists.ts'
+import { ok, type Result, refuse, refusePart } from '../../core/base/result.ts'
+import { arrayShape, objectShape, type Shape } from '../../core/election/formats/json.ts'
+import { base64Shape } from '../../core/election/formats/json-values.ts'
+import { MAX_TRANSACTION_BYTES } from '../../core/ledger/limits.ts'
+import type { GovernanceProof } from '../../core/ledger/proofs/proofs.ts'
 import {
-  type Ceremony,
   decodeElectionProof,
   decodeGovernanceProof,
-  decodeTransaction,
-  type ElectionRecord,
   encodeElectionProof,
   encodeGovernanceProof,
+} from '../../core/ledger/proofs/queries-ssz.ts'
+import { verifyGovernance, verifyRecord } from '../../core/ledger/proofs/verify-proofs.ts'
+import { verifyElection } from '../../core/ledger/proofs/verify-queries.ts'
+import {
+  decodeTransaction,
   encodeTransaction,
-  type GovernanceProof,
-  MAX_TRANSACTION_BYTES,
   transactionId,
-  verifyElection,
-  verifyGovernance,
-  verifyRecord,
-} from '../../core/ledger/index.ts'
-import { encodeUuid, MAX_PROOF_BYTES } from '../../network/index.ts'
+} from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { Ceremony, ElectionRecord } from '../../core/ledger/types.ts'
+import { MAX_PROOF_BYTES } from '../../network/limits.ts'
+import { encodeUuid } from '../../network/messages/queries.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import { DECLARATION_PARTS_MAX } from '../limits.ts'
 import {

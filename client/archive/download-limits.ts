@@ -2,9 +2,11 @@
  * Limits the size of the archive that one peer may send, and sets a minimum speed. The size limits come from
  * the certified election record, because the archive itself cannot be trusted until all of it has arrived.
  */
-import { sumOf } from '../../core/base/index.ts'
-import { arrivingParts, choiceCount } from '../../core/election/index.ts'
-import { countLeftOutBallots, type ElectionRecord } from '../../core/ledger/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { arrivingParts } from '../../core/election/archive/read-archive.ts'
+import { choiceCount } from '../../core/election/setup/questions.ts'
+import { countLeftOutBallots } from '../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import { ARCHIVE_PART_BYTES, RECOUNT_TIMEOUT_MS } from '../limits.ts'
 
 interface Pace {

@@ -8,17 +8,17 @@
  * The archive is checked and written to a sink as it arrives, so the client never holds all of it in memory.
  */
 
-import { concatAll, equalBytes, isoTime, ok, present } from '../../core/base/index.ts'
-import type { BoardHead } from '../../core/election/index.ts'
-import {
-  archiveTimestamp,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isRoster,
-  provedLimitsOf,
-  statusOf,
-} from '../../core/ledger/index.ts'
-import { encodeArchiveRequest } from '../../network/index.ts'
+import { concatAll, equalBytes } from '../../core/base/bytes.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { present } from '../../core/base/present.ts'
+import { ok } from '../../core/base/result.ts'
+import type { BoardHead } from '../../core/election/types.ts'
+import { archiveTimestamp } from '../../core/ledger/count/board.ts'
+import { provedLimitsOf } from '../../core/ledger/record/ballot-limits.ts'
+import { isRoster } from '../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, statusOf } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { encodeArchiveRequest } from '../../network/messages/queries.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import {

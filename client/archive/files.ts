@@ -1,14 +1,9 @@
 /** Tells the kinds of files that the end of a vote leaves, and reads the desk's dossier. All input is hostile. */
-import {
-  type CodedError,
-  mapAsync,
-  ok,
-  type Result,
-  reasonOf,
-  refuse,
-  sortBy,
-} from '../../core/base/index.ts'
-import type { ByteSource } from '../../core/election/index.ts'
+
+import { mapAsync, sortBy } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import type { ByteSource } from '../../core/election/archive/read-tar.ts'
 import { listZip, type ZipEntry } from './zip.ts'
 
 /** `archive` also stands for any unknown file, because only an audit tells it from a damaged archive. */

@@ -2,17 +2,20 @@
  * Takes the limit proofs out of an archive's download, and verifies them. No certified hash covers these proofs, so
  * without this check one peer could make an audit blame the validators.
  */
-import { concatAll } from '../../core/base/index.ts'
-import { loadArithmetic } from '../../core/crypto/index.ts'
+import { concatAll } from '../../core/base/bytes.ts'
+import { loadArithmetic } from '../../core/crypto/points.ts'
+import type { ArchivePart } from '../../core/election/archive/read-archive.ts'
+import { encodeLimitLine } from '../../core/election/audit/proofs-file.ts'
+import { MAX_LIMIT_PROOF_BYTES } from '../../core/election/budgets/limit-statement.ts'
 import {
   type LimitClaim,
-  MAX_LIMIT_PROOF_BYTES,
   toArchivedClaim,
   verifyLimitProofs,
-} from '../../core/election/budgets/index.ts'
-import { type ArchivePart, encodeLimitLine } from '../../core/election/index.ts'
-import { type ElectionRecord, electionOf, provedLimitsOf } from '../../core/ledger/index.ts'
-import { ARCHIVE_TAGS } from '../../network/index.ts'
+} from '../../core/election/budgets/verify-limits.ts'
+import { provedLimitsOf } from '../../core/ledger/record/ballot-limits.ts'
+import { electionOf } from '../../core/ledger/record/belenios-election.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { ARCHIVE_TAGS } from '../../network/messages/queries.ts'
 import { LIMIT_PROOFS_AT_ONCE, WAITING_LIMIT_PROOFS_MAX } from '../limits.ts'
 
 /** The peer is not banned for this, because the validators may have accepted the false proof. */

@@ -2,9 +2,9 @@
  * Extracts the factor proofs from a certified record, so that they can be saved beside the archive. Factor
  * proofs are additional proofs that trustees give for their partial decryptions.
  */
-import { concat } from '../../core/base/index.ts'
-import { encodeProofsFile, type FactorProofs } from '../../core/election/index.ts'
-import type { ElectionRecord } from '../../core/ledger/index.ts'
+import { concat } from '../../core/base/bytes.ts'
+import { encodeProofsFile, type FactorProofs } from '../../core/election/audit/proofs-file.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 
 /**
  * Returns the factor proofs of an election's decryptions, or undefined if there are none. Elections before

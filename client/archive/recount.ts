@@ -9,24 +9,28 @@
  * peer forged the archive or a quorum certified it.
  */
 
-import { batchesOf, ok, reasonOf, refuse, toHex, unique } from '../../core/base/index.ts'
-import type { AnyBallot } from '../../core/election/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { batchesOf } from '../../core/base/collections.ts'
+import { unique } from '../../core/base/lists.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import { MAX_TRANSACTION_BYTES } from '../../core/ledger/limits.ts'
+import type { Transaction, TransactionOf } from '../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, transactionId } from '../../core/ledger/transactions/transaction-ssz.ts'
 import {
   BoardCounter,
   type CountVerifier,
-  decodeTransaction,
-  type ElectionWithCeremony,
-  MAX_TRANSACTION_BYTES,
   RECOUNT_BATCH,
-  ReviewedShuffles,
   type ShuffleVerifier,
   type TallyCheck,
   type TallyCheckOptions,
-  type Transaction,
-  type TransactionOf,
-  transactionId,
-} from '../../core/ledger/index.ts'
-import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
+} from '../../core/ledger/trustee/board-counter.ts'
+import { ReviewedShuffles } from '../../core/ledger/trustee/reviewed-shuffles.ts'
+import type { ElectionWithCeremony } from '../../core/ledger/types.ts'
+import { encodeUuid } from '../../network/messages/queries.ts'
+import { encodeIds } from '../../network/messages/transactions.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
 import { asResult } from '../error.ts'
 import { RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
 import { fetchResponseChunks } from '../rpc/query.ts'

@@ -10,41 +10,31 @@
  * - The tickets that trustees have opened. These are verified in `records/opened-tickets.ts`.
  */
 
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { setOf, sumBigInts } from '../../core/base/collections.ts'
+import { countWhere } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { type ByteSource, sourceOf } from '../../core/election/archive/read-tar.ts'
+import { ballotId, tracker } from '../../core/election/ballots/tracker.ts'
+import type { RollEntry } from '../../core/election/types.ts'
 import {
-  type CodedError,
-  countWhere,
-  equalBytes,
-  ok,
-  type Result,
-  refuse,
-  setOf,
-  sumBigInts,
-  toHex,
-} from '../../core/base/index.ts'
-import {
-  type ByteSource,
-  ballotId,
   equalVoters,
   isDisclosure,
-  type RollEntry,
-  sourceOf,
-  tracker,
   type WeightGroup,
   weightGroups,
-} from '../../core/election/index.ts'
+} from '../../core/election/voters/secrecy.ts'
+import { ballotsRootOf } from '../../core/ledger/count/board.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
 import {
-  applies,
-  ballotsRootOf,
   countLeftOutBallots,
-  countsEveryBallot,
-  decodeTransaction,
-  type ElectionRecord,
   hasFinalTally,
-  leastToDecrypt,
   madeChanges,
   provisionsOf,
-} from '../../core/ledger/index.ts'
-import { decodeIndexedBallot, encodeLeftOutRequest } from '../../network/index.ts'
+} from '../../core/ledger/record/course.ts'
+import { countsEveryBallot, leastToDecrypt } from '../../core/ledger/record/secrecy.ts'
+import { decodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { decodeIndexedBallot, encodeLeftOutRequest } from '../../network/messages/queries.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
 import {

@@ -3,8 +3,8 @@
  * twice, and can hold bytes that neither list shows. Libraries accept that, so `unzip` could show a file that was never
  * checked. Here each byte must belong to a listed file, and both lists must agree.
  */
-import { concatAll, equalBytes } from '../../core/base/index.ts'
-import type { ByteSource } from '../../core/election/index.ts'
+import { concatAll, equalBytes } from '../../core/base/bytes.ts'
+import type { ByteSource } from '../../core/election/archive/read-tar.ts'
 
 export interface ZipEntry {
   /** The path, with slashes. */

@@ -4,14 +4,11 @@
  * name can contain the words and separators of a sentence.
  */
 
-import { setOf, sortBy } from '../../core/base/index.ts'
-import {
-  allTrustees,
-  type Cause,
-  type ElectionRecord,
-  listCausePlaceholders,
-  SENTENCES,
-} from '../../core/ledger/index.ts'
+import { setOf } from '../../core/base/collections.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { type Cause, listCausePlaceholders, SENTENCES } from '../../core/ledger/reasons.ts'
+import { allTrustees } from '../../core/ledger/record/trustees.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 
 export interface StoredCause {
   /** The record's English sentence; undefined if the election has not ended without a result. */

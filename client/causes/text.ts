@@ -1,7 +1,7 @@
 /** Words the ledger's causes. The build compiles the English texts from `apps/locales/en/causes.json`. */
 
-import { objectFrom } from '../../core/base/index.ts'
-import { type Cause, formatCauseInEnglish, listCausePlaceholders } from '../../core/ledger/index.ts'
+import { objectFrom } from '../../core/base/collections.ts'
+import { type Cause, formatCauseInEnglish, listCausePlaceholders } from '../../core/ledger/reasons.ts'
 import type { Texts } from '../compiled/causes.ts'
 import type { StoredCause } from './stored-cause.ts'
 

@@ -1,14 +1,9 @@
 /** Lists the acts that an election's registrars have made, each with its sentence and its signers. */
 
-import { compact, itemsAt, sortBy } from '../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  type MadeAct,
-  madeChanges,
-  registrarsOf,
-  type Succession,
-  successionsOf,
-} from '../../core/ledger/index.ts'
+import { compact, itemsAt, sortBy } from '../../core/base/lists.ts'
+import { madeChanges } from '../../core/ledger/record/course.ts'
+import { registrarsOf, successionsOf } from '../../core/ledger/record/registrars.ts'
+import type { ElectionRecord, MadeAct, Succession } from '../../core/ledger/types.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { madeText } from './lines.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'

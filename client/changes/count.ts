@@ -1,8 +1,10 @@
 /**
  * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
  */
-import { compact, present } from '../../core/base/index.ts'
-import { awaitsCount, type ElectionRecord } from '../../core/ledger/index.ts'
+import { compact } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { awaitsCount } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { BallotShortage } from '../queries/short-members.ts'
 import { type ReconciliationFigures, reconciliationOf } from '../result/reconciliation.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'

@@ -3,20 +3,11 @@
  * comes last in its line.
  */
 
-import { compact } from '../../core/base/index.ts'
-import {
-  type Act,
-  cancellationOf,
-  closingOf,
-  type ElectionDraft,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isCancelledAfterCount,
-  type MadeChange,
-  madeChanges,
-  shownDraft,
-  type Withdrawal,
-} from '../../core/ledger/index.ts'
+import { compact } from '../../core/base/lists.ts'
+import { shownDraft } from '../../core/ledger/record/companion.ts'
+import { cancellationOf, closingOf, madeChanges } from '../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult, isCancelledAfterCount } from '../../core/ledger/record/status.ts'
+import type { Act, ElectionDraft, ElectionRecord, MadeChange, Withdrawal } from '../../core/ledger/types.ts'
 import { waitLines } from './count.ts'
 import { isMeetingRoll } from './status.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'

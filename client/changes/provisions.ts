@@ -1,19 +1,13 @@
 /** Writes what a draft says about changes of plans, and about the elections to which it is linked. */
 
-import { compact } from '../../core/base/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
-import { MAX_SPARES } from '../../core/election/rules/index.ts'
-import {
-  companionOf,
-  countsEveryBallot,
-  type ElectionRecord,
-  isDistrict,
-  type Membership,
-  maxCountWaitMs,
-  membershipOf,
-  provisionsOf,
-  type WithCompanion,
-} from '../../core/ledger/index.ts'
+import { compact } from '../../core/base/lists.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { MAX_SPARES } from '../../core/election/rules/limits.ts'
+import { companionOf, type WithCompanion } from '../../core/ledger/record/companion.ts'
+import { maxCountWaitMs, provisionsOf } from '../../core/ledger/record/course.ts'
+import { countsEveryBallot, isDistrict } from '../../core/ledger/record/secrecy.ts'
+import { type Membership, membershipOf } from '../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
 
 type Drafted = WithCompanion & Pick<ElectionRecord, 'reconciliation'>

@@ -1,12 +1,8 @@
 /** Names an election's status for the table of a vote. */
-import { exchangeIn } from '../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isRoster,
-  isUpcoming,
-  statusOf,
-} from '../../core/ledger/index.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { isRoster } from '../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, isUpcoming, statusOf } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { ChangeLocale } from './texts.ts'
 
 /** Whether a record is a meeting's roster with its roll. To cancel it ends the meeting, and counted motions stand. */

@@ -1,6 +1,6 @@
 /** The texts of changes. The build compiles the English ones from `apps/locales/en/changes.json`. */
 import { TEXTS, type Texts } from '../compiled/changes.ts'
-import { createFormat, type LocaleFormat } from '../format/index.ts'
+import { createFormat, type LocaleFormat } from '../format/format.ts'
 
 export type ChangeTexts = Texts
 

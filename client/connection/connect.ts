@@ -1,16 +1,13 @@
 /** Sets up a client. Commands, trustees, other programs and web pages all use {@link connect} for this. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { ignoreError } from '../../core/base/index.ts'
-import {
-  createDiallingTransport,
-  createHttpAndLibp2pTransport,
-  type Fetch,
-  fetchLoopbackDirectly,
-  loadFailureExplainer,
-  type Transport,
-} from '../../network/index.ts'
-import type { Database } from '../../storage/index.ts'
+import { ignoreError } from '../../core/base/unknown.ts'
+import { createDiallingTransport, loadFailureExplainer } from '../../network/hosts/libp2p-transport.ts'
+import { fetchLoopbackDirectly } from '../../network/http/direct-fetch.ts'
+import { createHttpAndLibp2pTransport } from '../../network/http/hybrid-transport.ts'
+import type { Fetch } from '../../network/http/requests.ts'
+import type { Transport } from '../../network/types.ts'
+import type { Database } from '../../storage/types.ts'
 import { orThrow } from '../error.ts'
 import { HeaderClient } from '../light/light-client.ts'
 import type { ClientOptions } from '../light/options.ts'

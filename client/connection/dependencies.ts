@@ -1,5 +1,5 @@
 /** Defines the dependencies that a client's caller provides. */
-import type { GenesisValidator } from '../../core/ledger/index.ts'
+import type { GenesisValidator } from '../../core/ledger/types.ts'
 import type { LightDependencies } from '../light/options.ts'
 import type { BallotStore } from '../voting/ballot-store.ts'
 

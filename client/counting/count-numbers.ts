@@ -1,15 +1,16 @@
 /** Counts the rankings or grades for a question, using the counting method that the question specifies. */
 
-import { countWhere, intersect } from '../../core/base/index.ts'
+import { countWhere, intersect } from '../../core/base/lists.ts'
 import {
-  type BrokenTie,
   type CountingMethod,
   type CountSettings,
   countBallots,
-  type DecisiveTie,
   type MethodOutcome,
-} from '../../core/election/counting/index.ts'
-import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
+} from '../../core/election/counting/count.ts'
+import type { DecisiveTie } from '../../core/election/counting/decisive-tie.ts'
+import type { BrokenTie } from '../../core/election/counting/types.ts'
+import { statedMethod } from '../../core/election/numbers/stated-method.ts'
+import type { NumbersQuestion } from '../../core/election/question-types.ts'
 
 /**
  * The decrypted ballots of one question. Each ballot is a list with one number (such as a rank) per answer.

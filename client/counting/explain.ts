@@ -3,21 +3,14 @@
  * pictures, in the language that the caller supplies.
  */
 
-import { compact, countWhere, itemsAt, tabulate } from '../../core/base/index.ts'
-import {
-  type BrokenTie,
-  type CountingMethod,
-  type MistakeRule,
-  remainingAnswers,
-} from '../../core/election/counting/index.ts'
-import {
-  type AnyQuestion,
-  exchangeIn,
-  isNumbers,
-  type NumbersQuestion,
-  type StatedMethod,
-  statedMethod,
-} from '../../core/election/internal.ts'
+import { compact, countWhere, itemsAt, tabulate } from '../../core/base/lists.ts'
+import { remainingAnswers } from '../../core/election/counting/ballots.ts'
+import type { CountingMethod } from '../../core/election/counting/count.ts'
+import type { MistakeRule } from '../../core/election/counting/preferences.ts'
+import type { BrokenTie } from '../../core/election/counting/types.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { type StatedMethod, statedMethod } from '../../core/election/numbers/stated-method.ts'
+import { type AnyQuestion, isNumbers, type NumbersQuestion } from '../../core/election/question-types.ts'
 import {
   blankIn,
   type CountedNumbers,

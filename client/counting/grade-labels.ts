@@ -2,7 +2,7 @@
  * Chooses the short labels by which people read and type grades. A ballot stores the position of a grade, but
  * on a scale such as 5, 4, 3, 2, 1, people would take that position for another grade.
  */
-import { collect, countDistinct } from '../../core/base/index.ts'
+import { collect, countDistinct } from '../../core/base/lists.ts'
 
 /** Returns the first number in a text, such as `5` for "5 stars", or `-1`. */
 export function numberInName(name: string): string | undefined {

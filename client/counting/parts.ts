@@ -2,7 +2,8 @@
  * The building blocks of a count's explanation: text, tables and pictures. An explanation is a list of such
  * parts, in reading order. Terminals, reports and web pages each render the parts in their own way.
  */
-import { decimalText, type Fraction, type RankedOutcome } from '../../core/election/counting/index.ts'
+import { decimalText } from '../../core/election/counting/fraction.ts'
+import type { Fraction, RankedOutcome } from '../../core/election/counting/types.ts'
 import type { CountLocale } from './texts.ts'
 
 export type CountPart = TextPart | TablePart | PicturePart | RoundsPart

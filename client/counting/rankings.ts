@@ -3,8 +3,10 @@
  * grades and points.
  */
 
-import { itemsAt, sortNumbers, without } from '../../core/base/index.ts'
-import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../core/election/counting/index.ts'
+import { itemsAt, sortNumbers, without } from '../../core/base/lists.ts'
+import type { GradesOutcome } from '../../core/election/counting/majority-judgment.ts'
+import type { PointsOutcome } from '../../core/election/counting/points.ts'
+import type { PairsOutcome } from '../../core/election/counting/schulze.ts'
 import { gradeLabels, numberInName } from './grade-labels.ts'
 import { type CountPart, decimalsFor, ranksIn, tablePart, textPart, votesText } from './parts.ts'
 import type { CountLocale } from './texts.ts'

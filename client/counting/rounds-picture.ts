@@ -1,13 +1,9 @@
 /** Prepares the chart of a count in rounds: the bars of each round, and where their votes came from. */
 
-import { maxOf } from '../../core/base/index.ts'
-import {
-  addFractions,
-  type CountRound,
-  decimalText,
-  type Fraction,
-  type RoundsOutcome,
-} from '../../core/election/counting/index.ts'
+import { maxOf } from '../../core/base/collections.ts'
+import { addFractions, decimalText } from '../../core/election/counting/fraction.ts'
+import type { CountRound, RoundsOutcome } from '../../core/election/counting/transfers.ts'
+import type { Fraction } from '../../core/election/counting/types.ts'
 import { type RoundBar, type RoundPicture, type RoundsPart, votesText } from './parts.ts'
 import type { CountLocale } from './texts.ts'
 

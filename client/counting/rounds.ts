@@ -3,13 +3,10 @@
  * per round says what happened.
  */
 
-import { collect, compact, itemsAt, unique } from '../../core/base/index.ts'
-import {
-  type CountRound,
-  compareFractions,
-  type Fraction,
-  type RoundsOutcome,
-} from '../../core/election/counting/index.ts'
+import { collect, compact, itemsAt, unique } from '../../core/base/lists.ts'
+import { compareFractions } from '../../core/election/counting/fraction.ts'
+import type { CountRound, RoundsOutcome } from '../../core/election/counting/transfers.ts'
+import type { Fraction } from '../../core/election/counting/types.ts'
 import { type CountPart, decimalsFor, tablePart, textPart, votesText } from './parts.ts'
 import { chartRounds, exhaustedVotes, findFate } from './rounds-picture.ts'
 import type { CountLocale } from './texts.ts'

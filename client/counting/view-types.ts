@@ -1,10 +1,9 @@
 /** The type of a count for programs: `--json` and the HTTP API share it. */
-import type {
-  BrokenTie,
-  CountingMethod,
-  DefeatStrength,
-  MistakeRule,
-} from '../../core/election/counting/index.ts'
+
+import type { CountingMethod } from '../../core/election/counting/count.ts'
+import type { MistakeRule } from '../../core/election/counting/preferences.ts'
+import type { DefeatStrength } from '../../core/election/counting/schulze.ts'
+import type { BrokenTie } from '../../core/election/counting/types.ts'
 
 /**
  * The count of rankings or grades, which `election result` and `election show` give as `counts`. It includes

@@ -3,8 +3,11 @@
  * name. Lists of numbers are in the same order as `answers`, which has no withdrawn answers.
  */
 
-import { itemsAt, present } from '../../core/base/index.ts'
-import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
+import { itemsAt } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import type { MethodOutcome } from '../../core/election/counting/count.ts'
+import { decimalText } from '../../core/election/counting/fraction.ts'
+import type { Fraction } from '../../core/election/counting/types.ts'
 import type { CountedNumbers } from './count-numbers.ts'
 import type { CountJson } from './view-types.ts'
 

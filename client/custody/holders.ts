@@ -3,17 +3,16 @@
  * draft prove nothing, because the administrator can write any name there. This module therefore compares the
  * draft's keys with the certified keys of the network's trustees, registrars and administrators.
  */
-import { countWhere, present, toHex, without } from '../../core/base/index.ts'
-import {
-  allTrustees,
-  type Ceremony,
-  type ElectionRecord,
-  findNamedCodeMaker,
-  memberNumber,
-  type Party,
-  provisionsOf,
-  registrarsOf,
-} from '../../core/ledger/index.ts'
+
+import { toHex } from '../../core/base/bytes.ts'
+import { countWhere, without } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { memberNumber } from '../../core/ledger/dkg/ceremony.ts'
+import { provisionsOf } from '../../core/ledger/record/course.ts'
+import { findNamedCodeMaker } from '../../core/ledger/record/maker.ts'
+import { registrarsOf } from '../../core/ledger/record/registrars.ts'
+import { allTrustees } from '../../core/ledger/record/trustees.ts'
+import type { Ceremony, ElectionRecord, Party } from '../../core/ledger/types.ts'
 import type { Custody, KeyHolder } from '../api.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { loneValidatorOf } from './lone-validator.ts'

@@ -1,6 +1,7 @@
 /** Explains in sentences who can decrypt an election. */
 
-import { appendTo, compact } from '../../core/base/index.ts'
+import { appendTo } from '../../core/base/collections.ts'
+import { compact } from '../../core/base/lists.ts'
 import type { Custody, KeyHolder } from '../api/custody.ts'
 import { type CustodyLocale, ENGLISH_CUSTODY } from './texts.ts'
 

@@ -6,7 +6,8 @@
  *   that join later accept a forged history.
  */
 
-import { type Amendment, amendedAt, type ElectionRecord, type Genesis } from '../../core/ledger/index.ts'
+import { type Amendment, amendedAt } from '../../core/ledger/state/amendments.ts'
+import type { ElectionRecord, Genesis } from '../../core/ledger/types.ts'
 import type { LonePeriod } from '../types.ts'
 
 /** Returns undefined if every block up to `height` had several validators. */

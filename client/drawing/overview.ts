@@ -1,6 +1,8 @@
 /** Draws the table of a whole vote. In a narrow window, the cells of a row stand below each other. */
-import { compact, unique } from '../../core/base/index.ts'
-import type { OverviewRow, VerdictChart, VerdictTexts } from '../verdict/index.ts'
+import { compact, unique } from '../../core/base/lists.ts'
+import type { VerdictChart } from '../verdict/chart.ts'
+import type { OverviewRow } from '../verdict/overview.ts'
+import type { VerdictTexts } from '../verdict/texts.ts'
 import { drawBar } from './pictures.ts'
 import { drawVotes } from './tables.ts'
 import { type Drawing, draw, drawBox, paragraphs } from './tree.ts'

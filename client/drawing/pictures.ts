@@ -3,9 +3,9 @@
  * are SVG, because the content security policies forbid `style` attributes and printers drop backgrounds.
  */
 
-import { sumOf } from '../../core/base/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
 import type { PicturePart, RoundBar, RoundPicture, RoundsPart } from '../counting/parts.ts'
-import type { SeatGroup } from '../verdict/index.ts'
+import type { SeatGroup } from '../verdict/view-types.ts'
 import { type Drawing, draw, drawBox } from './tree.ts'
 
 /** Maximum number of rounds in a picture. A longer count shows its first round and its last ones. */

@@ -4,7 +4,7 @@
  * typed: line breaks stay, no item is renumbered, only indented lines continue an item, and single stars,
  * HTML and images are text.
  */
-import { compact } from '../../core/base/index.ts'
+import { compact } from '../../core/base/lists.ts'
 import { type ProseLink, type ProseSpan, splitAddresses, splitPhrases } from './phrases.ts'
 import { type Drawing, draw } from './tree.ts'
 

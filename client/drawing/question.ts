@@ -1,6 +1,6 @@
 /** Draws the result of one question: the verdict first, then the figures, and last the rule. */
 import type { CountPart } from '../counting/parts.ts'
-import type { QuestionView } from '../verdict/index.ts'
+import type { QuestionView } from '../verdict/view-types.ts'
 import { drawGrades, drawRounds, drawSeats } from './pictures.ts'
 import { drawCountTable, drawVotes } from './tables.ts'
 import { type Drawing, draw, drawBox, paragraphs } from './tree.ts'

@@ -1,8 +1,8 @@
 /** Draws the tables of a result. */
 
-import { sortBy } from '../../core/base/index.ts'
+import { sortBy } from '../../core/base/lists.ts'
 import type { TablePart } from '../counting/parts.ts'
-import type { VotesRow, VotesTable } from '../verdict/index.ts'
+import type { VotesRow, VotesTable } from '../verdict/view-types.ts'
 import { drawBar, drawLineKey } from './pictures.ts'
 import { type Drawing, draw, drawBox } from './tree.ts'
 

@@ -1,5 +1,5 @@
 /** Defines the tree of a drawing. Its strings are always text, and are never parsed as markup. */
-import { compact } from '../../core/base/index.ts'
+import { compact } from '../../core/base/lists.ts'
 
 /** A string may have names in Unicode isolation marks. A list stands for its items, one after another. */
 export type Drawing = string | DraftText | DrawnElement | readonly Drawing[]

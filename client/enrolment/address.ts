@@ -1,5 +1,5 @@
 /** Validates the addresses of enrolment servers, and builds their log-in URLs. */
-import { normaliseWebAddress } from '../../network/index.ts'
+import { normaliseWebAddress } from '../../network/http/requests.ts'
 import { PsephosError } from '../error.ts'
 
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//

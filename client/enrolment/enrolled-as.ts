@@ -16,8 +16,10 @@
  * - Each of three servers gets a third of the log-ins. A server gets more if others are down, or if it is
  *   listed under several addresses. Users of the command should vary the order in `--log-in`.
  */
-import { collect, utf8 } from '../../core/base/index.ts'
-import { sha256Hex } from '../../core/crypto/index.ts'
+
+import { utf8 } from '../../core/base/bytes.ts'
+import { collect } from '../../core/base/lists.ts'
+import { sha256Hex } from '../../core/crypto/hash.ts'
 import type { DeskReceipt, EnrolledAs } from '../api/enrolment.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
 import { parsePerson } from './responses.ts'

@@ -5,17 +5,18 @@
  * exchange.
  */
 
-import { isoTime } from '../../core/base/index.ts'
-import { createCredential, credentialSecret, publicCredential } from '../../core/election/index.ts'
-import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/internal.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { createExchangeBallot } from '../../core/election/exchange/ballot.ts'
+import { exchangeIn, isReserveOf } from '../../core/election/exchange/exchange.ts'
 import {
-  countedBallotIn,
-  electionOf,
-  exchangeFault,
-  hasEndedWithoutResult,
-  isUpcoming,
-  takesBallots,
-} from '../../core/ledger/index.ts'
+  createCredential,
+  credentialSecret,
+  publicCredential,
+} from '../../core/election/voters/credentials.ts'
+import { countedBallotIn } from '../../core/ledger/proofs/verify-proofs.ts'
+import { electionOf } from '../../core/ledger/record/belenios-election.ts'
+import { exchangeFault } from '../../core/ledger/record/exchange.ts'
+import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../core/ledger/record/status.ts'
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { electionWithoutVotes, readBallot, requireElection } from '../queries/certified-reads.ts'

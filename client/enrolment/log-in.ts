@@ -10,8 +10,8 @@
  * the voter's token was issued.
  */
 
-import { ignoreError } from '../../core/base/index.ts'
-import type { Fetch } from '../../network/index.ts'
+import { ignoreError } from '../../core/base/unknown.ts'
+import type { Fetch } from '../../network/http/requests.ts'
 import type { HandedIn, LoggedIn } from '../api/enrolment.ts'
 import type { DeskNotice } from '../api/enrolment-messages.ts'
 import { MAX_NAMED_SERVERS, TOKEN_SECOND_MS } from '../limits.ts'

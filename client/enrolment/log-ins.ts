@@ -2,10 +2,11 @@
  * Implements the `LogInVoter` methods that contact the network or an enrolment server. Web pages load this
  * module on demand.
  */
-import { toHex } from '../../core/base/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
-import { firstUuidOf, registrarsOf } from '../../core/ledger/index.ts'
-import type { Fetch } from '../../network/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { registrarsOf } from '../../core/ledger/record/registrars.ts'
+import { firstUuidOf } from '../../core/ledger/record/series.ts'
+import type { Fetch } from '../../network/http/requests.ts'
 import type { HandedIn, LoggedIn } from '../api/enrolment.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'

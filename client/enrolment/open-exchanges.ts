@@ -1,14 +1,10 @@
 /** Finds an election's exchanges that currently accept credentials, using only certified state. */
-import { equalBytes, setOf } from '../../core/base/index.ts'
-import type { AnyElection } from '../../core/election/index.ts'
-import { type ExchangeTerms, exchangeUuid } from '../../core/election/internal.ts'
-import {
-  exchangeFault,
-  hasEndedWithoutResult,
-  isDraft,
-  isDraftedAfter,
-  preparedElection,
-} from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { setOf } from '../../core/base/collections.ts'
+import { type ExchangeTerms, exchangeUuid } from '../../core/election/exchange/exchange.ts'
+import type { AnyElection } from '../../core/election/question-types.ts'
+import { exchangeFault, isDraftedAfter, preparedElection } from '../../core/ledger/record/exchange.ts'
+import { hasEndedWithoutResult, isDraft } from '../../core/ledger/record/status.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { type CertifiedExchange, readExchanges } from '../queries/exchanges.ts'

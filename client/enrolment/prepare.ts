@@ -10,23 +10,25 @@
  * decrypt the credential.
  */
 
-import { assert, bigEndian, fromHex, itemsAt, tabulate, toHex, unique } from '../../core/base/index.ts'
-import type { Random } from '../../core/crypto/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { bigEndian, fromHex, toHex } from '../../core/base/bytes.ts'
+import { itemsAt, tabulate, unique } from '../../core/base/lists.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import { createExchangeBallot } from '../../core/election/exchange/ballot.ts'
+import { groupOf } from '../../core/election/exchange/exchange.ts'
+import { anyBallotJson } from '../../core/election/formats/ballot-json.ts'
+import type { AnyElection } from '../../core/election/question-types.ts'
+import { choicesIn } from '../../core/election/rules/choice.ts'
 import {
-  type AnyElection,
   createCredential,
-  createEnrolment,
   credentialSecret,
-  enrolmentTexts,
-  logInNonce,
-  MAX_TICKETS,
   publicCredential,
   publicCredentials,
-  SALT_BYTES,
-} from '../../core/election/index.ts'
-import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/internal.ts'
-import { choicesIn } from '../../core/election/rules/index.ts'
-import { companionOf, enrolledUuids, firstUuidOf, isSeriesId } from '../../core/ledger/index.ts'
+} from '../../core/election/voters/credentials.ts'
+import { createEnrolment, enrolmentTexts } from '../../core/election/voters/enrolment.ts'
+import { logInNonce, MAX_TICKETS, SALT_BYTES } from '../../core/election/voters/log-in.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { enrolledUuids, firstUuidOf, isSeriesId } from '../../core/ledger/record/series.ts'
 import type { PreparedLogIn } from '../api/enrolment.ts'
 import type { HandedTicket } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'

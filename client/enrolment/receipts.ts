@@ -6,9 +6,12 @@
  * server uses its key to sign a receipt for each entry that it stores. A voter who is missing from the roll
  * can show the receipt as evidence.
  */
-import { countDistinct, fromHex, utf8 } from '../../core/base/index.ts'
-import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
-import { normaliseWebAddress } from '../../network/index.ts'
+
+import { fromHex, utf8 } from '../../core/base/bytes.ts'
+import { countDistinct } from '../../core/base/lists.ts'
+import { sha256Hex } from '../../core/crypto/hash.ts'
+import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, verifySignature } from '../../core/crypto/signatures.ts'
+import { normaliseWebAddress } from '../../network/http/requests.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from '../api/enrolment.ts'
 import type { DeskKey, EntryReceipt, HandedTicket } from '../api/enrolment-messages.ts'
 import { enrolmentServerAddress } from './address.ts'

@@ -7,8 +7,11 @@
  *   false refusal.
  */
 
-import { isObject, jsonOf, mapAsync, reasonOf, unique, utf8 } from '../../core/base/index.ts'
-import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../network/index.ts'
+import { jsonOf, utf8 } from '../../core/base/bytes.ts'
+import { mapAsync, unique } from '../../core/base/lists.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { isObject } from '../../core/base/unknown.ts'
+import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../network/http/requests.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from '../api/enrolment.ts'
 import type { DeskNotice, Entry } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'

@@ -1,6 +1,7 @@
 /** Parses the JSON responses of enrolment servers. Fields that this release does not know are dropped. */
 
-import { isObject, isTexts, mapValues, objectFrom } from '../../core/base/index.ts'
+import { mapValues, objectFrom } from '../../core/base/collections.ts'
+import { isObject, isTexts } from '../../core/base/unknown.ts'
 import type { EnrolledAs } from '../api/enrolment.ts'
 import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from '../api/enrolment-messages.ts'
 

@@ -3,7 +3,9 @@
  * every language, to match the voting codes and the translated texts. The text-direction marks that `Intl`
  * puts into Arabic numbers are removed, because the desk's pages would show them as replacement characters.
  */
-import { calendarTime, getOrInsert } from '../../core/base/index.ts'
+
+import { getOrInsert } from '../../core/base/collections.ts'
+import { calendarTime } from '../../core/base/text.ts'
 import { roundShare, type ShareThreshold } from './shares.ts'
 
 /** The formatting functions for one locale. Times are in milliseconds since 1970. */

@@ -5,42 +5,26 @@
  * (`core/ledger/governance/measure-rules.ts`).
  */
 
+import { equalBytes, fromHex, toHex } from '../../core/base/bytes.ts'
+import { includesAll, intersect } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { shell } from '../../core/base/shell.ts'
+import { durationText, listText } from '../../core/base/text.ts'
+import { parametersFault } from '../../core/ledger/genesis.ts'
+import { isSame, noticeBlocks } from '../../core/ledger/governance/measure-rules.ts'
+import { APPROVAL_NOTICES, MAX_MEASURE_BYTES } from '../../core/ledger/limits.ts'
+import { type Amendment, changesValidators, holdersOf } from '../../core/ledger/state/amendments.ts'
 import {
-  type CodedError,
-  durationText,
-  equalBytes,
-  fromHex,
-  includesAll,
-  intersect,
-  listText,
-  ok,
-  type Result,
-  refuse,
-  shell,
-  toHex,
-} from '../../core/base/index.ts'
-import {
-  type Amendment,
-  APPROVAL_NOTICES,
   canTakeEffectEarly,
-  changesValidators,
   encodeMeasure,
   type FileRemoval,
-  type Genesis,
-  type GenesisValidator,
   type HoldLifting,
-  holdersOf,
-  isSame,
-  MAX_MEASURE_BYTES,
   type Measure,
-  noticeBlocks,
   OFFICES,
   type Office,
   type OfficeChange,
-  type Parameters,
-  type Party,
-  parametersFault,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/state/measure.ts'
+import type { Genesis, GenesisValidator, Parameters, Party } from '../../core/ledger/types.ts'
 import type { CertifiedGovernance } from '../types.ts'
 import { isVacancy } from './vacancy.ts'
 

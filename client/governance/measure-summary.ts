@@ -1,12 +1,11 @@
 /** Describes measures and open motions, for events, commands and the HTTP API. */
-import { assert, present, toHex } from '../../core/base/index.ts'
-import {
-  changesValidators,
-  type Genesis,
-  lastChance,
-  type Measure,
-  type OfficeChange,
-} from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { present } from '../../core/base/present.ts'
+import { lastChance } from '../../core/ledger/governance/governance.ts'
+import { changesValidators } from '../../core/ledger/state/amendments.ts'
+import type { Measure, OfficeChange } from '../../core/ledger/state/measure.ts'
+import type { Genesis } from '../../core/ledger/types.ts'
 import type { MeasureSummary } from '../api.ts'
 import type { CertifiedGenesis, CertifiedGovernance } from '../types.ts'
 

@@ -2,9 +2,10 @@
  * A genesis file must name an administrator and a registrar. If the founders have no card for an office, they
  * name a placeholder, which the first holder replaces. So an operator never has to make a clerk's key.
  */
-import { equalBytes, utf8 } from '../../core/base/index.ts'
-import { isStrictPublicKey, sha256 } from '../../core/crypto/index.ts'
-import type { Genesis, Party } from '../../core/ledger/index.ts'
+import { equalBytes, utf8 } from '../../core/base/bytes.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import { isStrictPublicKey } from '../../core/crypto/signatures.ts'
+import type { Genesis, Party } from '../../core/ledger/types.ts'
 
 const NAME = '(vacant)'
 

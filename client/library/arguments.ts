@@ -4,7 +4,7 @@
  * as its error, and any other as a warning. No message has a value, because that could be a credential.
  */
 
-import { isTexts } from '../../core/base/index.ts'
+import { isTexts } from '../../core/base/unknown.ts'
 import type {
   Abortable,
   CastOptions,

@@ -1,5 +1,6 @@
 /** Tells a program which methods take its id, if the method that it has called does not. */
-import { isPollId, isSeriesId } from '../../core/ledger/index.ts'
+import { isPollId } from '../../core/ledger/record/poll.ts'
+import { isSeriesId } from '../../core/ledger/record/series.ts'
 import { PsephosError } from '../error.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { readGroup } from '../queries/group.ts'

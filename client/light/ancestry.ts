@@ -7,8 +7,10 @@
  * That search ends at the floor of the checkpoint: a peer that differs there or below has lied, and proves no
  * fork.
  */
-import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
-import type { PeerName } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import type { PeerName } from '../../network/types.ts'
 import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
 import { combineSignals } from '../rpc/query.ts'

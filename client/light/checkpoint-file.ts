@@ -4,18 +4,19 @@
  * their wire format, encoded as base64. `addresses` has a list of multiaddrs for each validator after the
  * last change.
  */
-import { equalBytes, fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../core/base/index.ts'
+import { equalBytes, fromUtf8, toHex, utf8 } from '../../core/base/bytes.ts'
+import { ok, type Result, refuse } from '../../core/base/result.ts'
 import {
   arrayShape,
-  base64Shape,
   decodeJson,
-  hashShape,
   literalShape,
   objectShape,
   textShape,
-} from '../../core/election/index.ts'
-import { MAX_ADDRESS_LENGTH, MAX_ADDRESSES } from '../../core/ledger/index.ts'
-import { decodeLightBlock, encodeLightBlock, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
+} from '../../core/election/formats/json.ts'
+import { base64Shape, hashShape } from '../../core/election/formats/json-values.ts'
+import { MAX_ADDRESS_LENGTH, MAX_ADDRESSES } from '../../core/ledger/limits.ts'
+import { MAX_VALIDATOR_KEYS } from '../../network/limits.ts'
+import { decodeLightBlock, encodeLightBlock } from '../../network/messages/blocks.ts'
 import type { Checkpoint, LightBlock, TrustRoot } from '../types.ts'
 import { type CheckpointRejection, verifyValidatorChanges } from './checkpoint.ts'
 import { decodeSentLightBlock, toSentLightBlock } from './light-block.ts'

@@ -15,7 +15,9 @@
  * - Exported pages keep their checkpoint until they are exported again. `pages check` compares the sites'
  *   checkpoints.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
+
+import { equalBytes } from '../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
 import type { Checkpoint, LightBlock, SignedHead, TrustRoot } from '../types.ts'
 import {
   changesValidatorSet,

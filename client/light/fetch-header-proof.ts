@@ -4,8 +4,8 @@
  * at which the validator set changed. If the stored `HeaderProof` is incomplete, the client asks peers for
  * the part above its checkpoint.
  */
-import { ok, type Result } from '../../core/base/index.ts'
-import type { PeerName } from '../../network/index.ts'
+import { ok, type Result } from '../../core/base/result.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { ClientError } from '../error.ts'
 import { createNoResponseError, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { SignedHead, TrustRoot } from '../types.ts'

@@ -15,18 +15,13 @@
  * every client. The client only refuses to use a block that another peer disputes.
  */
 
-import {
-  type CodedError,
-  equalBytes,
-  getOrInsert,
-  ignoreError,
-  LruMap,
-  ok,
-  type Result,
-  sortBy,
-  toHex,
-} from '../../core/base/index.ts'
-import type { PeerName } from '../../network/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { getOrInsert } from '../../core/base/collections.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { type CodedError, ok, type Result } from '../../core/base/result.ts'
+import { ignoreError } from '../../core/base/unknown.ts'
+import type { PeerName } from '../../network/types.ts'
 import { ADDRESSES_MAX, CACHED_HEADS_MAX } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
 import type { SignedHeader } from '../types.ts'

@@ -8,27 +8,21 @@
  * `certificate` and `validators`. Headers and certificates are in their wire format, encoded as base64.
  * Hashes and public keys are hexadecimal.
  */
-import {
-  type CodedError,
-  collect,
-  equalBytes,
-  ok,
-  type Result,
-  refuse,
-  setOf,
-  toHex,
-} from '../../core/base/index.ts'
+
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { setOf } from '../../core/base/collections.ts'
+import { collect } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
 import {
   arrayShape,
-  base64Shape,
   decodeJson,
-  hashShape,
   integerShape,
   literalShape,
   objectShape,
-} from '../../core/election/index.ts'
-import { blockId } from '../../core/ledger/index.ts'
-import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
+} from '../../core/election/formats/json.ts'
+import { base64Shape, hashShape } from '../../core/election/formats/json-values.ts'
+import { blockId } from '../../core/ledger/blocks/block.ts'
+import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/limits.ts'
 import { FORK_CHARACTERS_MAX } from '../limits.ts'
 import type { SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
 import { decodeSignedHeader, encodeSignedHead } from './light-block.ts'

@@ -4,19 +4,15 @@
  * verified, because the header contains their Merkle root.
  */
 
-import { decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
-import {
-  type CodedError,
-  countDistinct,
-  equalBytes,
-  ok,
-  type Result,
-  refuse,
-  refusePart,
-  toHex,
-} from '../../core/base/index.ts'
-import { blockId, decodeHeader, encodeHeader, type Genesis, validatorsRoot } from '../../core/ledger/index.ts'
-import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
+import { decodeCertificate, encodeCertificate } from '../../consensus/certificate.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { countDistinct } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse, refusePart } from '../../core/base/result.ts'
+import { blockId, decodeHeader, encodeHeader } from '../../core/ledger/blocks/block.ts'
+import { validatorsRoot } from '../../core/ledger/state/state.ts'
+import type { Genesis } from '../../core/ledger/types.ts'
+import type { SentLightBlock } from '../../network/messages/blocks.ts'
+import type { CertifiedHead } from '../../network/messages/queries.ts'
 import type { ReadAt } from '../api.ts'
 import type { LightBlock, SignedHead, SignedHeader, ValidatorKeys } from '../types.ts'
 

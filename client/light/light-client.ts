@@ -12,9 +12,14 @@
  * the same height above the checkpoint prove a fork. The client then stores the proof and fails all later
  * calls, because people must decide which chain is the real one.
  */
-import { type CodedError, clamp, equalBytes, LruMap, ok, type Result } from '../../core/base/index.ts'
-import { longestRestMs, maxAwakeGapMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
-import type { CertifiedHead, PeerName } from '../../network/index.ts'
+
+import { equalBytes } from '../../core/base/bytes.ts'
+import { clamp } from '../../core/base/collections.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { type CodedError, ok, type Result } from '../../core/base/result.ts'
+import { longestRestMs, maxAwakeGapMs, NEWEST_VERSION } from '../../core/ledger/protocol-version.ts'
+import type { CertifiedHead } from '../../network/messages/queries.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { ClientError } from '../error.ts'
 import { CACHED_HEADS_MAX, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
 import { systemSleep } from '../rpc/hedged-request.ts'

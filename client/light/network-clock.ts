@@ -3,7 +3,7 @@
  * proves that its time has come, but one peer can show an old head. So the estimate is *confirmed* only after
  * two peers have answered.
  */
-import type { PeerName } from '../../network/index.ts'
+import type { PeerName } from '../../network/types.ts'
 import { CLOCK_STEP_MS, READ_PEERS } from '../limits.ts'
 
 export class NetworkClock {

@@ -1,6 +1,7 @@
 /** Defines a client's options, and the dependencies of its light client. */
-import type { Random } from '../../core/crypto/index.ts'
-import type { DeadlineTimer, Transport } from '../../network/index.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import type { DeadlineTimer } from '../../network/deadline.ts'
+import type { Transport } from '../../network/types.ts'
 import type { TrustRoot } from '../types.ts'
 import type { ReachedHeights } from './reached-heights.ts'
 import type { LightStore } from './trusted-store.ts'

@@ -5,8 +5,8 @@
  * complement of the network id's. They tell a present id from a mistyped or foreign network id, so that such
  * an id does not make psephos dial unverified addresses.
  */
-import { fromHex, toHex, utf8 } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
+import { fromHex, toHex, utf8 } from '../../core/base/bytes.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
 import type { Checkpoint, TrustRoot } from '../types.ts'
 import { NO_CHANGES } from './checkpoint.ts'
 

@@ -10,8 +10,8 @@
  * blocks. Such a head may deny a receipt. If it contradicts a head that the client verified, calls fail with
  * `fork`. That fork is not stored, because a stored proof needs two blocks of one height.
  */
-import { equalBytes, toHex } from '../../core/base/index.ts'
-import type { BlockHeader } from '../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import type { BlockHeader } from '../../core/ledger/types.ts'
 import type { ClientError } from '../error.ts'
 import { BEHIND_REPEATS_MAX, BEHIND_WAIT_MS, POLL_INTERVAL_MS } from '../limits.ts'
 import type { PeerQuery, PeerResponses, PeerSet } from '../rpc/peer-set.ts'

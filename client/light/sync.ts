@@ -1,7 +1,8 @@
 /** Follows the chain to the newest head that the peers report, and stores that head. */
 
-import { type CodedError, ok, type Result, refuse, sortBy } from '../../core/base/index.ts'
-import type { PeerName } from '../../network/index.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'

@@ -18,24 +18,13 @@
  * - 2, followed by 3 or 4: the two light blocks of a fork that a checkpoint has settled
  */
 
-import {
-  assert,
-  type CodedError,
-  concat,
-  equalBytes,
-  intersect,
-  Mutex,
-  ok,
-  type Result,
-  refuse,
-  sortBy,
-  toBigEndian,
-  toHex,
-  utf8,
-  without,
-} from '../../core/base/index.ts'
-import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/index.ts'
-import type { BatchOperation, Database } from '../../storage/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { concat, equalBytes, toBigEndian, toHex, utf8 } from '../../core/base/bytes.ts'
+import { intersect, sortBy, without } from '../../core/base/lists.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/messages/blocks.ts'
+import type { BatchOperation, Database } from '../../storage/types.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_HEADS_MAX } from '../limits.ts'
 import type { LightBlock, SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'

@@ -35,18 +35,13 @@
  *   wrong.
  */
 
-import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
-import {
-  type CodedError,
-  equalBytes,
-  ok,
-  type Result,
-  refuse,
-  refusePart,
-  setOf,
-  toHex,
-} from '../../core/base/index.ts'
-import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { verifyCertificate } from '../../consensus/certificate.ts'
+import { quorum } from '../../consensus/quorum.ts'
+import type { ValidatorSet } from '../../consensus/types.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { setOf } from '../../core/base/collections.ts'
+import { type CodedError, ok, type Result, refuse, refusePart } from '../../core/base/result.ts'
+import { NEWEST_VERSION } from '../../core/ledger/protocol-version.ts'
 import type { SignedHeader, ValidatorKeys } from '../types.ts'
 import { matchesValidatorsRoot, type TrustedHead } from './light-block.ts'
 import { MAX_DRIFT_MS } from './limits.ts'

@@ -6,10 +6,13 @@
  * A header proof is empty if the validators have never changed.
  */
 
-import { quorum } from '../../consensus/index.ts'
-import { equalBytes, type Result, refuse } from '../../core/base/index.ts'
-import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
-import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
+import { quorum } from '../../consensus/quorum.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { type Result, refuse } from '../../core/base/result.ts'
+import { validatorsRoot } from '../../core/ledger/state/state.ts'
+import type { BlockHeader } from '../../core/ledger/types.ts'
+import type { SentLightBlock } from '../../network/messages/blocks.ts'
+import type { CertifiedHead } from '../../network/messages/queries.ts'
 import type { LightBlock, SignedHead, SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
 import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {

@@ -10,13 +10,10 @@
  * Every block on the path is verified. There are limits on the size of each response and on the total number
  * of blocks. A peer that breaks a rule is treated as lying, and verification stops.
  */
-import { assert, ok, type Result, refuse } from '../../core/base/index.ts'
-import {
-  decodeLightBlock,
-  encodeLightRequest,
-  type LightRequest,
-  MAX_LIGHT_BLOCKS,
-} from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { ok, type Result, refuse } from '../../core/base/result.ts'
+import { MAX_LIGHT_BLOCKS } from '../../network/limits.ts'
+import { decodeLightBlock, encodeLightRequest, type LightRequest } from '../../network/messages/blocks.ts'
 import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX, LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
 import type { LightBlock } from '../types.ts'

@@ -3,8 +3,8 @@
  * page imports in both ways splits that page into more files.
  */
 
-import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { interleaveValidatorAddresses } from '../../network/index.ts'
+import type { GenesisValidator } from '../../core/ledger/types.ts'
+import { interleaveValidatorAddresses } from '../../network/page-addresses.ts'
 import type { ChainReader } from './certified-reads.ts'
 import { readGenesis } from './offices.ts'
 

@@ -1,6 +1,9 @@
 /** Describes an election's disposal as plain data, for the library and the HTTP API. */
-import { present, toHex } from '../../core/base/index.ts'
-import { disposalDueAt, type ElectionRecord, standingHoldsOf } from '../../core/ledger/index.ts'
+
+import { toHex } from '../../core/base/bytes.ts'
+import { present } from '../../core/base/present.ts'
+import { disposalDueAt, standingHoldsOf } from '../../core/ledger/record/disposal.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { ElectionDisposal } from '../api.ts'
 
 /** Returns undefined until a disposal is scheduled or a hold is placed. `writeTime` gets milliseconds. */

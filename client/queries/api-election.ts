@@ -1,27 +1,25 @@
 /** Converts certified elections to the plain form that the public API of `psephos/client` returns. */
-import { present } from '../../core/base/index.ts'
-import { isLists } from '../../core/election/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
-import { splitDescription } from '../../core/election/rules/index.ts'
+import { present } from '../../core/base/present.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { isLists } from '../../core/election/question-types.ts'
+import { splitDescription } from '../../core/election/rules/companion.ts'
+import { agreedTotals } from '../../core/ledger/paper/paper-totals.ts'
+import type { ElectionSummary } from '../../core/ledger/proofs/outline.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
 import {
-  agreedTotals,
   cancellationOf,
   closingOf,
-  companionOf,
-  countsEveryBallot,
-  type ElectionRecord,
-  type ElectionSummary,
   eligibleOf,
-  hasResult,
   latestCountStartOf,
   madeChanges,
-  membershipOf,
   openingOf,
-  pollIdIn,
-  resultOf,
-  seriesIdIn,
-  statusOf,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/course.ts'
+import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
+import { resultOf } from '../../core/ledger/record/result.ts'
+import { countsEveryBallot } from '../../core/ledger/record/secrecy.ts'
+import { membershipOf, seriesIdIn } from '../../core/ledger/record/series.ts'
+import { hasResult, statusOf } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { ChangedPlans, Election, ListedElection, Votes, WithdrawnAnswer } from '../api.ts'
 import type { CertifiedElection } from '../types.ts'
 import type { ProjectFields } from './api-projects.ts'

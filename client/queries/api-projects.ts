@@ -1,6 +1,6 @@
 /** Gives the public API the votes of a budget by project. Only an election with encoded projects loads this. */
-import { present } from '../../core/base/index.ts'
-import type { ElectionRecord } from '../../core/ledger/index.ts'
+import { present } from '../../core/base/present.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { Election } from '../api.ts'
 import { countProjects, shownCounts } from '../result/projects.ts'
 import { paperOf, votesOf } from './api-votes.ts'

@@ -1,6 +1,6 @@
 /** Converts an election's questions to the form that the public API of `psephos/client` returns. */
-import { present } from '../../core/base/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../core/election/index.ts'
+import { present } from '../../core/base/present.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../core/election/question-types.ts'
 import type { Question } from '../api.ts'
 
 /**

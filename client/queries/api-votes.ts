@@ -1,6 +1,6 @@
 /** Converts counts to the plain numbers of the public API. */
-import type { Counts } from '../../core/election/index.ts'
-import type { PaperTotals } from '../../core/ledger/index.ts'
+import type { Counts } from '../../core/election/types.ts'
+import type { PaperTotals } from '../../core/ledger/types.ts'
 import type { PaperCount, Votes } from '../api.ts'
 
 export function votesOf(counts: Counts): Votes {

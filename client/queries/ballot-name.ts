@@ -6,15 +6,10 @@
  * The format is `psephos:ballot/1/NETWORK/UUID/TRACKER`, where 1 is the version. NETWORK and TRACKER are
  * base64url without padding (RFC 4648, section 5).
  */
-import {
-  type CodedError,
-  fromBase64Url,
-  ok,
-  type Result,
-  refuse,
-  toBase64Url,
-} from '../../core/base/index.ts'
-import { isUuid } from '../../core/election/index.ts'
+
+import { fromBase64Url, toBase64Url } from '../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { isUuid } from '../../core/election/setup/election.ts'
 
 /** Identifies a ballot uniquely across all networks. */
 export interface BallotName {

@@ -2,9 +2,11 @@
  * Reads whether a voter is on the roll, which ballots are on the board, and which ballot counts for a
  * credential. If a voter or ballot is absent, the response proves that, too.
  */
-import { equalBytes, fromBase64 } from '../../core/base/index.ts'
-import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
-import { countedBallotIn, hasEndedWithoutResult } from '../../core/ledger/index.ts'
+import { equalBytes, fromBase64 } from '../../core/base/bytes.ts'
+import { ballotId, tracker as trackerOf } from '../../core/election/ballots/tracker.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import { countedBallotIn } from '../../core/ledger/proofs/verify-proofs.ts'
+import { hasEndedWithoutResult } from '../../core/ledger/record/status.ts'
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import type { CertifiedElection, CertifiedVoter } from '../types.ts'

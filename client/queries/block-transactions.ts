@@ -1,15 +1,16 @@
 /** Describes the transactions of a block, for the library and the HTTP API. */
 
-import { toBase64, toHex, unique, unwrap } from '../../core/base/index.ts'
-import { ballotId, tracker } from '../../core/election/index.ts'
+import { toBase64, toHex } from '../../core/base/bytes.ts'
+import { unique } from '../../core/base/lists.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { ballotId, tracker } from '../../core/election/ballots/tracker.ts'
+import { isStub } from '../../core/ledger/blocks/cut-block.ts'
+import type { Transaction, TransactionKind } from '../../core/ledger/transactions/transaction.ts'
 import {
   computeWrappedTransactionId,
   decodeTransaction,
-  isStub,
-  type Transaction,
-  type TransactionKind,
   transactionId,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/transactions/transaction-ssz.ts'
 import type { FinalTransaction } from '../api.ts'
 import { orThrow } from '../error.ts'
 import { readBlock, requireHeight } from './blocks.ts'

@@ -6,22 +6,19 @@
  * After a disposal, peers send *cut* blocks (`core/ledger/blocks/cut-block.ts`). A peer can cut any transaction.
  * So the client asks a further peer for a cut block, and keeps each transaction that one of them has.
  */
-import { type CodedError, minOf, ok, type Result, refuse } from '../../core/base/index.ts'
-import {
-  type Block,
-  decodeBlock,
-  encodeHeader,
-  isCutBlock,
-  matchesCutRoot,
-  mergeCutBlocks,
-} from '../../core/ledger/index.ts'
+
+import { minOf } from '../../core/base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { decodeBlock, encodeHeader } from '../../core/ledger/blocks/block.ts'
+import { isCutBlock, matchesCutRoot, mergeCutBlocks } from '../../core/ledger/blocks/cut-block.ts'
+import type { Block } from '../../core/ledger/types.ts'
+import { MAX_BLOCKS_PER_REQUEST } from '../../network/limits.ts'
 import {
   type BlocksRequest,
   decodeCertifiedBlock,
   encodeBlocksRequest,
-  MAX_BLOCKS_PER_REQUEST,
-  type PeerName,
-} from '../../network/index.ts'
+} from '../../network/messages/blocks.ts'
+import type { PeerName } from '../../network/types.ts'
 import { READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { FinalisedBlock, LightBlock, SignedHead } from '../types.ts'

@@ -2,13 +2,9 @@
  * Reads an election's phase and its numbers of voters and ballots. Also verifies that its board only grows
  * (T25).
  */
-import {
-  decodeBoardGrowthProof,
-  decodeSummaryProof,
-  verifyBoardGrowth,
-  verifySummary,
-} from '../../core/ledger/index.ts'
-import { encodeGrowthRequest, encodeUuid } from '../../network/index.ts'
+import { decodeBoardGrowthProof, decodeSummaryProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { verifyBoardGrowth, verifySummary } from '../../core/ledger/proofs/verify-queries.ts'
+import { encodeGrowthRequest, encodeUuid } from '../../network/messages/queries.ts'
 import { PsephosError } from '../error.ts'
 import type { BoardMark, CertifiedTurnout } from '../types.ts'
 import {

@@ -22,41 +22,22 @@
  *   node that served it, if their clocks agree, because that node could serve false code anyway.
  */
 
-import {
-  type CodedError,
-  concatAll,
-  equalBytes,
-  isoTime,
-  ok,
-  type Result,
-  refuse,
-  sortBy,
-  sumOf,
-} from '../../core/base/index.ts'
-import { isNumbers, isUuid } from '../../core/election/index.ts'
-import {
-  type BallotProof,
-  type BallotQuestion,
-  type BallotStanding,
-  companionOf,
-  decodeBallotProof,
-  decodeElectionProof,
-  type ElectionProof,
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  electionOf,
-  verifyBallot,
-  verifyElection,
-} from '../../core/ledger/index.ts'
-import {
-  BUSY_LOADING,
-  DISPOSED_OF,
-  decodeCertifiedResponse,
-  encodeBallotRequest,
-  encodeUuid,
-  type PeerName,
-  type Protocol,
-} from '../../network/index.ts'
+import { concatAll, equalBytes } from '../../core/base/bytes.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { isNumbers } from '../../core/election/question-types.ts'
+import { isUuid } from '../../core/election/setup/election.ts'
+import type { BallotProof, BallotQuestion, ElectionProof } from '../../core/ledger/proofs/queries.ts'
+import { decodeBallotProof, decodeElectionProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { type BallotStanding, verifyBallot, verifyElection } from '../../core/ledger/proofs/verify-queries.ts'
+import { electionOf } from '../../core/ledger/record/belenios-election.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../core/ledger/types.ts'
+import { decodeCertifiedResponse, encodeBallotRequest, encodeUuid } from '../../network/messages/queries.ts'
+import { BUSY_LOADING, DISPOSED_OF } from '../../network/network-error.ts'
+import type { PeerName, Protocol } from '../../network/types.ts'
 import type { ReadAt } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import type { HeaderClient } from '../light/light-client.ts'

@@ -2,8 +2,9 @@
  * Asks peers for the changes of validators that follow a client's checkpoint. Former validators can sign a
  * false list, so a list is returned only if two peers show it, or if a person vouches for it.
  */
-import { type CodedError, ok, type Result } from '../../core/base/index.ts'
-import { MAX_LIGHT_BLOCKS, type PeerName } from '../../network/index.ts'
+import { type CodedError, ok, type Result } from '../../core/base/result.ts'
+import { MAX_LIGHT_BLOCKS } from '../../network/limits.ts'
+import type { PeerName } from '../../network/types.ts'
 import {
   checkpointHeadOrGenesis,
   countSharedValidatorChanges,

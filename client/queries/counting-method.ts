@@ -1,8 +1,9 @@
 /** Describes how voters answer a question of kind `numbers`, and how the answers are counted. */
 
-import { present, sortNumbers } from '../../core/base/index.ts'
-import { type AnyElection, type AnyQuestion, isNumbers } from '../../core/election/index.ts'
-import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
+import { sortNumbers } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { type StatedMethod, statedMethod } from '../../core/election/numbers/stated-method.ts'
+import { type AnyElection, type AnyQuestion, isNumbers } from '../../core/election/question-types.ts'
 import type { Question } from '../api.ts'
 import { toApiQuestion } from './api-question.ts'
 

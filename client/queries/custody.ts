@@ -1,6 +1,7 @@
 /** Reads who can decrypt an election. Pages load this module on demand. */
 
-import { decodeGovernanceProof, verifyGovernance } from '../../core/ledger/index.ts'
+import { decodeGovernanceProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { verifyGovernance } from '../../core/ledger/proofs/verify-proofs.ts'
 import type { Custody } from '../api.ts'
 import { custodyOf } from '../custody/holders.ts'
 import type { CertifiedGovernance } from '../types.ts'

@@ -11,17 +11,16 @@
  * from two peers. With fewer responses they read the list as above, so that one peer cannot hide an election.
  */
 
-import { type CodedError, minOf, ok, type Result, refuse, sortBy } from '../../core/base/index.ts'
-import {
-  decodeSummaryProof,
-  type ElectionSummary,
-  encodeListingFilter,
-  hasEnded,
-  LIVE_FROM,
-  NEWEST_MAX,
-  verifyListed,
-} from '../../core/ledger/index.ts'
-import { encodeElectionsRequest } from '../../network/index.ts'
+import { minOf } from '../../core/base/collections.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { encodeListingFilter, LIVE_FROM } from '../../core/ledger/proofs/listing.ts'
+import type { ElectionSummary } from '../../core/ledger/proofs/outline.ts'
+import { decodeSummaryProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { NEWEST_MAX } from '../../core/ledger/proofs/selection.ts'
+import { verifyListed } from '../../core/ledger/proofs/verify-queries.ts'
+import { hasEnded } from '../../core/ledger/record/status.ts'
+import { encodeElectionsRequest } from '../../network/messages/queries.ts'
 import {
   ELECTIONS_MAX,
   ELECTIONS_PAGE_MIN,

@@ -1,6 +1,7 @@
 /** Lists the elections of a network. */
-import { toHex } from '../../core/base/index.ts'
-import { applies, type ElectionSummary } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import type { ElectionSummary } from '../../core/ledger/proofs/outline.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
 import type { ReadAt } from '../api.ts'
 import type { ChainReader, ProvedValue } from './certified-reads.ts'
 import { type ElectionListPage, fetchList, fetchSelection, fetchWholeList } from './election-list.ts'

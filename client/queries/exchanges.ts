@@ -3,9 +3,10 @@
  * defines which exchanges are valid.
  */
 
-import { countFrom, mapAsync } from '../../core/base/index.ts'
-import { type ExchangeTerms, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
-import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
+import { countFrom, mapAsync } from '../../core/base/lists.ts'
+import { type ExchangeTerms, exchangeIn, exchangeUuid } from '../../core/election/exchange/exchange.ts'
+import { countingExchanges, isDraftedAfter } from '../../core/ledger/record/exchange.ts'
+import type { ElectionDraft } from '../../core/ledger/types.ts'
 import { unlessUnknown } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'

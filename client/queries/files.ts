@@ -5,32 +5,27 @@
  * A piece counts as removed only if the certified decisions of the validators say so. The client reads them when
  * a peer first lacks a piece. Otherwise it asks the next peer.
  */
-import { compact, concatAll, equalBytes, indexBy, ok, refuse } from '../../core/base/index.ts'
-import {
-  assembleBooklet,
-  type Booklet,
-  decodeBooklet,
-  decodePicture,
-  decodeRemainingBooklet,
-  isPdf,
-  type Picture,
-} from '../../core/election/files/index.ts'
-import { type FileReference, PIECE_BYTES, pieceSizesOf } from '../../core/election/rules/index.ts'
-import {
-  companionOf,
-  decodeTransaction,
-  type ElectionRecord,
-  type FileRemoval,
-  findFileRemoval,
-  isDisposed,
-  MAX_TRANSACTION_BYTES,
-  pieceId,
-  pieceName,
-  pieceNames,
-  REMOVED_PIECE,
-  removalsAt,
-} from '../../core/ledger/index.ts'
-import { encodeIds } from '../../network/index.ts'
+
+import { concatAll, equalBytes } from '../../core/base/bytes.ts'
+import { indexBy } from '../../core/base/collections.ts'
+import { compact } from '../../core/base/lists.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import { assembleBooklet, decodeBooklet } from '../../core/election/files/booklet.ts'
+import { decodeRemainingBooklet } from '../../core/election/files/booklet-pieces.ts'
+import { decodePicture } from '../../core/election/files/picture.ts'
+import { isPdf } from '../../core/election/files/pieces.ts'
+import type { Booklet, Picture } from '../../core/election/files/types.ts'
+import { type FileReference, pieceSizesOf } from '../../core/election/rules/appearance.ts'
+import { PIECE_BYTES } from '../../core/election/rules/limits.ts'
+import { pieceId, pieceName } from '../../core/ledger/drafts/pieces.ts'
+import { MAX_TRANSACTION_BYTES } from '../../core/ledger/limits.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { isDisposed } from '../../core/ledger/record/disposal.ts'
+import { findFileRemoval, pieceNames, REMOVED_PIECE, removalsAt } from '../../core/ledger/record/removals.ts'
+import type { FileRemoval } from '../../core/ledger/state/measure.ts'
+import { decodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { encodeIds } from '../../network/messages/transactions.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import { type ChainReader, queryFirst, requireUndisposed } from './certified-reads.ts'

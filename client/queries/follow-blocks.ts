@@ -1,7 +1,8 @@
 /** Follows the chain's headers for the library. */
-import { equalBytes } from '../../core/base/index.ts'
-import { transactionsRoot } from '../../core/ledger/index.ts'
-import { type BlocksRequest, MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { transactionsRoot } from '../../core/ledger/blocks/transactions-root.ts'
+import { MAX_BLOCKS_PER_REQUEST } from '../../network/limits.ts'
+import type { BlocksRequest } from '../../network/messages/blocks.ts'
 import { orThrow } from '../error.ts'
 import { type TrustedHead, toTrustedHead } from '../light/light-block.ts'
 import { FOLLOW_PAUSE_MS, HEADER_BATCH_MIN, POLL_INTERVAL_MAX_MS } from '../limits.ts'

@@ -1,13 +1,10 @@
 /** Reads verdicts, and follows elections to them, for the library. Pages load this module on demand. */
-import { equalBytes, minOf } from '../../core/base/index.ts'
-import {
-  canElectionBeCopied,
-  type ElectionRecord,
-  encodeRecord,
-  hasEnded,
-  hasEndedWithoutResult,
-  statusOf,
-} from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { minOf } from '../../core/base/collections.ts'
+import { canElectionBeCopied } from '../../core/ledger/changes/copy.ts'
+import { encodeRecord } from '../../core/ledger/record/record.ts'
+import { hasEnded, hasEndedWithoutResult, statusOf } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { DecisionProgress, Election, ElectionDecision } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { FOLLOW_PAUSE_MS } from '../limits.ts'

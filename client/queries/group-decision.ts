@@ -1,6 +1,8 @@
 /** Decides a whole group, as data for programs. */
-import { collect, present, sortDescending } from '../../core/base/index.ts'
-import { canElectionBeCopied, hasEndedWithoutResult, statusOf } from '../../core/ledger/index.ts'
+import { collect, sortDescending } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { canElectionBeCopied } from '../../core/ledger/changes/copy.ts'
+import { hasEndedWithoutResult, statusOf } from '../../core/ledger/record/status.ts'
 import { decide } from '../verdict/decide.ts'
 import { type DecisionField, decisionField } from '../verdict/json.ts'
 import { contestsIn, currentRecords } from './group.ts'

@@ -1,6 +1,6 @@
 /** The types of an election group's results. */
-import type { Counts } from '../../core/election/index.ts'
-import type { PaperTotals } from '../../core/ledger/index.ts'
+import type { Counts } from '../../core/election/types.ts'
+import type { PaperTotals } from '../../core/ledger/types.ts'
 import type { ElectionGroup, GroupMember } from './group.ts'
 
 /** A member with its votes. */

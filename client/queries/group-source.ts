@@ -1,5 +1,5 @@
 /** Lets the reader of election groups ask peers. */
-import { encodeUuid } from '../../network/index.ts'
+import { encodeUuid } from '../../network/messages/queries.ts'
 import { type ChainReader, electionCheck, queryProved, readElection } from './certified-reads.ts'
 import type { GroupSource } from './group.ts'
 

@@ -7,26 +7,28 @@
  * administrator can give an election a uuid that looks like the id of a poll, and before protocol version 4
  * also like that of a series. Each election is read by itself, so members can be certified at different heights.
  */
-import { batchesOf, compact, countFrom, mapAsync } from '../../core/base/index.ts'
-import type { ElectionSeries } from '../../core/election/rules/index.ts'
+import { batchesOf } from '../../core/base/collections.ts'
+import { compact, countFrom, mapAsync } from '../../core/base/lists.ts'
+import type { ElectionSeries } from '../../core/election/rules/provisions.ts'
+import { MAX_ELECTORATES } from '../../core/ledger/limits.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
 import {
   canSharePoll,
-  companionOf,
-  type ElectionRecord,
   electorateUuid,
   givesPollId,
   isIdTaken,
   isPollId,
+} from '../../core/ledger/record/poll.ts'
+import { pollIdIn, SEPARATOR } from '../../core/ledger/record/poll-id.ts'
+import {
   isRoster,
   isSeriesId,
-  MAX_ELECTORATES,
   membershipOf,
   memberUuid,
   memberUuids,
-  pollIdIn,
-  SEPARATOR,
-  verifyPoll,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/series.ts'
+import { verifyPoll } from '../../core/ledger/record/verify-poll.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import { ELECTORATES_AT_ONCE, MEMBERS_AT_ONCE } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'

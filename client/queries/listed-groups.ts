@@ -3,16 +3,13 @@
  * complete, because its id covers the questions. Only the reader in `group.ts` does.
  */
 
-import { appendTo, collect, indexBy } from '../../core/base/index.ts'
-import {
-  type ElectionSummary,
-  electorateUuid,
-  isIdTaken,
-  MAX_ELECTORATES,
-  pollIdIn,
-  seriesIdIn,
-} from '../../core/ledger/index.ts'
-import { SEPARATOR } from '../../core/ledger/record/poll-id.ts'
+import { appendTo, indexBy } from '../../core/base/collections.ts'
+import { collect } from '../../core/base/lists.ts'
+import { MAX_ELECTORATES } from '../../core/ledger/limits.ts'
+import type { ElectionSummary } from '../../core/ledger/proofs/outline.ts'
+import { electorateUuid, isIdTaken } from '../../core/ledger/record/poll.ts'
+import { pollIdIn, SEPARATOR } from '../../core/ledger/record/poll-id.ts'
+import { seriesIdIn } from '../../core/ledger/record/series.ts'
 
 export interface ListedGroup {
   readonly id: string

@@ -1,6 +1,6 @@
 /** Reads an election before a voter is known. `look-up.ts` says when one peer's response is enough. */
-import { takesBallots } from '../../core/ledger/index.ts'
-import { encodeUuid } from '../../network/index.ts'
+import { takesBallots } from '../../core/ledger/record/status.ts'
+import { encodeUuid } from '../../network/messages/queries.ts'
 import type { CertifiedElection } from '../types.ts'
 import {
   type ChainReader,

@@ -8,18 +8,19 @@
  * with a proof.
  */
 
-import { type CodedError, LruMap, memoize, ok, type Result, sortBy, toHex } from '../../core/base/index.ts'
-import {
-  closingOf,
-  countedBallotIn,
-  type ElectionWithCeremony,
-  isDraft,
-  isUnusedSpare,
-  membershipOf,
-  provisionsOf,
-  takesBallots,
-} from '../../core/ledger/index.ts'
-import { encodeBallotRequest, encodeUuid, encodeVoterRequest, type PeerName } from '../../network/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { type CodedError, ok, type Result } from '../../core/base/result.ts'
+import { countedBallotIn } from '../../core/ledger/proofs/verify-proofs.ts'
+import { closingOf, isUnusedSpare, provisionsOf } from '../../core/ledger/record/course.ts'
+import { membershipOf } from '../../core/ledger/record/series.ts'
+import { isDraft, takesBallots } from '../../core/ledger/record/status.ts'
+import type { ElectionWithCeremony } from '../../core/ledger/types.ts'
+import { encodeBallotRequest, encodeUuid } from '../../network/messages/queries.ts'
+import { encodeVoterRequest } from '../../network/messages/voting.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { OwnPaper } from '../api.ts'
 import {
   CACHED_LOOK_UPS_MAX,

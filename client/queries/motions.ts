@@ -1,21 +1,18 @@
 /** Follows a meeting from motion to motion, with few enough queries to repeat them every second. */
 
-import { sortBy } from '../../core/base/index.ts'
-import { loadArithmetic } from '../../core/crypto/index.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { loadArithmetic } from '../../core/crypto/points.ts'
+import { recount } from '../../core/ledger/count/recount.ts'
+import { CLOSING_NOTICE_MS } from '../../core/ledger/limits.ts'
+import { closingOf } from '../../core/ledger/record/course.ts'
 import {
-  CLOSING_NOTICE_MS,
-  closingOf,
-  type ElectionStatus,
-  hasEnded,
-  hasResult,
   isRoster,
   isSeriesId,
   membershipOf,
   memberUuid,
   memberUuids,
-  recount,
-  statusOf,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/series.ts'
+import { type ElectionStatus, hasEnded, hasResult, statusOf } from '../../core/ledger/record/status.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import type { CertifiedElection } from '../types.ts'
 import { followCopies } from './group.ts'

@@ -4,22 +4,15 @@
  * that still wait for approvals.
  */
 
-import { type CodedError, equalBytes, type Result } from '../../core/base/index.ts'
-import {
-  amendedAt,
-  applies,
-  type BlockHeader,
-  decodeGovernanceProof,
-  decodeValidatorsProof,
-  findInstitution,
-  type Genesis,
-  holdersOf,
-  type Institution,
-  type Office,
-  type Party,
-  verifyGovernance,
-  verifyValidators,
-} from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
+import { decodeGovernanceProof, decodeValidatorsProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { verifyGovernance, verifyValidators } from '../../core/ledger/proofs/verify-proofs.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { amendedAt, holdersOf } from '../../core/ledger/state/amendments.ts'
+import type { Office } from '../../core/ledger/state/measure.ts'
+import { findInstitution, type Institution } from '../../core/ledger/state/offices.ts'
+import type { BlockHeader, Genesis, Party } from '../../core/ledger/types.ts'
 import type { ReadAt } from '../api.ts'
 import { findLonePeriod } from '../custody/lone-validator.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'

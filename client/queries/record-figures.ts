@@ -1,43 +1,30 @@
 /** Reads the figures of an election from its record, and adds up the figures of a poll's electorates. */
 
+import { sumBigInts, sumOf } from '../../core/base/collections.ts'
+import { collect, countDistinct, countWhere } from '../../core/base/lists.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { present } from '../../core/base/present.ts'
+import { isNumbers } from '../../core/election/question-types.ts'
+import { addCounts } from '../../core/election/tally/result.ts'
+import { agreedTotals, areSameTotals } from '../../core/ledger/paper/paper-totals.ts'
+import { countUncertainBallots, hasUncertainBallots } from '../../core/ledger/paper/uncertain.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
 import {
-  collect,
-  countDistinct,
-  countWhere,
-  memoize,
-  present,
-  sumBigInts,
-  sumOf,
-} from '../../core/base/index.ts'
-import { addCounts, isNumbers } from '../../core/election/index.ts'
-import {
-  agreedTotals,
-  applies,
-  areSameTotals,
-  canOpenSealedBallots,
-  companionOf,
-  countKnownPaper,
-  countUncertainBallots,
-  type ElectionRecord,
   eligibleOf,
   hasFinalTally,
-  hasResult,
-  hasUncertainBallots,
-  isBeforeCount,
-  isCancelledAfterCount,
   madeChanges,
-  type PaperDetails,
-  type PaperTotals,
-  pollIdIn,
   provisionsOf,
-  resultOf,
-  statusOf,
-  undecidedStrikes,
   votersOnPaper,
-  type Withdrawal,
   withdrawalsOf,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/course.ts'
 import { hasElectorateIdentity } from '../../core/ledger/record/electorate.ts'
+import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
+import { resultOf } from '../../core/ledger/record/result.ts'
+import { canOpenSealedBallots, countKnownPaper } from '../../core/ledger/record/secrecy.ts'
+import { hasResult, isBeforeCount, isCancelledAfterCount, statusOf } from '../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord, PaperDetails, PaperTotals, Withdrawal } from '../../core/ledger/types.ts'
 import type { VerdictGap } from '../api/verdict-gap.ts'
 import { splitVotes, statedRules } from '../result/archive-figures.ts'
 import {

@@ -1,14 +1,13 @@
 /** Lists what the validators can remove from an election's files, in the form that their measure takes. */
-import { compact, fromHex, itemsAt, unique } from '../../core/base/index.ts'
-import { decodeRemainingBooklet } from '../../core/election/files/index.ts'
-import type { FileReference } from '../../core/election/rules/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  fileId,
-  findFileRemoval,
-  missingPieces,
-} from '../../core/ledger/index.ts'
+
+import { fromHex } from '../../core/base/bytes.ts'
+import { compact, itemsAt, unique } from '../../core/base/lists.ts'
+import { decodeRemainingBooklet } from '../../core/election/files/booklet-pieces.ts'
+import type { FileReference } from '../../core/election/rules/appearance.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { missingPieces } from '../../core/ledger/record/preconditions.ts'
+import { fileId, findFileRemoval } from '../../core/ledger/record/removals.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { ChainReader } from './certified-reads.ts'
 import { fetchFilePieces, readRemovals } from './files.ts'
 

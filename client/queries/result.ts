@@ -1,9 +1,10 @@
 /** Recomputes the result of one election on this device. Verifies every partial decryption in its record. */
 
-import { sumOf } from '../../core/base/index.ts'
-import { loadArithmetic } from '../../core/crypto/index.ts'
-import type { Counts } from '../../core/election/index.ts'
-import { hasEndedWithoutResult, recount, statusOf } from '../../core/ledger/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { loadArithmetic } from '../../core/crypto/points.ts'
+import type { Counts } from '../../core/election/types.ts'
+import { recount } from '../../core/ledger/count/recount.ts'
+import { hasEndedWithoutResult, statusOf } from '../../core/ledger/record/status.ts'
 import { PsephosError } from '../error.ts'
 import { PLAIN_PROOFS_MAX, PLAIN_WEIGHT_MAX } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'

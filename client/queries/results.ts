@@ -1,17 +1,16 @@
 /** Recomputes the results of an election group on this device, and adds up those of a poll. */
 
-import { collect, compact, present, sumOf } from '../../core/base/index.ts'
-import { addCounts, type Counts } from '../../core/election/index.ts'
-import { splitDescription } from '../../core/election/rules/index.ts'
-import {
-  agreedTotals,
-  companionOf,
-  type ElectionRecord,
-  hasResult,
-  isCancelledAfterCount,
-  isPollId,
-  lacksRequiredPaperTotals,
-} from '../../core/ledger/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { collect, compact } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { splitDescription } from '../../core/election/rules/companion.ts'
+import { addCounts } from '../../core/election/tally/result.ts'
+import type { Counts } from '../../core/election/types.ts'
+import { agreedTotals, lacksRequiredPaperTotals } from '../../core/ledger/paper/paper-totals.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { isPollId } from '../../core/ledger/record/poll.ts'
+import { hasResult, isCancelledAfterCount } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { Votes } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import type { gapInSum } from '../result/figures.ts'

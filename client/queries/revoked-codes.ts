@@ -16,23 +16,17 @@
  *   another program made it on only some open papers.
  * - The revocation of another voter's code with the same weight can pass for a repetition.
  */
-import { addTo, flatMapAsync, indexBy, LruMap, memoize, without } from '../../core/base/index.ts'
-import {
-  closingOf,
-  companionOf,
-  draftedAt,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  isMeetingMotion,
-  type MadeChange,
-  madeChanges,
-  membershipOf,
-  memberUuid,
-  memberUuids,
-  openingOf,
-  provisionsOf,
-  statusOf,
-} from '../../core/ledger/index.ts'
+import { addTo, indexBy } from '../../core/base/collections.ts'
+import { flatMapAsync, without } from '../../core/base/lists.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { draftedAt } from '../../core/ledger/protocol-version.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { closingOf, madeChanges, openingOf, provisionsOf } from '../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../core/ledger/record/group.ts'
+import { isMeetingMotion, membershipOf, memberUuid, memberUuids } from '../../core/ledger/record/series.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord, MadeChange } from '../../core/ledger/types.ts'
 import { unlessUnknown } from '../error.ts'
 import type { RevokedBallots } from '../result/figures.ts'
 

@@ -4,14 +4,12 @@
  * so each reader of a poll must compare them again.
  */
 
-import { countDistinct, indexBy, unique } from '../../core/base/index.ts'
-import { anyQuestionsJson } from '../../core/election/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  shownDraft,
-} from '../../core/ledger/index.ts'
+import { indexBy } from '../../core/base/collections.ts'
+import { countDistinct, unique } from '../../core/base/lists.ts'
+import { anyQuestionsJson } from '../../core/election/formats/questions-json.ts'
+import { companionOf, shownDraft } from '../../core/ledger/record/companion.ts'
+import { isCorrectedElectionCopy } from '../../core/ledger/record/group.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { ElectionFigures } from '../result/figures.ts'
 
 type Asking = ElectionRecord | Pick<ElectionFigures, 'questions' | 'rules'>

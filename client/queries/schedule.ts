@@ -8,8 +8,8 @@
  * - In the last minute, and after a refusal, each wave asks all peers. If the voter leaves, one wave does.
  */
 
-import { countFrom, unique } from '../../core/base/index.ts'
-import { MAX_CAST_WAIT_MS } from '../../network/index.ts'
+import { countFrom, unique } from '../../core/base/lists.ts'
+import { MAX_CAST_WAIT_MS } from '../../network/limits.ts'
 import {
   FIRST_ROUND_PAUSES_MS,
   GRACE_MS,

@@ -2,8 +2,10 @@
  * Finds the elections whose disposal is scheduled, however old they are. No proof shows that a peer has listed
  * all of them, so the client merges the lists of two.
  */
-import { minOf } from '../../core/base/index.ts'
-import { applies, disposalDueAt, SCHEDULED_FROM } from '../../core/ledger/index.ts'
+import { minOf } from '../../core/base/collections.ts'
+import { SCHEDULED_FROM } from '../../core/ledger/proofs/listing.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { disposalDueAt } from '../../core/ledger/record/disposal.ts'
 import { READ_PEERS } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'
 import {

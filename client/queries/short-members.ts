@@ -1,12 +1,9 @@
 /** Finds the members of a group that have too few ballots for a secret count, by the ledger's own rule. */
-import {
-  awaitsCount,
-  canSealFewBallots,
-  type ElectionRecord,
-  findBallotShortage,
-  provisionsOf,
-  takesBallots,
-} from '../../core/ledger/index.ts'
+
+import { provisionsOf } from '../../core/ledger/record/course.ts'
+import { canSealFewBallots, findBallotShortage } from '../../core/ledger/record/preconditions.ts'
+import { awaitsCount, takesBallots } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { ElectionGroup, GroupMember } from './group.ts'
 
 export interface BallotShortage {

@@ -4,22 +4,19 @@
  * need the election's record.
  */
 
-import { clamp } from '../../core/base/index.ts'
+import { clamp } from '../../core/base/collections.ts'
+import { maxVoterRemovals } from '../../core/ledger/changes/allowed.ts'
+import { CLOSING_NOTICE_MS } from '../../core/ledger/limits.ts'
+import { closingOf, isUnusedSpare, provisionsOf, revocationOf } from '../../core/ledger/record/course.ts'
 import {
-  CLOSING_NOTICE_MS,
-  closingOf,
-  type ElectionRecord,
   type ElectionStatus,
   hasEnded,
   hasEndedWithoutResult,
   hasResult,
   isOpenOrAwaitingCount,
-  isUnusedSpare,
-  maxVoterRemovals,
-  provisionsOf,
-  revocationOf,
   statusOf,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { VoterStatus, WhyInvalid } from '../api.ts'
 import type { CertifiedElection } from '../types.ts'
 import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'

@@ -1,5 +1,5 @@
-import { MAX_TRANSACTION_BYTES } from '../../core/ledger/index.ts'
-import { encodeIds } from '../../network/index.ts'
+import { MAX_TRANSACTION_BYTES } from '../../core/ledger/limits.ts'
+import { encodeIds } from '../../network/messages/transactions.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
 
 /** Returns the request for one transaction. The caller adds the check of the response. */

@@ -1,6 +1,8 @@
 /** Reads transactions by their ids. */
-import { equalBytes, ok, refuse } from '../../core/base/index.ts'
-import { decodeTransaction, type Transaction, transactionId } from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, transactionId } from '../../core/ledger/transactions/transaction-ssz.ts'
 import { READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import { type ChainReader, credibleResponses } from './certified-reads.ts'

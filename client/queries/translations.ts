@@ -4,9 +4,11 @@
  * `translations/HASH.json`. A line at the end of the election's certified description contains the file's
  * hash, so the pages can refuse any other file.
  */
-import { fromJson, isObject, sha256Hex, utf8 } from '../../core/base/index.ts'
-import { TRANSLATIONS_BYTES_MAX } from '../../core/election/index.ts'
-import { splitDescription, type Translations } from '../../core/election/rules/index.ts'
+import { fromJson, utf8 } from '../../core/base/bytes.ts'
+import { sha256Hex } from '../../core/base/sha256.ts'
+import { isObject } from '../../core/base/unknown.ts'
+import { TRANSLATIONS_BYTES_MAX } from '../../core/election/limits.ts'
+import { splitDescription, type Translations } from '../../core/election/rules/companion.ts'
 
 export type { Translations }
 

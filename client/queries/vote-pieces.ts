@@ -1,7 +1,10 @@
 /** Fetches the votes of a large count. A page that reads other results does not load the codec of transactions. */
 
-import { equalBytes, LruMap, memoize, ok, refuse, toHex } from '../../core/base/index.ts'
-import { decodeTransaction, transactionId } from '../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import { decodeTransaction, transactionId } from '../../core/ledger/transactions/transaction-ssz.ts'
 import { CACHED_VOTES_PIECES_MAX } from '../limits.ts'
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
 import { transactionRequest } from './transaction-request.ts'

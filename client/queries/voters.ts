@@ -1,7 +1,9 @@
 /** Reads many credentials of one election with one request, for a registrar who checks a long list. */
-import { ok } from '../../core/base/index.ts'
-import { decodeVotersProof, type VotersProof, verifyVoters } from '../../core/ledger/index.ts'
-import { encodeVotersRequest } from '../../network/index.ts'
+import { ok } from '../../core/base/result.ts'
+import type { VotersProof } from '../../core/ledger/proofs/queries.ts'
+import { decodeVotersProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { verifyVoters } from '../../core/ledger/proofs/verify-queries.ts'
+import { encodeVotersRequest } from '../../network/messages/queries.ts'
 import type { CertifiedVoter } from '../types.ts'
 import { certifiedVoterIn } from './ballots.ts'
 import {

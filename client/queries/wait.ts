@@ -1,12 +1,8 @@
 /** Waits for an election to reach a given state. */
 
-import { clamp } from '../../core/base/index.ts'
-import {
-  type Ceremony,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  statusOf,
-} from '../../core/ledger/index.ts'
+import { clamp } from '../../core/base/collections.ts'
+import { hasEndedWithoutResult, statusOf } from '../../core/ledger/record/status.ts'
+import type { Ceremony, ElectionRecord } from '../../core/ledger/types.ts'
 import { PsephosError } from '../error.ts'
 import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS, READ_ANYWAY_MS } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'

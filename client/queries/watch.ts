@@ -8,18 +8,21 @@
  * All waiting is done by short calls of the reader's `sleep`, one after the other. So no timer outlives a
  * wait, and a caller can end the wait by making `sleep` throw.
  */
-import { memoize, ok, setOf, unique } from '../../core/base/index.ts'
+
+import { setOf } from '../../core/base/collections.ts'
+import { unique } from '../../core/base/lists.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { ok } from '../../core/base/result.ts'
+import { MAX_WATCH_MS, MAX_WATCHED_SUBJECTS } from '../../network/limits.ts'
 import {
   decodeChanges,
   encodeWatchRequest,
-  MAX_WATCH_MS,
-  MAX_WATCHED_SUBJECTS,
-  type PeerName,
-  PROTOCOL_LIMITS,
   type VoterRequest,
   type WatchResponse,
   type WatchScope,
-} from '../../network/index.ts'
+} from '../../network/messages/voting.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
+import type { PeerName } from '../../network/types.ts'
 import {
   POLL_INTERVAL_MS,
   READ_ANYWAY_MS,

@@ -3,18 +3,15 @@
  * They are only counted, because the records must not show when a voter voted (T34).
  */
 
-import { toHex, unreachable } from '../../core/base/index.ts'
-import {
-  allTrustees,
-  type ElectionDraft,
-  isDisclosureReason,
-  isPlanChange,
-  isStrikeOffAct,
-  type Strike,
-  type Transaction,
-  type TransactionOf,
-} from '../../core/ledger/index.ts'
-import { meaningOf } from '../changes/index.ts'
+import { unreachable } from '../../core/base/assert.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { isPlanChange } from '../../core/ledger/record/changes-ssz.ts'
+import { isStrikeOffAct } from '../../core/ledger/record/requests-ssz.ts'
+import { isDisclosureReason } from '../../core/ledger/record/secrecy.ts'
+import { allTrustees } from '../../core/ledger/record/trustees.ts'
+import type { Transaction, TransactionOf } from '../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, Strike } from '../../core/ledger/types.ts'
+import { meaningOf } from '../changes/lines.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { requestPhrase } from './changes.ts'
 import { type ActPhrase, entriesPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'

@@ -1,7 +1,11 @@
 /** Says what a count of rankings or grades must know about an election, but cannot find in its archive. */
-import { present, utf8 } from '../../core/base/index.ts'
-import { exchangeIn, isNumbers } from '../../core/election/internal.ts'
-import { type ElectionRecord, isCancelledAfterCount } from '../../core/ledger/index.ts'
+
+import { utf8 } from '../../core/base/bytes.ts'
+import { present } from '../../core/base/present.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { isNumbers } from '../../core/election/question-types.ts'
+import { isCancelledAfterCount } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import { turnoutFigures } from '../queries/record-figures.ts'
 
 export interface ArchiveStatus {

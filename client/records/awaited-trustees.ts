@@ -1,5 +1,6 @@
 /** Reads an election together with the key ceremonies of the exchanges that it waits for. */
-import { awaitedExchanges, type ExchangeCeremony } from '../../core/ledger/index.ts'
+import { awaitedExchanges } from '../../core/ledger/trustee/awaited-tickets.ts'
+import type { ExchangeCeremony } from '../../core/ledger/types.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes, withVotes } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'

@@ -1,12 +1,9 @@
 /** Describes the requests of registrars for an election's records. */
-import {
-  type ElectionDraft,
-  type ElectionRecord,
-  madeChanges,
-  provisionsOf,
-} from '../../core/ledger/index.ts'
-import type { MeantAct } from '../changes/index.ts'
-import { answerNames } from '../rules/index.ts'
+
+import { madeChanges, provisionsOf } from '../../core/ledger/record/course.ts'
+import type { ElectionDraft, ElectionRecord } from '../../core/ledger/types.ts'
+import type { MeantAct } from '../changes/lines.ts'
+import { answerNames } from '../rules/lines.ts'
 import { type PhraseValue, phrase } from './phrases.ts'
 
 /** Names an act. The reason comes last, because it is the signer's own text. */

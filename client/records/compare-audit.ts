@@ -1,20 +1,18 @@
 /** Compares the audit of an archive with the certified record. */
 
-import { hasFields } from '../../core/base/index.ts'
-import type { AuditReport } from '../../core/election/audit/index.ts'
+import { hasFields } from '../../core/base/collections.ts'
+import type { AuditReport } from '../../core/election/audit/report.ts'
 import {
   countLeftOutBallots,
-  type ElectionRecord,
-  hasEndedWithoutResult,
   hasFinalTally,
-  isOpenOrAwaitingCount,
   madeChanges,
   provisionsOf,
-  resultOf,
-  statusOf,
-  successionsOf,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/course.ts'
 import { hasElectorateIdentity } from '../../core/ledger/record/electorate.ts'
+import { successionsOf } from '../../core/ledger/record/registrars.ts'
+import { resultOf } from '../../core/ledger/record/result.ts'
+import { hasEndedWithoutResult, isOpenOrAwaitingCount, statusOf } from '../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import { claimedResult } from '../result/archive-figures.ts'
 
 /** Whether an election was cancelled, or its count failed, before the ballots that count were fixed. */

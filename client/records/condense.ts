@@ -1,6 +1,6 @@
 /** Shortens the list of an election's acts for display. */
 
-import { sumOf } from '../../core/base/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
 import { entriesPhrase, phrase, withPhraseText } from './phrases.ts'
 import type { RecordedAct } from './types.ts'
 

@@ -9,16 +9,12 @@
  * before it. A peer could have cut that ballot from its block, so the first ballot after the midnight confirms a
  * figure that rests on cut blocks.
  */
-import { ballotId } from '../../core/election/index.ts'
-import {
-  closingOf,
-  decodeTransaction,
-  isDisposed,
-  isEncodedBallot,
-  isStub,
-  openingOf,
-} from '../../core/ledger/index.ts'
-import { MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
+import { ballotId } from '../../core/election/ballots/tracker.ts'
+import { isStub } from '../../core/ledger/blocks/cut-block.ts'
+import { closingOf, openingOf } from '../../core/ledger/record/course.ts'
+import { isDisposed } from '../../core/ledger/record/disposal.ts'
+import { decodeTransaction, isEncodedBallot } from '../../core/ledger/transactions/transaction-ssz.ts'
+import { MAX_BLOCKS_PER_REQUEST } from '../../network/limits.ts'
 import { errorOf } from '../error.ts'
 import { DAY_BALLOTS_MIN, DAY_ROWS_MAX, LIGHT_PEERS_MAX, QUIET_BLOCKS_MAX, READ_PEERS } from '../limits.ts'
 import { readOldBlocks } from '../queries/blocks.ts'

@@ -1,8 +1,9 @@
 /** Orders events, and says how far a listener has come. */
 
-import { compact, setOf, unique } from '../../core/base/index.ts'
-import { isUuid } from '../../core/election/index.ts'
-import { MAX_LIVE_ELECTIONS } from '../../core/ledger/index.ts'
+import { setOf } from '../../core/base/collections.ts'
+import { compact, unique } from '../../core/base/lists.ts'
+import { isUuid } from '../../core/election/setup/election.ts'
+import { MAX_LIVE_ELECTIONS } from '../../core/ledger/limits.ts'
 import type { EventOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
 

@@ -9,28 +9,23 @@
  *   answer name an earlier piece, a listener that resumes between the two pieces misses `counted`.
  */
 
-import { batchesOf, compact, mapAsync, ok, refuse, toHex } from '../../core/base/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
-import {
-  type BlockHeader,
-  companionOf,
-  decodeRecordRangeProof,
-  decodeTransaction,
-  decodeTransactionProof,
-  type ElectionRecord,
-  eligibleOf,
-  hasEnded,
-  isInIncompletePoll,
-  isOpenOrAwaitingCount,
-  isTransactionProved,
-  type KnownRecord,
-  openingOf,
-  pollIdIn,
-  seriesIdIn,
-  statusOf,
-  verifyRecordRange,
-} from '../../core/ledger/index.ts'
-import { decodeCertifiedResponse, encodeRecordsRequest, encodeUuid } from '../../network/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { batchesOf } from '../../core/base/collections.ts'
+import { compact, mapAsync } from '../../core/base/lists.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { isTransactionProved } from '../../core/ledger/blocks/transactions-root.ts'
+import { decodeRecordRangeProof, decodeTransactionProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { type KnownRecord, verifyRecordRange } from '../../core/ledger/proofs/verify-record-range.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { eligibleOf, openingOf } from '../../core/ledger/record/course.ts'
+import { isInIncompletePoll } from '../../core/ledger/record/electorate.ts'
+import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
+import { seriesIdIn } from '../../core/ledger/record/series.ts'
+import { hasEnded, isOpenOrAwaitingCount, statusOf } from '../../core/ledger/record/status.ts'
+import { decodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { BlockHeader, ElectionRecord } from '../../core/ledger/types.ts'
+import { decodeCertifiedResponse, encodeRecordsRequest, encodeUuid } from '../../network/messages/queries.ts'
 import type { NetworkEvent } from '../api.ts'
 import { COUNT_ENDS_AT_ONCE, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import {

@@ -11,27 +11,27 @@
  *   the earliest such time, and is *late*. Until it comes, cursors name the election as owed.
  * - A large count of protocol version 4 that the validators cannot compute is late too, with the time of its closing.
  */
-import { compact, equalBytes, present, toHex } from '../../core/base/index.ts'
+
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { compact } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { isCountWork } from '../../core/ledger/blocks/election-index.ts'
+import { draftTimeOf } from '../../core/ledger/drafts/safeguards.ts'
+import { DISPOSAL_NOTICE_MS } from '../../core/ledger/limits.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
 import {
   cancellationOf,
-  canSealFewBallots,
   closingOf,
-  companionOf,
-  DISPOSAL_NOTICE_MS,
-  type DisposalSchedule,
-  draftTimeOf,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isCountWork,
-  isRoster,
-  type MadeChange,
   madeChanges,
   maxCountWaitMs,
   openingOf,
   provisionsOf,
-  statusOf,
-  type Transaction,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/course.ts'
+import { canSealFewBallots } from '../../core/ledger/record/preconditions.ts'
+import { isRoster } from '../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, statusOf } from '../../core/ledger/record/status.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { DisposalSchedule, ElectionRecord, MadeChange } from '../../core/ledger/types.ts'
 import type { ElectionEvent } from '../api.ts'
 import type { EventPlace } from './event-cursor.ts'
 

@@ -1,5 +1,6 @@
 /** Follows the events of a network, for the library and the command. */
-import { toHex, without } from '../../core/base/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { without } from '../../core/base/lists.ts'
 import type { Abortable, EventOptions, NetworkEvent } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { EVENTS_READ_MS, FOLLOW_PAUSE_MS } from '../limits.ts'

@@ -11,21 +11,23 @@
  * - key shares from a ceremony attempt that was ended by a complaint
  */
 
-import { assert, compact, countFrom, countWhere, setOf, sumOf, toHex } from '../../core/base/index.ts'
-import {
-  allTrustees,
-  type Ceremony,
-  type CeremonyFault,
-  type CeremonyFaultKind,
-  CHUNK_ENTRIES,
-  type ElectionDraft,
-  type ElectionRecord,
-  isDisposed,
-  madeChanges,
-  type Party,
-  placeOfOwner,
-  registrarsOf,
-} from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { setOf, sumOf } from '../../core/base/collections.ts'
+import { compact, countFrom, countWhere } from '../../core/base/lists.ts'
+import { CHUNK_ENTRIES } from '../../core/ledger/limits.ts'
+import { madeChanges } from '../../core/ledger/record/course.ts'
+import { isDisposed } from '../../core/ledger/record/disposal.ts'
+import { registrarsOf } from '../../core/ledger/record/registrars.ts'
+import { allTrustees, placeOfOwner } from '../../core/ledger/record/trustees.ts'
+import type {
+  Ceremony,
+  CeremonyFault,
+  CeremonyFaultKind,
+  ElectionDraft,
+  ElectionRecord,
+  Party,
+} from '../../core/ledger/types.ts'
 import type { CertifiedElection } from '../types.ts'
 import { workParts } from './mixing.ts'
 import { agreementsIn, seatOfAuthor } from './registrars.ts'

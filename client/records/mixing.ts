@@ -3,19 +3,17 @@
  * shuffle or decryption may take several transactions, which are shown as a single act. The certified record
  * says whether that act was an accepted shuffle, an accepted decryption, or work that does not count.
  */
-import { countWhere, indexBy, sumOf, tabulate, toHex } from '../../core/base/index.ts'
-import { choiceCount, isNumbers } from '../../core/election/index.ts'
-import { decryptionBytes, shuffleBytes } from '../../core/election/internal.ts'
-import {
-  allTrustees,
-  type ElectionDraft,
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  MAX_MIXING_PART_BYTES,
-  type Mixing,
-  placeOfOwner,
-  statusOf,
-} from '../../core/ledger/index.ts'
+
+import { toHex } from '../../core/base/bytes.ts'
+import { indexBy, sumOf } from '../../core/base/collections.ts'
+import { countWhere, tabulate } from '../../core/base/lists.ts'
+import { decryptionBytes, shuffleBytes } from '../../core/election/mixnet/bytes.ts'
+import { isNumbers } from '../../core/election/question-types.ts'
+import { choiceCount } from '../../core/election/setup/questions.ts'
+import { MAX_MIXING_PART_BYTES } from '../../core/ledger/limits.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import { allTrustees, placeOfOwner } from '../../core/ledger/record/trustees.ts'
+import type { ElectionDraft, ElectionRecord, ElectionWithCeremony, Mixing } from '../../core/ledger/types.ts'
 import { type ActPhrase, phrase, withPhraseText } from './phrases.ts'
 import type { RecordedAct } from './types.ts'
 

@@ -4,17 +4,12 @@
  * one that follows live, and `lapsed` comes from a comparison of two reads. An event that two listeners both get
  * has the same place, because its rank follows from its content.
  */
-import { equalBytes, toHex, utf8 } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
-import {
-  type Amendment,
-  changesValidators,
-  encodeMeasure,
-  lastChance,
-  type Measure,
-  type OpenMotion,
-  SETTLED_AHEAD,
-} from '../../core/ledger/index.ts'
+import { equalBytes, toHex, utf8 } from '../../core/base/bytes.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import { lastChance } from '../../core/ledger/governance/governance.ts'
+import { type Amendment, changesValidators, SETTLED_AHEAD } from '../../core/ledger/state/amendments.ts'
+import type { OpenMotion } from '../../core/ledger/state/governance-ssz.ts'
+import { encodeMeasure, type Measure } from '../../core/ledger/state/measure.ts'
 import type { NetworkEvent } from '../api.ts'
 import { summariseMeasure } from '../governance/measure-summary.ts'
 import { certifiedGenesis } from '../queries/offices.ts'

@@ -3,8 +3,12 @@
  * Peers say which blocks contain such motions, and the client then reads and verifies those blocks. So one
  * honest peer is enough to find a motion, and no peer can invent one.
  */
-import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
-import { formatIdPrefixQuery } from '../../network/index.ts'
+import {
+  decodeTransaction,
+  isEncodedBallot,
+  transactionId,
+} from '../../core/ledger/transactions/transaction-ssz.ts'
+import { formatIdPrefixQuery } from '../../network/messages/queries.ts'
 import { errorOf } from '../error.ts'
 import { BLOCKS_WITH_LIKE_IDS_MAX, LIGHT_PEERS_MAX } from '../limits.ts'
 import { readOldBlocks } from '../queries/blocks.ts'

@@ -1,6 +1,9 @@
 /** Derives the events of offices and of removed files from the certified amendments, and those of the protocol from headers. It also places those of `motion-events.ts`. */
-import { equalBytes, sortBy, toHex } from '../../core/base/index.ts'
-import { applies, type BlockHeader, removalsAt } from '../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { removalsAt } from '../../core/ledger/record/removals.ts'
+import type { BlockHeader } from '../../core/ledger/types.ts'
 import { isVacancy } from '../governance/vacancy.ts'
 import { readHeader } from '../queries/blocks.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'

@@ -6,20 +6,21 @@
  * - the ticket's owner signed the ballot that was cast with the ticket in the exchange, and
  * - the trustees signed each shuffle and decryption.
  */
-import { batchesOf, fromHex, mapAsync, setOf, toHex } from '../../core/base/index.ts'
-import type { AnyBallot } from '../../core/election/index.ts'
-import { groupOf, isReserveOf } from '../../core/election/internal.ts'
+
+import { fromHex, toHex } from '../../core/base/bytes.ts'
+import { batchesOf, setOf } from '../../core/base/collections.ts'
+import { mapAsync } from '../../core/base/lists.ts'
+import { groupOf, isReserveOf } from '../../core/election/exchange/exchange.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import { isStrikeOffAct } from '../../core/ledger/record/requests-ssz.ts'
+import { hasEndedWithoutResult, hasResult } from '../../core/ledger/record/status.ts'
 import {
-  hasEndedWithoutResult,
-  hasResult,
-  isStrikeOffAct,
   listStruckTickets,
   provenCiphertexts,
   provenCredentials,
   strikesWeight,
-  type Transaction,
-  type TransactionOf,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/tickets/ticket-evidence.ts'
+import type { Transaction, TransactionOf } from '../../core/ledger/transactions/transaction.ts'
 import { PsephosError } from '../error.ts'
 import { readCounting, readVoter } from '../queries/ballots.ts'
 import { type ChainReader, requireUndisposed } from '../queries/certified-reads.ts'

@@ -2,9 +2,12 @@
  * Words acts in any language. An act carries a *phrase*: the key of a message in `acts.json`, with the values
  * for that message. Its `text` is that phrase in English.
  */
-import type { Cause, ElectionDraft } from '../../core/ledger/index.ts'
-import { type CauseLocale, causeText, type StoredCause, storedCauseText } from '../causes/index.ts'
-import { actText, type ChangeLocale, ENGLISH_CHANGES, type MeantAct } from '../changes/index.ts'
+import type { Cause } from '../../core/ledger/reasons.ts'
+import type { ElectionDraft } from '../../core/ledger/types.ts'
+import type { StoredCause } from '../causes/stored-cause.ts'
+import { type CauseLocale, causeText, storedCauseText } from '../causes/text.ts'
+import { actText, type MeantAct } from '../changes/lines.ts'
+import { type ChangeLocale, ENGLISH_CHANGES } from '../changes/texts.ts'
 import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { TEXTS as CAUSES } from '../compiled/causes.ts'
 

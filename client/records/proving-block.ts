@@ -1,6 +1,7 @@
 /** Finds the certified blocks that prove an act, or prove that a time was reached. */
-import { equalBytes } from '../../core/base/index.ts'
-import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { validatorsRoot } from '../../core/ledger/state/state.ts'
+import type { BlockHeader } from '../../core/ledger/types.ts'
 import { encodeSignedHead } from '../light/light-block.ts'
 import { readHeader } from '../queries/blocks.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'

@@ -5,40 +5,30 @@
  * (`missing-acts.ts`). After a disposal, the records lack the parts of rolls and the shuffles.
  */
 
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { appendTo, getOrInsert } from '../../core/base/collections.ts'
+import { includesAll, sortBy, sortNumbers } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { refuse } from '../../core/base/result.ts'
+import { isCutBlock } from '../../core/ledger/blocks/cut-block.ts'
+import { isElectionAct } from '../../core/ledger/blocks/election-index.ts'
+import { shownDraft } from '../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../core/ledger/record/course.ts'
+import { isDisposed } from '../../core/ledger/record/disposal.ts'
+import { hasEnded } from '../../core/ledger/record/status.ts'
+import type { Conviction } from '../../core/ledger/state/evidence-ssz.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
 import {
-  appendTo,
-  equalBytes,
-  getOrInsert,
-  includesAll,
-  present,
-  refuse,
-  sortBy,
-  sortNumbers,
-  toHex,
-} from '../../core/base/index.ts'
-import {
-  type Conviction,
   decodeTransaction,
-  type ElectionRecord,
-  hasEnded,
-  isCutBlock,
-  isDisposed,
-  isElectionAct,
   isEncodedBallot,
-  provisionsOf,
-  shownDraft,
-  type Transaction,
   transactionId,
-} from '../../core/ledger/index.ts'
-import {
-  type BlocksRequest,
-  decodeHeights,
-  encodeActsRequest,
-  MAX_ACT_HEIGHTS,
-  MAX_BLOCKS_PER_REQUEST,
-  type PeerName,
-} from '../../network/index.ts'
-import { isMeetingRoll } from '../changes/index.ts'
+} from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { MAX_ACT_HEIGHTS, MAX_BLOCKS_PER_REQUEST } from '../../network/limits.ts'
+import type { BlocksRequest } from '../../network/messages/blocks.ts'
+import { decodeHeights, encodeActsRequest } from '../../network/messages/queries.ts'
+import type { PeerName } from '../../network/types.ts'
+import { isMeetingRoll } from '../changes/status.ts'
 import { errorOf } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'

@@ -3,21 +3,19 @@
  * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them
  * apart.
  */
-import { appendTo, fromHex, isSameValue, mapValues, present, toHex } from '../../core/base/index.ts'
-import {
-  agreedTotals,
-  anyRegistrarSeatOf,
-  type ElectionRecord,
-  type HiddenTotalsAct,
-  isPlanChange,
-  type Act as LedgerAct,
-  madeChanges,
-  requestId,
-  resultFigures,
-  successionsOf,
-  type TransactionOf,
-  type WholeAct,
-} from '../../core/ledger/index.ts'
+
+import { fromHex, toHex } from '../../core/base/bytes.ts'
+import { appendTo, mapValues } from '../../core/base/collections.ts'
+import { present } from '../../core/base/present.ts'
+import { isSameValue } from '../../core/base/same-value.ts'
+import { agreedTotals } from '../../core/ledger/paper/paper-totals.ts'
+import { isPlanChange } from '../../core/ledger/record/changes-ssz.ts'
+import { madeChanges } from '../../core/ledger/record/course.ts'
+import { anyRegistrarSeatOf, successionsOf } from '../../core/ledger/record/registrars.ts'
+import { requestId } from '../../core/ledger/record/requests-ssz.ts'
+import { resultFigures } from '../../core/ledger/requests/figures.ts'
+import type { TransactionOf } from '../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord, HiddenTotalsAct, Act as LedgerAct, WholeAct } from '../../core/ledger/types.ts'
 import type { ActRequest, RecordedAct } from './types.ts'
 
 export type SignatureTransaction = TransactionOf<

@@ -1,12 +1,16 @@
 /**
  * Converts results to the rows of CSV files and spreadsheets. Programs rely on these columns and their order.
  */
-import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
-import { type ElectionRecord, lacksRequiredPaperTotals, shownDraft } from '../../core/ledger/index.ts'
-import { votesText } from '../format/index.ts'
+import { type AnyQuestion, isNumbers } from '../../core/election/question-types.ts'
+import type { Counts } from '../../core/election/types.ts'
+import { lacksRequiredPaperTotals } from '../../core/ledger/paper/paper-totals.ts'
+import { shownDraft } from '../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { votesText } from '../format/votes.ts'
 import type { CountedMember, GroupResult } from '../queries/group-result.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../queries/record-figures.ts'
-import { asStandalone, inChoiceOrder, rowName, type VoteAmounts } from '../result/index.ts'
+import { asStandalone } from '../result/figures.ts'
+import { inChoiceOrder, rowName, type VoteAmounts } from '../result/rows.ts'
 import { decide } from '../verdict/decide.ts'
 import { ENGLISH_VERDICTS } from '../verdict/texts.ts'
 import type { DecidedElection, DecidedNumbers } from '../verdict/types.ts'

@@ -2,15 +2,13 @@
  * Works out which voters enough registrars have struck off. The record only counts them, so this file replays
  * the registrars' lists by the ledger's own rule.
  */
-import { equalBytes, fromHex, indexesWhere, toHex } from '../../core/base/index.ts'
-import {
-  applies,
-  applyStrikeSignature,
-  currentCredential,
-  type ElectionRecord,
-  registrarsOf,
-  type WaitingStrike,
-} from '../../core/ledger/index.ts'
+import { equalBytes, fromHex, toHex } from '../../core/base/bytes.ts'
+import { indexesWhere } from '../../core/base/lists.ts'
+import { applyStrikeSignature } from '../../core/ledger/paper/waiting-strikes.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { currentCredential } from '../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../core/ledger/record/registrars.ts'
+import type { ElectionRecord, WaitingStrike } from '../../core/ledger/types.ts'
 import { agreementsIn, seatOfAuthor, withSuccessions } from './registrars.ts'
 import type { ElectionRecords, RecordedAct } from './types.ts'
 

@@ -6,27 +6,21 @@
  * block at or after a certain time.
  */
 
-import { assert, compact, equalBytes, itemsAt, sortBy, toHex } from '../../core/base/index.ts'
-import {
-  allTrustees,
-  buildFaultCause,
-  type CeremonyFault,
-  closingOf,
-  type ElectionRecord,
-  hasCountBegun,
-  hasFinalTally,
-  isCancelledAfterCount,
-  isRoster,
-  lacksReturnKey,
-  openingOf,
-  placeOfOwner,
-  shownDraft,
-  statusOf,
-  successionsOf,
-} from '../../core/ledger/index.ts'
-import { storedCause } from '../causes/index.ts'
-import { isMeetingRoll, meaningOf } from '../changes/index.ts'
-import { isExchangeRecord } from '../changes/status.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { compact, itemsAt, sortBy } from '../../core/base/lists.ts'
+import { buildFaultCause } from '../../core/ledger/dkg/ceremony.ts'
+import { shownDraft } from '../../core/ledger/record/companion.ts'
+import { closingOf, hasFinalTally, openingOf } from '../../core/ledger/record/course.ts'
+import { lacksReturnKey } from '../../core/ledger/record/preconditions.ts'
+import { successionsOf } from '../../core/ledger/record/registrars.ts'
+import { isRoster } from '../../core/ledger/record/series.ts'
+import { hasCountBegun, isCancelledAfterCount, statusOf } from '../../core/ledger/record/status.ts'
+import { allTrustees, placeOfOwner } from '../../core/ledger/record/trustees.ts'
+import type { CeremonyFault, ElectionRecord } from '../../core/ledger/types.ts'
+import { storedCause } from '../causes/stored-cause.ts'
+import { meaningOf } from '../changes/lines.ts'
+import { isExchangeRecord, isMeetingRoll } from '../changes/status.ts'
 import type { CertifiedElection } from '../types.ts'
 import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing-acts.ts'

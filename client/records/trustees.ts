@@ -1,23 +1,18 @@
 /** Describes what an election's trustees have done, both as text and as machine-readable values. */
-import { compact, isoTime, listText, present, toHex } from '../../core/base/index.ts'
-import {
-  allTrustees,
-  awaitedPlaces,
-  type CeremonyStep,
-  type ElectionWithCeremony,
-  faultText,
-  hasEndedWithoutResult,
-  isDecryptingOrTallied,
-  listAwaitedTrustees,
-  type MixingFaultKind,
-  memberNumber,
-  ownerOf,
-  statusOf,
-  trusteeNameAt,
-} from '../../core/ledger/index.ts'
+
+import { toHex } from '../../core/base/bytes.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { compact } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { listText } from '../../core/base/text.ts'
+import { awaitedPlaces, faultText, memberNumber } from '../../core/ledger/dkg/ceremony.ts'
+import { hasEndedWithoutResult, isDecryptingOrTallied, statusOf } from '../../core/ledger/record/status.ts'
+import { allTrustees, ownerOf } from '../../core/ledger/record/trustees.ts'
+import { listAwaitedTrustees, trusteeNameAt } from '../../core/ledger/trustee/waiting-text.ts'
+import type { CeremonyStep, ElectionWithCeremony, MixingFaultKind } from '../../core/ledger/types.ts'
 import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
-import { holderText } from '../custody/index.ts'
+import { holderText } from '../custody/lines.ts'
 
 /**
  * A trustee's role in an election.

@@ -1,6 +1,8 @@
 /** The types of an election's records. */
-import type { ElectionAct, Act as LedgerAct, Lot, Transaction } from '../../core/ledger/index.ts'
-import type { CertifiedHead } from '../../network/index.ts'
+import type { ElectionAct } from '../../core/ledger/blocks/election-index.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { Act as LedgerAct, Lot } from '../../core/ledger/types.ts'
+import type { CertifiedHead } from '../../network/messages/queries.ts'
 import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
 import type { PhraseWithText } from './phrases.ts'

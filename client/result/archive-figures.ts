@@ -1,8 +1,9 @@
 /** Derives the parts of an election's figures that need no record, and so do not load the ledger. */
 
-import type { AuditReport } from '../../core/election/audit/index.ts'
-import { type AnyQuestion, type AnyResult, isNumbers } from '../../core/election/internal.ts'
-import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
+import type { AuditReport } from '../../core/election/audit/report.ts'
+import type { AnyResult } from '../../core/election/formats/tally-json.ts'
+import { type AnyQuestion, isNumbers } from '../../core/election/question-types.ts'
+import { type Companion, splitDescription } from '../../core/election/rules/companion.ts'
 import type { ElectionFigures } from './figures.ts'
 
 /**

@@ -3,9 +3,12 @@
  * from an election's record or archive.
  */
 
-import type { AnyQuestion, Counts } from '../../core/election/index.ts'
-import type { ElectionOrganiser, ElectionRules, TurnoutQuorum } from '../../core/election/rules/index.ts'
-import type { Lot, PaperTotals, UncertainBallots, Withdrawal } from '../../core/ledger/index.ts'
+import type { AnyQuestion } from '../../core/election/question-types.ts'
+import type { ElectionOrganiser } from '../../core/election/rules/appearance.ts'
+import type { ElectionRules, TurnoutQuorum } from '../../core/election/rules/types.ts'
+import type { Counts } from '../../core/election/types.ts'
+import type { UncertainBallots } from '../../core/ledger/paper/uncertain.ts'
+import type { Lot, PaperTotals, Withdrawal } from '../../core/ledger/types.ts'
 import type { VerdictGap } from '../api/verdict-gap.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
 

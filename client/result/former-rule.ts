@@ -3,7 +3,7 @@
  * version 6. Declared results depend on them, so they never change. `../verdict/uncertain.ts` replaces them.
  */
 
-import { sumBigInts } from '../../core/base/index.ts'
+import { sumBigInts } from '../../core/base/collections.ts'
 import type { VerdictGap } from '../api/verdict-gap.ts'
 import type { ElectionFigures, QuorumFigures } from './figures.ts'
 

@@ -4,9 +4,10 @@
  * those, and computes nothing itself.
  */
 
-import { collect, sumBigInts, sumOf, tabulate } from '../../core/base/index.ts'
-import type { Question } from '../../core/election/index.ts'
-import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
+import { sumBigInts, sumOf } from '../../core/base/collections.ts'
+import { collect, tabulate } from '../../core/base/lists.ts'
+import type { ListsQuestion, NumbersQuestion } from '../../core/election/question-types.ts'
+import type { Question } from '../../core/election/types.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
 import {
   type ElectionFigures,

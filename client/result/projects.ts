@@ -2,16 +2,13 @@
  * Turns the encoded answers of a budget into its projects. All code above the result model sees a plain question
  * whose answers are the projects, and whose votes are ticks or points.
  */
-import { countWhere, tabulate } from '../../core/base/index.ts'
-import {
-  type BudgetQuestion,
-  decodeMarks,
-  type ProjectMarks,
-  sumProjectVotes,
-} from '../../core/election/budgets/index.ts'
-import type { Counts, Question } from '../../core/election/index.ts'
-import { type AnyQuestion, isNumbers } from '../../core/election/internal.ts'
-import { type BudgetBallot, shownQuestion } from '../../core/election/rules/index.ts'
+import { countWhere, tabulate } from '../../core/base/lists.ts'
+import { decodeMarks, type ProjectMarks } from '../../core/election/budgets/marks.ts'
+import { type BudgetQuestion, sumProjectVotes } from '../../core/election/budgets/project-votes.ts'
+import { type AnyQuestion, isNumbers } from '../../core/election/question-types.ts'
+import { shownQuestion } from '../../core/election/rules/budget-question.ts'
+import type { BudgetBallot } from '../../core/election/rules/types.ts'
+import type { Counts, Question } from '../../core/election/types.ts'
 import type { ElectionFigures } from './figures.ts'
 import { amountsOf, inChoiceOrder, type ResultRow, type VoteAmounts, voteRows } from './rows.ts'
 

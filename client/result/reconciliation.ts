@@ -1,24 +1,20 @@
 /** Collects the figures that registrars compare with their own lists before they release a count. */
 
-import { present } from '../../core/base/index.ts'
-import { equalVoters } from '../../core/election/index.ts'
+import { present } from '../../core/base/present.ts'
+import { equalVoters } from '../../core/election/voters/secrecy.ts'
+import { agreedTotals, lacksRequiredPaperTotals } from '../../core/ledger/paper/paper-totals.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
 import {
-  agreedTotals,
-  applies,
-  awaitsCount,
-  type CountAwaits,
-  countKnownPaper,
-  type ElectionRecord,
   eligibleOf,
-  findBallotShortage,
-  findFatalBallotShortage,
-  lacksRequiredPaperTotals,
   latestCountStartOf,
-  mustStaySealed,
   provisionsOf,
-  undecidedStrikes,
   votersOnPaper,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/record/course.ts'
+import { findBallotShortage, findFatalBallotShortage } from '../../core/ledger/record/preconditions.ts'
+import { countKnownPaper, mustStaySealed } from '../../core/ledger/record/secrecy.ts'
+import { awaitsCount } from '../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../core/ledger/tickets/tickets.ts'
+import type { CountAwaits, ElectionRecord } from '../../core/ledger/types.ts'
 
 export interface ReconciliationFigures {
   /** The people who may vote; missing until the roll is accepted. */

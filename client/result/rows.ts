@@ -3,9 +3,9 @@
  * candidate, and one for blank votes if they are allowed.
  */
 
-import { sortBy } from '../../core/base/index.ts'
-import type { Question } from '../../core/election/index.ts'
-import type { ListsQuestion } from '../../core/election/internal.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import type { ListsQuestion } from '../../core/election/question-types.ts'
+import type { Question } from '../../core/election/types.ts'
 
 /** A number of votes, ballots or voters, split into electronic and paper. */
 export interface VoteAmounts {

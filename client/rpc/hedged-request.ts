@@ -9,8 +9,8 @@
  *   If none is left, the query ends, unless the caller insists on a late peer's response.
  */
 
-import { countWhere } from '../../core/base/index.ts'
-import type { DeadlineTimer } from '../../network/index.ts'
+import { countWhere } from '../../core/base/lists.ts'
+import type { DeadlineTimer } from '../../network/deadline.ts'
 import { GRACE_MS, LINGER_MS, READ_PEERS } from '../limits.ts'
 
 export function systemSleep(ms: number): Promise<void> {

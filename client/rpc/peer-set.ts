@@ -7,25 +7,15 @@
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
 
-import {
-  type CodedError,
-  groupBy,
-  ignoreError,
-  type Result,
-  reasonOf,
-  rotate,
-  sortBy,
-  unique,
-} from '../../core/base/index.ts'
-import {
-  type DeadlineTimer,
-  isConnectionLost,
-  NetworkError,
-  type PeerName,
-  PROTOCOL_LIMITS,
-  setSystemTimer,
-  type Transport,
-} from '../../network/index.ts'
+import { groupBy } from '../../core/base/collections.ts'
+import { rotate, sortBy, unique } from '../../core/base/lists.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { ignoreError } from '../../core/base/unknown.ts'
+import { type DeadlineTimer, setSystemTimer } from '../../network/deadline.ts'
+import { isConnectionLost, NetworkError } from '../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
 import type { ClientError } from '../error.ts'
 import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
 import { sendHedged } from './hedged-request.ts'

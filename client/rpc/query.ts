@@ -2,8 +2,8 @@
  * Defines the types of a *query*, and sends a query to one peer. A query is a request to peers,
  * together with a check that their responses must pass.
  */
-import type { CodedError, Result } from '../../core/base/index.ts'
-import type { PeerName, Protocol, Transport } from '../../network/index.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
+import type { PeerName, Protocol, Transport } from '../../network/types.ts'
 import { RESPONSE_TIMEOUT_MS, SLOWEST_BYTES_PER_MS } from '../limits.ts'
 
 interface QueryBase<T> {

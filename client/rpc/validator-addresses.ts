@@ -1,5 +1,5 @@
 /** Lists the validators' addresses, which a client connects to if its user specifies no peers. */
-import type { GenesisValidator } from '../../core/ledger/index.ts'
+import type { GenesisValidator } from '../../core/ledger/types.ts'
 import type { TrustRoot } from '../types.ts'
 
 /**

@@ -1,7 +1,7 @@
 /** Writes the rule of a participatory budget as sentences: its ballot, its limits and its funding. */
 
-import { compact, itemsAt } from '../../core/base/index.ts'
-import type { BallotRange, BudgetRule, QuestionRule } from '../../core/election/rules/index.ts'
+import { compact, itemsAt } from '../../core/base/lists.ts'
+import type { BallotRange, BudgetRule, QuestionRule } from '../../core/election/rules/types.ts'
 import { amountText } from './money.ts'
 import { type RuleLocale, weightText } from './texts.ts'
 

@@ -1,24 +1,21 @@
 /** Writes an election's rules as sentences. */
 
-import { compact, itemsAt } from '../../core/base/index.ts'
-import {
-  abstentionsOf,
-  BASE_PARTS,
-  type BasePart,
-  type BaseQuestion,
-  baseOf,
-  type ContestRule,
-  type ElectionRules,
-  hasPublicBallots,
-  type ListsRule,
-  type Majority,
-  majoritiesOf,
-  type QuestionRule,
-  type RequiredShare,
-  type StatedBase,
-  sortByCost,
-} from '../../core/election/rules/index.ts'
-import { votesText } from '../format/index.ts'
+import { compact, itemsAt } from '../../core/base/lists.ts'
+import { abstentionsOf, type BaseQuestion, baseOf, majoritiesOf } from '../../core/election/rules/base.ts'
+import { hasPublicBallots } from '../../core/election/rules/budget-question.ts'
+import { BASE_PARTS } from '../../core/election/rules/keywords.ts'
+import { sortByCost } from '../../core/election/rules/money.ts'
+import type {
+  BasePart,
+  ContestRule,
+  ElectionRules,
+  ListsRule,
+  Majority,
+  QuestionRule,
+  RequiredShare,
+  StatedBase,
+} from '../../core/election/rules/types.ts'
+import { votesText } from '../format/votes.ts'
 import { fundingLines, limitLines } from './budget.ts'
 import type { RuleLocale, RuleTexts } from './texts.ts'
 

@@ -1,5 +1,7 @@
 /** Writes the amounts of a budget. */
-import { type BudgetRule, hasCents, type QuestionRule } from '../../core/election/rules/index.ts'
+
+import { hasCents } from '../../core/election/rules/money.ts'
+import type { BudgetRule, QuestionRule } from '../../core/election/rules/types.ts'
 import type { RuleLocale } from './texts.ts'
 
 type MoneyLocale = Pick<RuleLocale, 'format'>

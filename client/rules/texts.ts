@@ -1,8 +1,9 @@
 /** The texts of rules. The build compiles the English ones from `apps/locales/en/rules.json`. */
 
-import type { ElectionRules } from '../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../core/election/rules/types.ts'
 import { TEXTS, type Texts } from '../compiled/rules.ts'
-import { createFormat, type LocaleFormat, votesText } from '../format/index.ts'
+import { createFormat, type LocaleFormat } from '../format/format.ts'
+import { votesText } from '../format/votes.ts'
 
 export type RuleTexts = Texts
 

@@ -1,11 +1,14 @@
 /** Chooses the one figure of each answer that the table of a vote shows as a bar. */
 
-import { compact, sumBigInts, sumOf } from '../../core/base/index.ts'
-import { decimalText, type Fraction, remainingAnswers } from '../../core/election/counting/index.ts'
-import { compareVotes } from '../../core/election/verdict/index.ts'
+import { sumBigInts, sumOf } from '../../core/base/collections.ts'
+import { compact } from '../../core/base/lists.ts'
+import { remainingAnswers } from '../../core/election/counting/ballots.ts'
+import { decimalText } from '../../core/election/counting/fraction.ts'
+import type { Fraction } from '../../core/election/counting/types.ts'
+import { compareVotes } from '../../core/election/verdict/ties.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
 import { votesText } from '../counting/parts.ts'
-import { localeForRules, weightText } from '../rules/index.ts'
+import { localeForRules, weightText } from '../rules/texts.ts'
 import { answerRows } from './rows.ts'
 import { countLocaleOf, type VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedQuestion, DecidedVotes } from './types.ts'

@@ -1,13 +1,11 @@
 /** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
 
-import { countFrom, countWhere, intersect, memoize, unique } from '../../core/base/index.ts'
-import {
-  type BrokenTie,
-  type DecisiveTie,
-  findDecisiveTie,
-  testMargin,
-} from '../../core/election/counting/index.ts'
-import { statedMethod } from '../../core/election/internal.ts'
+import { countFrom, countWhere, intersect, unique } from '../../core/base/lists.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { type DecisiveTie, findDecisiveTie } from '../../core/election/counting/decisive-tie.ts'
+import { testMargin } from '../../core/election/counting/margins.ts'
+import type { BrokenTie } from '../../core/election/counting/types.ts'
+import { statedMethod } from '../../core/election/numbers/stated-method.ts'
 import { type CountedNumbers, countNumbers, isByLot } from '../counting/count-numbers.ts'
 import { withdrawnAnswers } from './rows.ts'
 import type { CountVerdict, DecidedNumbers } from './types.ts'

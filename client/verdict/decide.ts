@@ -3,45 +3,37 @@
  * verdict is missing, or uncertain (uncertain.ts).
  */
 
-import { memoize, present } from '../../core/base/index.ts'
-import { testMargin } from '../../core/election/counting/index.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { present } from '../../core/base/present.ts'
+import { testMargin } from '../../core/election/counting/margins.ts'
+import { abstentionsOf, baseOf, majoritiesOf } from '../../core/election/rules/base.ts'
+import type { QuestionRule, TurnoutQuorum } from '../../core/election/rules/types.ts'
+import { decideBudget } from '../../core/election/verdict/budget.ts'
+import { isBudgetFirm } from '../../core/election/verdict/budget-margins.ts'
+import type { BudgetVotes } from '../../core/election/verdict/budget-types.ts'
+import { apportionSeats } from '../../core/election/verdict/lists.ts'
+import { type SummedVotes, verdictStands } from '../../core/election/verdict/margins.ts'
+import { decideMotion } from '../../core/election/verdict/motion.ts'
+import { electAnswers } from '../../core/election/verdict/seats.ts'
 import {
-  abstentionsOf,
-  baseOf,
-  majoritiesOf,
-  type QuestionRule,
-  type TurnoutQuorum,
-} from '../../core/election/rules/index.ts'
-import {
-  apportionSeats,
   type BaseTotals,
-  type BudgetVotes,
-  decideBudget,
-  decideMotion,
-  electAnswers,
-  groupByVotes,
   hurdlesOf,
-  isBudgetFirm,
   type MajorityHurdle,
-  type SummedVotes,
   sizeOf,
-  verdictStands,
-} from '../../core/election/verdict/index.ts'
-import type { Withdrawal } from '../../core/ledger/index.ts'
+} from '../../core/election/verdict/shares.ts'
+import { groupByVotes } from '../../core/election/verdict/ties.ts'
+import type { Withdrawal } from '../../core/ledger/types.ts'
+import type { VerdictGap } from '../api/verdict-gap.ts'
+import { type ElectionFigures, lacksPaperDetails, type QuorumFigures } from '../result/figures.ts'
+import { formerPaperGap, isQuorumUncertain } from '../result/former-rule.ts'
 import {
-  type ElectionFigures,
-  formerPaperGap,
-  isQuorumUncertain,
-  lacksPaperDetails,
   type NumbersResult,
   offRollOf,
-  type QuorumFigures,
   type ResultModel,
   resultModel,
-  type VerdictGap,
   type VotesResult,
-} from '../result/index.ts'
-import { dependsOnEligible, namedBase } from '../rules/index.ts'
+} from '../result/model.ts'
+import { dependsOnEligible, namedBase } from '../rules/lines.ts'
 import { countByRule, countVerdict } from './count.ts'
 import { countEligible, countNeeded } from './eligible.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'

@@ -1,8 +1,9 @@
 /** Computes the quorum and the majorities that are shares of the eligible voters. A removal lowers them. */
-import { majoritiesOf, type TurnoutQuorum } from '../../core/election/rules/index.ts'
-import { neededFor } from '../../core/election/verdict/index.ts'
-import type { QuorumFigures } from '../result/index.ts'
-import { type ElectionFigures, statedEligible, turnoutOf } from '../result/index.ts'
+import { majoritiesOf } from '../../core/election/rules/base.ts'
+import type { TurnoutQuorum } from '../../core/election/rules/types.ts'
+import { neededFor } from '../../core/election/verdict/shares.ts'
+import { type ElectionFigures, type QuorumFigures, statedEligible } from '../result/figures.ts'
+import { turnoutOf } from '../result/model.ts'
 
 type Electorate = Pick<ElectionFigures, 'rules' | 'roll' | 'isPart'>
 

@@ -1,14 +1,14 @@
 /** Turns a decision into data for programs. */
 
-import { compact, isoTime, present, sortBy } from '../../core/base/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
-import type { BudgetRule } from '../../core/election/rules/index.ts'
-import type {
-  ListsVerdict,
-  MajorityHurdle,
-  ProjectOutcome,
-  SeatsVerdict,
-} from '../../core/election/verdict/index.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { compact, sortBy } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import type { BudgetRule } from '../../core/election/rules/types.ts'
+import type { ProjectOutcome } from '../../core/election/verdict/budget-types.ts'
+import type { ListsVerdict } from '../../core/election/verdict/lists.ts'
+import type { SeatsVerdict } from '../../core/election/verdict/seats.ts'
+import type { MajorityHurdle } from '../../core/election/verdict/shares.ts'
 import type {
   DecidedList,
   DecidedProject,
@@ -20,7 +20,8 @@ import type {
 import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
-import { answerNames, localeForRules, namedBase } from '../rules/index.ts'
+import { answerNames, namedBase } from '../rules/lines.ts'
+import { localeForRules } from '../rules/texts.ts'
 import { countByRule, withoutWinners } from './count.ts'
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
 import { ENGLISH_VERDICTS } from './texts.ts'

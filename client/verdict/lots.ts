@@ -3,10 +3,11 @@
  *
  * If a lot in a budget leads to a second tie, the question's lot must name the projects of both ties.
  */
-import { itemsAt, present, sortBy, without } from '../../core/base/index.ts'
-import type { SeatTie } from '../../core/election/verdict/index.ts'
-import type { Lot } from '../../core/ledger/index.ts'
-import { answerNames } from '../rules/index.ts'
+import { itemsAt, sortBy, without } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import type { SeatTie } from '../../core/election/verdict/ties.ts'
+import type { Lot } from '../../core/ledger/types.ts'
+import { answerNames } from '../rules/lines.ts'
 import type { DecidedElection, QuestionVerdict } from './types.ts'
 
 /** A tie that neither the rules nor a lot decide. Questions and answers count from 0. */

@@ -3,8 +3,8 @@
  * page. It has a row for each ballot paper, or for each question of a counted paper. Turnouts are never added
  * up, because the papers share their voters.
  */
-import { compact, itemsAt, unique } from '../../core/base/index.ts'
-import { answerNames } from '../rules/index.ts'
+import { compact, itemsAt, unique } from '../../core/base/lists.ts'
+import { answerNames } from '../rules/lines.ts'
 import { buildChart, type ChartLimit, type VerdictChart } from './chart.ts'
 import { listDecidingTies } from './count.ts'
 import { openTieOf } from './lots.ts'

@@ -1,10 +1,14 @@
 /** Answers "why not my project?": the verdict on a budget, and a table with one line for each project. */
-import { compact, itemsAt, present, sumBigInts } from '../../core/base/index.ts'
-import { toCents } from '../../core/election/budgets/index.ts'
-import type { BudgetRule } from '../../core/election/rules/index.ts'
-import type { BudgetVerdict, ProjectOutcome } from '../../core/election/verdict/index.ts'
-import { barPercent } from '../result/index.ts'
-import { amountText, costText, weightText } from '../rules/index.ts'
+
+import { sumBigInts } from '../../core/base/collections.ts'
+import { compact, itemsAt } from '../../core/base/lists.ts'
+import { present } from '../../core/base/present.ts'
+import { toCents } from '../../core/election/budgets/limits.ts'
+import type { BudgetRule } from '../../core/election/rules/types.ts'
+import type { BudgetVerdict, ProjectOutcome } from '../../core/election/verdict/budget-types.ts'
+import { barPercent } from '../result/rows.ts'
+import { amountText, costText } from '../rules/money.ts'
+import { weightText } from '../rules/texts.ts'
 import type { VerdictLocale } from './texts.ts'
 import type { QuestionView, VotesRow, VotesTable } from './view-types.ts'
 

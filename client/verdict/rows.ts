@@ -1,9 +1,10 @@
 /** Finds the rows of a result by the numbers that rules and verdicts give to answers and candidates. */
 
-import { collect } from '../../core/base/index.ts'
-import type { Withdrawal } from '../../core/ledger/index.ts'
-import type { ResultRow, VotesResult } from '../result/index.ts'
-import { answerNames, type QuestionAnswers } from '../rules/index.ts'
+import { collect } from '../../core/base/lists.ts'
+import type { Withdrawal } from '../../core/ledger/types.ts'
+import type { VotesResult } from '../result/model.ts'
+import type { ResultRow } from '../result/rows.ts'
+import { answerNames, type QuestionAnswers } from '../rules/lines.ts'
 
 /** Returns the row of each answer or list, in the order of the question. */
 export function answerRows({ rows }: VotesResult): readonly ResultRow[] {

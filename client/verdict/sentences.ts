@@ -1,9 +1,14 @@
 /** Writes the verdict on a question as sentences. */
 
-import { assert, compact, itemsAt, sortBy } from '../../core/base/index.ts'
-import type { MotionRule, QuestionRule } from '../../core/election/rules/index.ts'
-import type { ListsVerdict, MotionVerdict, SeatsVerdict, SeatTie } from '../../core/election/verdict/index.ts'
-import { answerNames, majorityText, type QuestionAnswers, weightText } from '../rules/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { compact, itemsAt, sortBy } from '../../core/base/lists.ts'
+import type { MotionRule, QuestionRule } from '../../core/election/rules/types.ts'
+import type { ListsVerdict } from '../../core/election/verdict/lists.ts'
+import type { MotionVerdict } from '../../core/election/verdict/motion.ts'
+import type { SeatsVerdict } from '../../core/election/verdict/seats.ts'
+import type { SeatTie } from '../../core/election/verdict/ties.ts'
+import { answerNames, majorityText, type QuestionAnswers } from '../rules/lines.ts'
+import { weightText } from '../rules/texts.ts'
 import { budgetSentences, tieLine } from './projects.ts'
 import { candidateNames } from './rows.ts'
 import type { VerdictLocale } from './texts.ts'

@@ -1,17 +1,12 @@
 /** Builds the table of a question's votes, with its shares, bars and marks. */
 
-import { abstentionsOf } from '../../core/election/rules/index.ts'
-import { compareVotes } from '../../core/election/verdict/index.ts'
+import { abstentionsOf } from '../../core/election/rules/base.ts'
+import { compareVotes } from '../../core/election/verdict/ties.ts'
 import { sideOf } from '../format/shares.ts'
-import {
-  amountsOf,
-  barPercent,
-  type ResultRow,
-  rowCells,
-  rowName,
-  type VoteAmounts,
-} from '../result/index.ts'
-import { answerNames, baseText, costText, weightText } from '../rules/index.ts'
+import { amountsOf, barPercent, type ResultRow, rowCells, rowName, type VoteAmounts } from '../result/rows.ts'
+import { answerNames, baseText } from '../rules/lines.ts'
+import { costText } from '../rules/money.ts'
+import { weightText } from '../rules/texts.ts'
 import { openTieOf } from './lots.ts'
 import { buildProjectsTable, type NamedBudget, votesHeading } from './projects.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'

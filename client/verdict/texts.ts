@@ -1,7 +1,7 @@
 /** The texts of verdicts. The build compiles the English ones from `apps/locales/en/verdict.json`. */
 import { TEXTS, type Texts } from '../compiled/verdict.ts'
 import { type CountLocale, type CountTexts, PLAIN_ENGLISH } from '../counting/texts.ts'
-import { ENGLISH_RULES, type RuleLocale } from '../rules/index.ts'
+import { ENGLISH_RULES, type RuleLocale } from '../rules/texts.ts'
 
 export type VerdictTexts = Texts
 

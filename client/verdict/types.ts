@@ -1,24 +1,17 @@
 /** The types of a decision: an election's result with the verdict on each question. */
 
-import type { BasePart, ElectionRules, Majority, QuestionRule } from '../../core/election/rules/index.ts'
-import type {
-  BudgetVerdict,
-  ListsVerdict,
-  MotionVerdict,
-  SeatsVerdict,
-} from '../../core/election/verdict/index.ts'
-import type { Withdrawal } from '../../core/ledger/index.ts'
+import type { BasePart, ElectionRules, Majority, QuestionRule } from '../../core/election/rules/types.ts'
+import type { BudgetVerdict } from '../../core/election/verdict/budget-types.ts'
+import type { ListsVerdict } from '../../core/election/verdict/lists.ts'
+import type { MotionVerdict } from '../../core/election/verdict/motion.ts'
+import type { SeatsVerdict } from '../../core/election/verdict/seats.ts'
+import type { Withdrawal } from '../../core/ledger/types.ts'
 import type { Uncertainty } from '../api/decision.ts'
+import type { VerdictGap } from '../api/verdict-gap.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
-import type {
-  NumbersResult,
-  QuorumFigures,
-  ResultFinality,
-  ResultModel,
-  VerdictGap,
-  VotesResult,
-} from '../result/index.ts'
-import type { NamedBase } from '../rules/index.ts'
+import type { QuorumFigures, ResultFinality } from '../result/figures.ts'
+import type { NumbersResult, ResultModel, VotesResult } from '../result/model.ts'
+import type { NamedBase } from '../rules/lines.ts'
 
 export interface DecidedElection extends ResultModel {
   readonly questions: readonly DecidedQuestion[]

@@ -10,16 +10,12 @@
  * electorate hide each other, unless the weights of their voters differ.
  */
 
-import { countWhere, sumBigInts, sumOf } from '../../core/base/index.ts'
-import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
+import { sumBigInts, sumOf } from '../../core/base/collections.ts'
+import { countWhere } from '../../core/base/lists.ts'
+import { MAX_TOTAL_WEIGHT } from '../../core/ledger/limits.ts'
 import type { Uncertainty } from '../api/decision.ts'
-import {
-  type ElectionFigures,
-  isTurnoutByBallots,
-  type QuorumFigures,
-  type ResultModel,
-  resultModel,
-} from '../result/index.ts'
+import { type ElectionFigures, isTurnoutByBallots, type QuorumFigures } from '../result/figures.ts'
+import { type ResultModel, resultModel } from '../result/model.ts'
 
 /** The maximum weights of the ballots that a result should not have, and that it lacks. */
 interface Weights {

@@ -1,6 +1,6 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
 
-import { compact, sortBy } from '../../core/base/index.ts'
+import { compact, sortBy } from '../../core/base/lists.ts'
 import {
   explainDetails,
   explainNumbers,
@@ -9,8 +9,9 @@ import {
   winnersPart,
 } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
-import { votesText } from '../format/index.ts'
-import { answerNames, localeForRules, quorumLines, ruleLines } from '../rules/index.ts'
+import { votesText } from '../format/votes.ts'
+import { answerNames, quorumLines, ruleLines } from '../rules/lines.ts'
+import { localeForRules } from '../rules/texts.ts'
 import { listDecidingTies } from './count.ts'
 import { withdrawnNames } from './rows.ts'
 import { decidedTieLines, verdictSentences } from './sentences.ts'

@@ -1,6 +1,6 @@
 /** The stores for pending ballots. Every client opens one, so they know nothing of a ballot's format. */
-import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
-import type { Database } from '../../storage/index.ts'
+import { concat, fromUtf8, utf8 } from '../../core/base/bytes.ts'
+import type { Database } from '../../storage/types.ts'
 
 /**
  * A key-value store for encoded ballots, keyed by name. Any method can reject, for example when the disk is

@@ -1,16 +1,12 @@
 /** Turns a voter's marks into the numbers to encrypt, and proves the limits. Pages load it only for a city's budget. */
-import type { Random } from '../../core/crypto/index.ts'
-import {
-  type BudgetQuestion,
-  encodeMarks,
-  listMarksFaults,
-  listProvedLimits,
-  type MarksFault,
-  type OpenedBallot,
-  proveLimits,
-} from '../../core/election/budgets/index.ts'
-import type { AnyElection, Question } from '../../core/election/index.ts'
-import type { ElectionRules } from '../../core/election/rules/index.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import { listProvedLimits } from '../../core/election/budgets/limit-statement.ts'
+import { encodeMarks, listMarksFaults, type MarksFault } from '../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../core/election/budgets/project-votes.ts'
+import { type OpenedBallot, proveLimits } from '../../core/election/budgets/prove-limits.ts'
+import type { AnyElection } from '../../core/election/question-types.ts'
+import type { ElectionRules } from '../../core/election/rules/types.ts'
+import type { Question } from '../../core/election/types.ts'
 import { PsephosError } from '../error.ts'
 
 /** The answers as a ballot encrypts them. */

@@ -12,9 +12,12 @@
  * election's status or the voter's credential only if certified state proves it. It believes any other reason
  * if most peers give that reason, no peer is busy, and no peer has accepted the ballot.
  */
-import { hasErrorCode, reasonOf } from '../../core/base/index.ts'
-import type { Random } from '../../core/crypto/index.ts'
-import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
+
+import { reasonOf } from '../../core/base/text.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import { ballotId, tracker } from '../../core/election/ballots/tracker.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, retryWhileLoading } from '../queries/certified-reads.ts'

@@ -13,25 +13,20 @@
  * any extra data from a peer, and the verifier refuses a file that contains either.
  */
 
-import { type CodedError, ok, type Result, refuse, refusePart } from '../../core/base/index.ts'
-import { arrayShape, base64Shape, hashShape, type Shape } from '../../core/election/index.ts'
+import { type CodedError, ok, type Result, refuse, refusePart } from '../../core/base/result.ts'
+import { arrayShape, type Shape } from '../../core/election/formats/json.ts'
+import { base64Shape, hashShape } from '../../core/election/formats/json-values.ts'
+import type { BallotQuestion } from '../../core/ledger/proofs/queries.ts'
+import { decodeBallotProof, encodeBallotProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { type BallotStanding, verifyBallot } from '../../core/ledger/proofs/verify-queries.ts'
+import type { BlockHeader } from '../../core/ledger/types.ts'
 import {
-  type BallotQuestion,
-  type BallotStanding,
-  type BlockHeader,
-  decodeBallotProof,
-  encodeBallotProof,
-  verifyBallot,
-} from '../../core/ledger/index.ts'
-import {
-  decodeLightBlock,
-  encodeLightBlock,
   MAX_CERTIFICATE_BYTES,
   MAX_HEADER_BYTES,
   MAX_SMALL_PROOF_BYTES,
   MAX_VALIDATOR_KEYS,
-  type SentLightBlock,
-} from '../../network/index.ts'
+} from '../../network/limits.ts'
+import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/messages/blocks.ts'
 import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../light/limits.ts'
 import { encodeTrimmedHead, type HeaderProof, verifySequential } from '../light/verify-sequential.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'

@@ -21,24 +21,21 @@
  * - The random numbers that encrypted a ballot prove its vote to a coercer.
  */
 
-import { type CodedError, present, type Result } from '../../core/base/index.ts'
+import { present } from '../../core/base/present.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
+import type { Opening } from '../../core/election/ballots/opening.ts'
+import { anyBallotCommitment, unsignedAnyBallotJson } from '../../core/election/formats/ballot-json.ts'
 import {
-  type AnyElection,
-  anyBallotCommitment,
   arrayShape,
-  base64HashShape,
-  base64Shape,
   decodeJson,
-  hashShape,
   integerShape,
   literalShape,
-  type Opening,
   objectShape,
-  optionalField,
+  optional as optionalField,
   textShape,
-  type UnsignedAnyBallot,
-  unsignedAnyBallotJson,
-} from '../../core/election/index.ts'
+} from '../../core/election/formats/json.ts'
+import { base64HashShape, base64Shape, hashShape } from '../../core/election/formats/json-values.ts'
+import type { AnyElection, UnsignedAnyBallot } from '../../core/election/question-types.ts'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
 import { CERTIFIED_PART, type CertifiedPart } from './certified-part.ts'
 

@@ -1,25 +1,15 @@
 /** Verifies a challenge file (`challenge-file.ts`) on another device than the one that made it (T39). */
 
-import {
-  equalBytes,
-  ok,
-  type Result,
-  refuse,
-  refusePart,
-  sortBy,
-  toBase64,
-  toHex,
-} from '../../core/base/index.ts'
-import { decodeMarks, type ProjectMarks } from '../../core/election/budgets/index.ts'
-import {
-  type AnyElection,
-  anyBallotCommitment,
-  parseAnyElection,
-  parseUnsignedAnyBallot,
-  type UnsignedAnyBallot,
-  verifyOpening,
-} from '../../core/election/index.ts'
-import { type BudgetBallot, decodeCompanion } from '../../core/election/rules/index.ts'
+import { equalBytes, toBase64, toHex } from '../../core/base/bytes.ts'
+import { sortBy } from '../../core/base/lists.ts'
+import { ok, type Result, refuse, refusePart } from '../../core/base/result.ts'
+import { verifyOpening } from '../../core/election/ballots/verify-opening.ts'
+import { decodeMarks, type ProjectMarks } from '../../core/election/budgets/marks.ts'
+import { anyBallotCommitment, parseUnsignedAnyBallot } from '../../core/election/formats/ballot-json.ts'
+import { parseAnyElection } from '../../core/election/formats/election-json.ts'
+import type { AnyElection, UnsignedAnyBallot } from '../../core/election/question-types.ts'
+import { decodeCompanion } from '../../core/election/rules/companion.ts'
+import type { BudgetBallot } from '../../core/election/rules/types.ts'
 import { CHALLENGE_CHARACTERS_MAX } from '../limits.ts'
 import { toApiQuestion } from '../queries/api-question.ts'
 import { chosenIn } from '../queries/chosen-answers.ts'

@@ -4,15 +4,16 @@
  * `cast.ts` says which refusals the client believes.
  */
 
-import { clamp, countWhere, getOrInsert, ok, unique } from '../../core/base/index.ts'
-import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
-import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
-import {
-  encodeCastRequest,
-  type OfferedTransaction,
-  type PeerName,
-  type SubmitOutcome,
-} from '../../network/index.ts'
+import { clamp, getOrInsert } from '../../core/base/collections.ts'
+import { countWhere, unique } from '../../core/base/lists.ts'
+import { ok } from '../../core/base/result.ts'
+import { ballotId, tracker } from '../../core/election/ballots/tracker.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import type { BallotQuestion } from '../../core/ledger/proofs/queries.ts'
+import { encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { OfferedTransaction, SubmitOutcome } from '../../network/messages/transactions.ts'
+import { encodeCastRequest } from '../../network/messages/voting.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { CastBallot, CastProgress } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import {

@@ -10,16 +10,19 @@
  * the WebAssembly kernel, and by milliseconds in a page that could not load the kernel. If the voter casts
  * the ballot straight after encrypting it, an eavesdropper who sees when it is sent could measure that time.
  */
-import type { Random } from '../../core/crypto/index.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import {
+  encryptAnyBallot,
+  encryptBallot,
+  signAnyBallot,
+  signBallot,
+} from '../../core/election/ballots/create-ballot.ts'
 import {
   type AnyElection,
-  encryptBallot,
   isHomomorphic,
-  signBallot,
   type UnsignedAnyBallot,
-} from '../../core/election/index.ts'
-import { encryptAnyBallot, signAnyBallot } from '../../core/election/internal.ts'
-import type { ElectionRules } from '../../core/election/rules/index.ts'
+} from '../../core/election/question-types.ts'
+import type { ElectionRules } from '../../core/election/rules/types.ts'
 import { awaitModule, orThrow, PsephosError } from '../error.ts'
 import { hasUnknownMethod, uncountableIn } from '../queries/counting-method.ts'
 import type { EncodedAnswers } from './budget-answers.ts'

@@ -7,9 +7,11 @@
  * the tab's history at once. The browser's list of visited pages keeps it.
  */
 
-import { assert, type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
-import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
-import { parsePageAddress } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { isUuid } from '../../core/election/setup/election.ts'
+import { isCredential, parseCredential } from '../../core/election/voters/credentials.ts'
+import { parsePageAddress } from '../../network/page-addresses.ts'
 import { readLink, writeLink } from '../links.ts'
 
 /** The content of a letter's link. */

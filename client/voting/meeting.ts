@@ -8,16 +8,14 @@
  * its summary has changed.
  */
 
-import { sortBy, without } from '../../core/base/index.ts'
-import {
-  decodeSummaryProof,
-  type ElectionStatus,
-  type ElectionSummary,
-  formatStatusKey,
-  hasEnded,
-  verifySummary,
-} from '../../core/ledger/index.ts'
-import { encodeUuid, type PeerName, type VoterRequest } from '../../network/index.ts'
+import { sortBy, without } from '../../core/base/lists.ts'
+import type { ElectionSummary } from '../../core/ledger/proofs/outline.ts'
+import { decodeSummaryProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { verifySummary } from '../../core/ledger/proofs/verify-queries.ts'
+import { type ElectionStatus, formatStatusKey, hasEnded } from '../../core/ledger/record/status.ts'
+import { encodeUuid } from '../../network/messages/queries.ts'
+import type { VoterRequest } from '../../network/messages/voting.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'

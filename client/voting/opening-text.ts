@@ -2,18 +2,12 @@
  * Writes and reads the text that a device needs to get the return codes of its ballot: the signed ballot, the
  * answers and the randomness of the encryption. The text proves the vote, so it never enters the store.
  */
-import { equalBytes, fromBase64, toBase64 } from '../../core/base/index.ts'
-import {
-  type AnyBallot,
-  type Ballot,
-  choiceCount,
-  ciphertextsOf,
-  type Election,
-  encryptionBytes,
-  isHomomorphicBallot,
-  type Opening,
-} from '../../core/election/index.ts'
-import { decodeTransaction, encodeTransaction } from '../../core/ledger/index.ts'
+import { equalBytes, fromBase64, toBase64 } from '../../core/base/bytes.ts'
+import { encryptionBytes, type Opening } from '../../core/election/ballots/opening.ts'
+import { type AnyBallot, ciphertextsOf, isHomomorphicBallot } from '../../core/election/question-types.ts'
+import { choiceCount } from '../../core/election/setup/questions.ts'
+import type { Ballot, Election } from '../../core/election/types.ts'
+import { decodeTransaction, encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
 
 /** Joins the ballot, its randomness and each of its answers, all in base64, with dots. */
 export function openingText(ballot: AnyBallot, { answers, randomness }: Opening): string {

@@ -3,15 +3,9 @@
  * peers that it asks can tell that these credentials belong to one voter.
  */
 
-import { countWhere, mapAsync } from '../../core/base/index.ts'
-import {
-  hasEndedWithoutResult,
-  isDraft,
-  isSeriesId,
-  membershipOf,
-  memberUuid,
-  memberUuids,
-} from '../../core/ledger/index.ts'
+import { countWhere, mapAsync } from '../../core/base/lists.ts'
+import { isSeriesId, membershipOf, memberUuid, memberUuids } from '../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, isDraft } from '../../core/ledger/record/status.ts'
 import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import { readVoter } from '../queries/ballots.ts'

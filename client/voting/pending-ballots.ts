@@ -8,9 +8,10 @@
  * A stored ballot contains only what the chain shows. It has no readable answers and no part of the private
  * credential.
  */
-import { bigEndian, concat, toBigEndian, toHex } from '../../core/base/index.ts'
-import { type AnyBallot, ballotId } from '../../core/election/index.ts'
-import { decodeTransaction, encodeTransaction } from '../../core/ledger/index.ts'
+import { bigEndian, concat, toBigEndian, toHex } from '../../core/base/bytes.ts'
+import { ballotId } from '../../core/election/ballots/tracker.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import { decodeTransaction, encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
 import { PENDING_BALLOTS_MAX } from '../limits.ts'
 import type { BallotStore } from './ballot-store.ts'
 import type { SignedBallot } from './signed-ballot.ts'

@@ -6,23 +6,21 @@
  * device must commit to the encrypted ballot before it learns whether the voter will cast or challenge it.
  */
 
-import { assert, toBase64 } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { toBase64 } from '../../core/base/bytes.ts'
+import { recorded } from '../../core/election/ballots/opening.ts'
+import { anyBallotCommitment } from '../../core/election/formats/ballot-json.ts'
+import type { AnyElection } from '../../core/election/question-types.ts'
 import {
-  type AnyElection,
-  anyBallotCommitment,
   credentialSecret,
   parseCredential,
   publicCredential,
-  recorded,
-} from '../../core/election/index.ts'
-import {
-  closingOf,
-  companionOf,
-  countedBallotIn,
-  type ElectionRecord,
-  electionOf,
-  provisionsOf,
-} from '../../core/ledger/index.ts'
+} from '../../core/election/voters/credentials.ts'
+import { countedBallotIn } from '../../core/ledger/proofs/verify-proofs.ts'
+import { electionOf } from '../../core/ledger/record/belenios-election.ts'
+import { companionOf } from '../../core/ledger/record/companion.ts'
+import { closingOf, provisionsOf } from '../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { SUBMIT_PEERS_MAX } from '../limits.ts'

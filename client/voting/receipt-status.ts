@@ -1,5 +1,7 @@
 /** Asks the network whether the ballot of a receipt still counts. */
-import { hasErrorCode, reasonOf } from '../../core/base/index.ts'
+
+import { reasonOf } from '../../core/base/text.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
 import type { Standing } from '../api.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import { ballotIdOf, readBallotStatus } from '../queries/ballots.ts'

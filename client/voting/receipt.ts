@@ -12,17 +12,13 @@
  * ignores any spaces and line breaks that copying has added.
  */
 
-import { equalBytes, ok, type Result, refuse, refusePart, toHex } from '../../core/base/index.ts'
-import {
-  base64HashShape,
-  decodeJson,
-  hashShape,
-  literalShape,
-  objectShape,
-  textShape,
-  tracker,
-} from '../../core/election/index.ts'
-import { hasEndedWithoutResult, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { ok, type Result, refuse, refusePart } from '../../core/base/result.ts'
+import { tracker } from '../../core/election/ballots/tracker.ts'
+import { decodeJson, literalShape, objectShape, textShape } from '../../core/election/formats/json.ts'
+import { base64HashShape, hashShape } from '../../core/election/formats/json-values.ts'
+import { MAX_UUID_LENGTH } from '../../core/ledger/limits.ts'
+import { hasEndedWithoutResult } from '../../core/ledger/record/status.ts'
 import { checkpointHeadOrGenesis } from '../light/checkpoint.ts'
 import type { HeaderProof } from '../light/verify-sequential.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'

@@ -1,24 +1,21 @@
 /** Says why certified state refuses a voter's ballot, before the ballot is made and after it was sent. */
-import { equalBytes, isoTime } from '../../core/base/index.ts'
-import { tracker } from '../../core/election/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { tracker } from '../../core/election/ballots/tracker.ts'
+import type { BallotQuestion } from '../../core/ledger/proofs/queries.ts'
+import { countedBallotIn } from '../../core/ledger/proofs/verify-proofs.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { cancellationOf, closingOf, openingOf, provisionsOf } from '../../core/ledger/record/course.ts'
 import {
-  applies,
-  type BallotQuestion,
-  type CountingProof,
-  cancellationOf,
-  closingOf,
-  countedBallotIn,
-  type ElectionRecord,
   hasCountBegun,
   hasEndedWithoutResult,
   isOpenOrAwaitingCount,
   isUpcoming,
-  openingOf,
-  provisionsOf,
   statusOf,
   takesBallots,
-} from '../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../network/index.ts'
+} from '../../core/ledger/record/status.ts'
+import type { CountingProof, ElectionRecord } from '../../core/ledger/types.ts'
+import type { SubmitOutcome } from '../../network/messages/transactions.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes, queryBallot } from '../queries/certified-reads.ts'
 import { invalidText, whyInvalidOf } from '../queries/status.ts'

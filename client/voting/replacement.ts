@@ -6,9 +6,11 @@
  * new one. So the name is that of `CastOptions.replaces`, or else the one that a prompt look-up found. It
  * never changes by itself.
  */
-import { equalBytes } from '../../core/base/index.ts'
-import { signReplacement } from '../../core/election/index.ts'
-import { applies, type ElectionRecord, provisionsOf } from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { signReplacement } from '../../core/election/ballots/replacement.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { provisionsOf } from '../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { CastOptions } from '../api.ts'
 import { PROMPT_LOOK_UP_MS } from '../limits.ts'
 import { ballotIdOf } from '../queries/ballots.ts'

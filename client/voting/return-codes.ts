@@ -16,16 +16,20 @@
  *   reveal how many answers were chosen, and a person who also sees the letter learns the vote.
  */
 
-import { type CodedError, clamp, ok, type Result, sortNumbers } from '../../core/base/index.ts'
-import { isHomomorphic } from '../../core/election/index.ts'
+import { clamp } from '../../core/base/collections.ts'
+import { sortNumbers } from '../../core/base/lists.ts'
+import { type CodedError, ok, type Result } from '../../core/base/result.ts'
+import { isHomomorphic } from '../../core/election/question-types.ts'
 import {
   MAX_ENVELOPES_BYTES,
   openEnvelopes,
   verifyEnvelopes,
-  verifyShare,
-} from '../../core/election/return-codes/index.ts'
-import { type ElectionRecord, electionOf } from '../../core/ledger/index.ts'
-import { encodeEnvelopesRequest, type PeerName } from '../../network/index.ts'
+} from '../../core/election/return-codes/envelopes.ts'
+import { verifyShare } from '../../core/election/return-codes/key.ts'
+import { electionOf } from '../../core/ledger/record/belenios-election.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { encodeEnvelopesRequest } from '../../network/messages/queries.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { DigitsOrder, QuestionDigits } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import {

@@ -1,5 +1,7 @@
 /** Defines the form in which a device sends and keeps a ballot. */
-import type { AnyBallot, BallotReplacement } from '../../core/election/index.ts'
+
+import type { BallotReplacement } from '../../core/election/ballots/replacement.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
 
 /**
  * A signed ballot. `accelerator` is extra data that lets nodes verify the ballot faster. It is present only

@@ -11,14 +11,16 @@
  * - It sees a voter's address and downloads, and can link that voter's ballot papers.
  */
 
-import { type CodedError, countWhere, type Result, refuse, sortBy } from '../../core/base/index.ts'
-import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
+import { countWhere, sortBy } from '../../core/base/lists.ts'
+import { type CodedError, type Result, refuse } from '../../core/base/result.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
 import {
   decodeOutcomes,
   encodeTransactionBatch,
   type OfferedTransaction,
   type SubmitOutcome,
-} from '../../network/index.ts'
+} from '../../network/messages/transactions.ts'
 import { errorOf } from '../error.ts'
 import { RESPONSE_BYTES_MAX, SUBMIT_BATCH_BYTES_MAX, SUBMIT_BATCH_MAX, SUBMIT_PEERS_MAX } from '../limits.ts'
 import { type ChainReader, oneChunk } from '../queries/certified-reads.ts'

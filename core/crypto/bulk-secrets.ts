@@ -1,7 +1,7 @@
 /**
  * Chooses the operations on lists of points with SECRET scalars. The head of `secrets.ts` applies to them.
  */
-import { assert } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
 import { bulkFor } from './bulk.ts'
 import { decodeCoordinates } from './coordinates.ts'
 import { encodePoints, GENERATOR, POINT_BYTES, type Point, precompute } from './group.ts'

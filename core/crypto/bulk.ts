@@ -1,7 +1,8 @@
 /**
  * Chooses the operations on lists of PUBLIC points, and implements them for short lists and without a kernel.
  */
-import { assert, concat, concatAll } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
+import { concat, concatAll } from '../base/bytes.ts'
 import type { BulkArithmetic, GroupArithmetic, PairSums, WeightedPoints } from './arithmetic.ts'
 import { encodeCoordinates } from './coordinates.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point } from './group.ts'

@@ -3,7 +3,7 @@
  * encoding of a point, this format can be decoded without computing a square root.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { concatAll, littleEndian, toBigEndian } from '../base/index.ts'
+import { concatAll, littleEndian, toBigEndian } from '../base/bytes.ts'
 import type { Point } from './group.ts'
 
 const { p: P, d: D } = ed25519.Point.CURVE()

@@ -11,16 +11,9 @@
  * a secret scalar, use `secrets.ts`.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import {
-  assert,
-  type CodedError,
-  fromHex,
-  littleEndian,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-} from '../base/index.ts'
+import { assert } from '../base/assert.ts'
+import { fromHex, littleEndian, toHex } from '../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../base/result.ts'
 
 /** A point in extended coordinates. Compare points with `.equals`, never with `===`. */
 export type Point = InstanceType<typeof ed25519.Point>

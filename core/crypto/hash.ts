@@ -1,7 +1,8 @@
 /** Functions based on SHA-256 that the protocols need. */
 import { hkdf } from '@noble/hashes/hkdf.js'
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
-import { bigEndian, sha256, sha256Hex, utf8 } from '../base/index.ts'
+import { bigEndian, utf8 } from '../base/bytes.ts'
+import { sha256, sha256Hex } from '../base/sha256.ts'
 import { ORDER } from './group.ts'
 
 export { sha256, sha256Hex }

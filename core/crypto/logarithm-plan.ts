@@ -2,7 +2,7 @@
  * Plans a baby-step giant-step search for discrete logarithms up to a bound. The baby steps 0..size are
  * stored in a table, and each giant step covers 2 * size + 1 candidates.
  */
-import { assert } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
 import { MAX_LOGARITHM, MAX_LOGARITHM_TABLE } from './limits.ts'
 
 export interface LogarithmPlan {

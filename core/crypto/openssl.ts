@@ -10,7 +10,7 @@
  * - For every signature that passes `isStrictSignature`, OpenSSL gives the same answer as `verifyEquation` in
  *   `signatures.ts`.
  */
-import { concat, fromHex, toHex } from '../base/index.ts'
+import { concat, fromHex, toHex } from '../base/bytes.ts'
 import { MAX_CACHED_KEYS } from './limits.ts'
 
 export interface Openssl {

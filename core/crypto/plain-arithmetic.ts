@@ -2,7 +2,7 @@
  * Implements the `GroupArithmetic` interface with the noble-curves library, for JavaScript engines that
  * cannot run the kernel. It handles one statement at a time.
  */
-import { assert } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
 import type {
   CiphertextCommitments,
   CiphertextGroup,

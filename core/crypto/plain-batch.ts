@@ -4,17 +4,9 @@
  */
 import { pippenger } from '@noble/curves/abstract/curve.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import {
-  assert,
-  bigEndian,
-  concatAll,
-  equalBytes,
-  littleEndian,
-  sumOf,
-  toBase64,
-  toHex,
-  utf8,
-} from '../base/index.ts'
+import { assert } from '../base/assert.ts'
+import { bigEndian, concatAll, equalBytes, littleEndian, toBase64, toHex, utf8 } from '../base/bytes.ts'
+import { sumOf } from '../base/collections.ts'
 import type {
   BatchGroup,
   BatchMessage,

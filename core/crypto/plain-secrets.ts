@@ -4,7 +4,7 @@
  * every scalar. The code is still not constant-time, because the time of a single BigInt operation may depend
  * on its operands (see the README of noble-curves).
  */
-import { assert } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
 import { IDENTITY, ORDER, type Point } from './group.ts'
 
 /**

@@ -2,7 +2,8 @@
  * Decodes and fully validates public points, and computes sums of their multiples. Uses the fastest
  * arithmetic that this JavaScript engine supports.
  */
-import { fromHex, ok, type Result, refuse } from '../base/index.ts'
+import { fromHex } from '../base/bytes.ts'
+import { ok, type Result, refuse } from '../base/result.ts'
 import type { GroupArithmetic } from './arithmetic.ts'
 import { decodeCoordinates } from './coordinates.ts'
 import {

@@ -1,5 +1,6 @@
 /** Random numbers. Pure code gets its source of randomness as an argument. */
-import { assert, bigEndian } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
+import { bigEndian } from '../base/bytes.ts'
 import { ORDER } from './group.ts'
 
 /**

@@ -6,7 +6,8 @@
  * then hashes all results and compares that hash with the expected one. This takes about five milliseconds. A
  * unit test checks that BigInt arithmetic gives the same hash.
  */
-import { bigEndian, concatAll, fromHex, toHex, unwrap, utf8 } from '../base/index.ts'
+import { bigEndian, concatAll, fromHex, toHex, utf8 } from '../base/bytes.ts'
+import { unwrap } from '../base/result.ts'
 import type { GroupArithmetic } from './arithmetic.ts'
 import type { BatchPlan, BatchRecord } from './batch.ts'
 import { decodeCurvePoint, encodePoint, GENERATOR, modOrder, POINT_BYTES, type Point } from './group.ts'

@@ -28,7 +28,8 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { sha512 } from '@noble/hashes/sha2.js'
-import { assert, concat, equalBytes, toHex } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
+import { concat, equalBytes, toHex } from '../base/bytes.ts'
 import { GENERATOR, IDENTITY, modOrder, ORDER, type Point } from './group.ts'
 import { MAX_CACHED_KEYS } from './limits.ts'
 import { OPENSSL } from './openssl.ts'

@@ -2,8 +2,9 @@
  * Limits on the values in the Belenios protocol. They bound the cost of handling hostile input. They all
  * exceed what the design requires: 1,000,000 voters, 100 trustees, and ballots with 50 options.
  */
-import { assert } from '../base/index.ts'
-import { COORDINATES_BYTES, MAX_LOGARITHM } from '../crypto/index.ts'
+import { assert } from '../base/assert.ts'
+import { COORDINATES_BYTES } from '../crypto/coordinates.ts'
+import { MAX_LOGARITHM } from '../crypto/limits.ts'
 
 // ---- questions and ballots --------------------------------------------------------------------------------
 /** Maximum number of questions in one election. The voter sees one screen per question. */

@@ -2,8 +2,8 @@
  * Defines the types of the Belenios protocol, version 1, for the group Ed25519. Section numbers refer to the
  * Belenios specification (version 3.1).
  */
-import type { CodedError } from '../base/index.ts'
-import type { Point } from '../crypto/index.ts'
+import type { CodedError } from '../base/result.ts'
+import type { Point } from '../crypto/group.ts'
 
 /**
  * A homomorphic question (4.9.1). The voter chooses between `min` and `max` answers, or votes blank if

@@ -1,6 +1,6 @@
 /** The small parts that the ledger's checks have in common. */
-import { equalBytes } from '../base/index.ts'
-import { isPlainLine } from '../election/rules/index.ts'
+import { equalBytes } from '../base/bytes.ts'
+import { isPlainLine } from '../election/rules/provisions.ts'
 
 /** The outcome of a check that has found no fault. */
 export const PASSED = { ok: true, value: undefined } as const

@@ -6,18 +6,13 @@
  * The parser is strict. It refuses unknown fields, wrong types, parties that share a name or a public key,
  * and values beyond the limits.
  */
-import {
-  type CodedError,
-  fromHex,
-  fromUtf8,
-  present,
-  type Result,
-  refuse,
-  toHex,
-  utf8,
-} from '../base/index.ts'
-import { checkedJson, list, object, throwJsonError, wholeNumber } from '../base/json/index.ts'
-import { PUBLIC_KEY_BYTES, sha256 } from '../crypto/index.ts'
+
+import { fromHex, fromUtf8, toHex, utf8 } from '../base/bytes.ts'
+import { checkedJson, list, object, throwJsonError, wholeNumber } from '../base/json/strict.ts'
+import { present } from '../base/present.ts'
+import { type CodedError, type Result, refuse } from '../base/result.ts'
+import { sha256 } from '../crypto/hash.ts'
+import { PUBLIC_KEY_BYTES } from '../crypto/signatures.ts'
 import * as limits from './limits.ts'
 import { PARAMETER_NAMES } from './parameters.ts'
 import { NEWEST_VERSION, OLDEST_VERSION } from './protocol-version.ts'

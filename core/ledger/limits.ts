@@ -12,9 +12,9 @@
  * - Huge rolls and archives pause a node for seconds. `count` and `print` refuse archives above 2 GiB, but
  *   `export`, `audit` and `verify` do not.
  */
-import { assert } from '../base/index.ts'
-import { MAX_ARCHIVE_BALLOTS } from '../election/index.ts'
-import { MAX_SPARES } from '../election/rules/index.ts'
+import { assert } from '../base/assert.ts'
+import { MAX_ARCHIVE_BALLOTS } from '../election/limits.ts'
+import { MAX_SPARES } from '../election/rules/limits.ts'
 
 // ---- genesis ----------------------------------------------------------------------------------------------
 

@@ -9,7 +9,7 @@
  *   from lists or withhold its rules. Paper rankings go uncounted, and batches of decrypted tickets can be
  *   smaller.
  */
-import { assert } from '../base/index.ts'
+import { assert } from '../base/assert.ts'
 import { MAX_BLOCK_MIXED, MAX_SLOW_HEARTBEAT_MS, ROLL_ENTRIES_PER_POINT, SLOW_HEARTBEATS } from './limits.ts'
 import type { TransactionKind } from './transactions/transaction.ts'
 import type { ElectionRecord } from './types.ts'

@@ -5,7 +5,7 @@
  * implementations.
  */
 
-import { utf8 } from '../base/index.ts'
+import { utf8 } from '../base/bytes.ts'
 import { MAX_CAUSE_PARTS, MAX_REASON_BYTES } from './limits.ts'
 
 export const SENTENCES = {

@@ -3,8 +3,9 @@
  * 32-byte Ed25519 keys.
  */
 
-import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
-import type { ReturnKey } from '../election/return-codes/index.ts'
+import type { AnyQuestion } from '../election/question-types.ts'
+import type { ReturnKey } from '../election/return-codes/key.ts'
+import type { BoardHead, Counts } from '../election/types.ts'
 import type { Ceremony } from './types/ceremony.ts'
 import type { Changes, Course } from './types/changes.ts'
 import type { Disposal } from './types/disposal.ts'

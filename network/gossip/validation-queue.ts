@@ -11,7 +11,7 @@
  * every second slot that becomes free, and some slots are reserved for them. Their messages can also evict
  * other peers' messages when the queue is full.
  */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { awaitUnlessAborted, type CreateDeadline } from '../deadline.ts'
 import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
 import type { TopicLimits } from '../topic-limits.ts'

@@ -14,7 +14,9 @@ import {
   gossipsub,
   TopicValidatorResult,
 } from '@chainsafe/libp2p-gossipsub'
-import { assert, fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { fromHex, toHex, utf8 } from '../../core/base/bytes.ts'
+import { sha256HexOf } from '../../core/base/sha256.ts'
 import { createDeadline } from '../deadline.ts'
 import { createFairCpuScheduler } from '../fair-scheduler.ts'
 import { createValidationQueue } from '../gossip/validation-queue.ts'

@@ -4,7 +4,8 @@
  */
 import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
-import { assert, reasonOf } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { reasonOf } from '../../core/base/text.ts'
 import { sleep } from '../deadline.ts'
 import type { explainStartError } from '../errors.ts'
 import { BROKEN_FRAME_POINTS, CONNECTION_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'

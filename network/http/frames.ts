@@ -3,7 +3,7 @@
  * Each frame is preceded by its length (4 bytes, big-endian), so that a client can tell whether a response is
  * complete.
  */
-import { concat, concatAll } from '../../core/base/index.ts'
+import { concat, concatAll } from '../../core/base/bytes.ts'
 import { NetworkError } from '../network-error.ts'
 
 /** Size in bytes of the length prefix before each frame. */

@@ -3,7 +3,7 @@
  * response body.
  */
 
-import { sumOf } from '../../core/base/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { encodeInMemoryResponse, encodeResponse, type WholeResponse } from '../rpc/response-frames.ts'

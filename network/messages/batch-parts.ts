@@ -5,7 +5,7 @@
  * A batch is a list of offsets, followed by the entries. Each entry consists of two offsets, then the
  * transaction, then its accelerator.
  */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import * as limits from '../limits.ts'
 
 /**

@@ -2,7 +2,7 @@
  * Helps define the types of messages that peers exchange. Encoding asserts all limits, because a message of
  * our own that exceeds one is a bug.
  */
-import { checkedCodecOf, type SszCodec, type SszSchema } from '../../core/base/ssz/index.ts'
+import { checkedCodecOf, type SszCodec, type SszSchema } from '../../core/base/ssz/codec.ts'
 
 export interface MessageCodec<T> extends SszCodec<T> {
   readonly maxBytes: number

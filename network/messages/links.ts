@@ -1,5 +1,5 @@
 /** Encodes the request `links`, by which a node tells its connections (`node/monitoring/tolerance/links.ts`). */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import { MAX_LINK_ROWS, MAX_LINKS, MAX_LINKS_REQUEST_BYTES, MAX_PEER_NAME_BYTES } from '../limits.ts'
 import type { PeerName } from '../types.ts'

@@ -1,5 +1,7 @@
 /** Clients' queries about elections, and the certified responses. */
-import { assert, concat, fromHex, ok, toHex } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { concat, fromHex, toHex } from '../../core/base/bytes.ts'
+import { ok } from '../../core/base/result.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { defineMessageCodec, type MessageCodec } from './codec.ts'

@@ -2,7 +2,10 @@
  * Messages for transactions that are not yet in a block: batches (the gossip topic `transactions` and the
  * `submit` request), the outcomes of submissions, and requests for transactions by id.
  */
-import { memoize, ok, utf8 } from '../../core/base/index.ts'
+
+import { utf8 } from '../../core/base/bytes.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { ok } from '../../core/base/result.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import {

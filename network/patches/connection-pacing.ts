@@ -10,7 +10,7 @@
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { CLOSE_TIMEOUT_MS } from '../limits.ts'
 import { NetworkError } from '../network-error.ts'
 import { hostOfMultiaddr } from '../sockets/connection-pruning.ts'

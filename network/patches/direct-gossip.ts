@@ -11,7 +11,8 @@
  * Messages from and to all other peers are forwarded at once. These peers are observers, validators with few
  * links, and older releases.
  */
-import { assert, fromHex } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { fromHex } from '../../core/base/bytes.ts'
 import * as limits from '../limits.ts'
 import { topicName } from '../protocol-ids.ts'
 import type { GossipValidators, PeerName } from '../types.ts'

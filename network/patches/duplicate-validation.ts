@@ -6,7 +6,7 @@
  * unknown peer or a faulty validator could suppress an honest vote. It would only have to deliver the vote
  * first, in a way that makes the node ignore that copy.
  */
-import { LruMap } from '../../core/base/index.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
 import { MAX_STORED_MESSAGE_IDS } from '../limits.ts'
 import type { IsPersistentPeer, PeerName } from '../types.ts'
 import { requireLibp2pInternals } from './internals.ts'

@@ -7,7 +7,7 @@
  * Members of services are checked when a host is created. Members of listeners, connections and streams are
  * checked when such an object is created, before it is patched.
  */
-import { AssertionFailure } from '../../core/base/index.ts'
+import { AssertionFailure } from '../../core/base/assert.ts'
 
 /** The kind of a member. `declared` accepts any value, including undefined, if the property exists. */
 type Kind = 'function' | 'number' | 'object' | 'map' | 'array' | 'declared'

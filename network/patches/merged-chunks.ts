@@ -6,7 +6,7 @@
  * reach inside closures, so this file patches the class itself to merge chunks. Merging never changes a
  * list's bytes, and short lists are left alone.
  */
-import { concatAll } from '../../core/base/index.ts'
+import { concatAll } from '../../core/base/bytes.ts'
 import { MERGED_CHUNK_BYTES, UNMERGED_CHUNKS } from '../wire-limits.ts'
 import { requireLibp2pInternals } from './internals.ts'
 

@@ -4,7 +4,8 @@
  * `fair-scheduler.ts`.
  */
 import type { Libp2p, PeerId } from '@libp2p/interface'
-import { assert, present } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { present } from '../../core/base/present.ts'
 
 /**
  * Patches the peer store so that it holds only minimal data about each peer, and remembers at most `maxGone`

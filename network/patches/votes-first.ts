@@ -2,7 +2,7 @@
  * Lets votes overtake batches of transactions. Batches that gossipsub publishes or forwards go through a
  * per-peer outbox (`gossip/outbox.ts`), while votes are sent directly.
  */
-import { memoize } from '../../core/base/index.ts'
+import { memoize } from '../../core/base/memoize.ts'
 import { GossipOutbox, type OutboxMessage } from '../gossip/outbox.ts'
 import { ANNOUNCED_BYTES } from '../limits.ts'
 import { monotonicNowMs } from '../tuning.ts'

@@ -7,7 +7,7 @@ import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
 import { webSockets } from '@libp2p/websockets'
 import type { Libp2pOptions } from 'libp2p'
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { limitHttpSocketsAndRequests } from '../http/server-limits.ts'
 import {
   CLOSE_TIMEOUT_MS,

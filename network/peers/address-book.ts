@@ -11,7 +11,7 @@
  *   host name avoids the wait for a name server.
  */
 
-import { appendTo } from '../../core/base/index.ts'
+import { appendTo } from '../../core/base/collections.ts'
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'
 import type { PeerName } from '../types.ts'
 import { requirePeerIdInAddress } from './addresses.ts'

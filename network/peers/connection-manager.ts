@@ -11,7 +11,7 @@
 
 import type { Connection, IdentifyResult, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { getOrInsert } from '../../core/base/index.ts'
+import { getOrInsert } from '../../core/base/collections.ts'
 import { awaitUnlessAborted, createDeadline, sleep, toAbortError } from '../deadline.ts'
 import { type ExplainedFault, explainConnectionError } from '../errors.ts'
 import * as limits from '../limits.ts'

@@ -7,7 +7,7 @@
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { getOrInsert } from '../../core/base/index.ts'
+import { getOrInsert } from '../../core/base/collections.ts'
 import { awaitUnlessAborted, createDeadline } from '../deadline.ts'
 import { DIAL_TIMEOUT_MS } from '../limits.ts'
 import { peerIdOfMultiaddr } from './addresses.ts'

@@ -6,8 +6,9 @@
  * - Write the result in base58.
  */
 
-import { assert, bigEndian, concat } from '../../core/base/index.ts'
-import { publicKeyOf } from '../../core/crypto/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { bigEndian, concat } from '../../core/base/bytes.ts'
+import { publicKeyOf } from '../../core/crypto/signatures.ts'
 import type { PeerName } from '../types.ts'
 
 const PREFIX = Uint8Array.of(0x00, 0x24, 0x08, 0x01, 0x12, 0x20)

@@ -10,7 +10,7 @@
  * speak the protocol. The response to the request follows these lines.
  */
 import type { NewStreamOptions } from '@libp2p/interface'
-import { fromUtf8, utf8 } from '../../core/base/index.ts'
+import { fromUtf8, utf8 } from '../../core/base/bytes.ts'
 import { NetworkError } from '../network-error.ts'
 
 const VERSION = '/multistream/1.0.0'

@@ -3,7 +3,8 @@
  * among the hosts that send the requests. A limit for each peer is not enough, because anyone can create many
  * peer ids, and a peer that reads slowly holds on to its slot.
  */
-import { assert, getOrInsert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { getOrInsert } from '../../core/base/collections.ts'
 import { NetworkError } from '../network-error.ts'
 
 /** A request that occupies one of the slots for concurrent requests. */

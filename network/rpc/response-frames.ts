@@ -5,7 +5,7 @@
  * - 1: the response is complete
  * - 2: the request is refused, and a human-readable reason follows. A busy peer's reason begins with "busy"
  */
-import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
+import { concat, fromUtf8, utf8 } from '../../core/base/bytes.ts'
 import { iterateUntilAborted, type RestartableDeadline } from '../deadline.ts'
 import { MAX_DETAIL_BYTES } from '../limits.ts'
 import { truncateDetail } from '../messages/transactions.ts'

@@ -10,7 +10,7 @@
 
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { groupBy } from '../../core/base/index.ts'
+import { groupBy } from '../../core/base/collections.ts'
 
 export interface PruningCandidate {
   readonly host: string

@@ -1,5 +1,5 @@
 /** Limits the sockets of a server, so that one host cannot keep other hosts out by taking all sockets. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { hostOfIp } from './connection-pruning.ts'
 
 interface Socket {

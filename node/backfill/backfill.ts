@@ -4,8 +4,9 @@
  * what is missing, so the work resumes after a crash. Peers that lie, stall or vanish only cost time.
  */
 import { once, setMaxListeners } from 'node:events'
-import { countDisposals, type Transaction } from '../../core/ledger/index.ts'
-import { countMissingBlocks } from '../../storage/index.ts'
+import { countDisposals } from '../../core/ledger/disposal/subjects.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import { countMissingBlocks } from '../../storage/missing-history.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import { OldBlockFetcher } from '../block-sync/old-blocks.ts'
 import type { BlockImportOptions } from '../chain/block-import.ts'

@@ -2,9 +2,14 @@
  * Fetches single transactions of blocks that the node lacks, so that it takes part before its gap is filled. An id
  * covers all bytes of its transaction, so a peer cannot send another one. Nothing is stored.
  */
-import { batchesOf, toHex } from '../../core/base/index.ts'
-import { decodeWithId, type Transaction } from '../../core/ledger/index.ts'
-import { encodeIds, MAX_IDS_PER_REQUEST, type PeerName } from '../../network/index.ts'
+
+import { toHex } from '../../core/base/bytes.ts'
+import { batchesOf } from '../../core/base/collections.ts'
+import { decodeWithId } from '../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import { MAX_IDS_PER_REQUEST } from '../../network/limits.ts'
+import { encodeIds } from '../../network/messages/transactions.ts'
+import type { PeerName } from '../../network/types.ts'
 import { collectResponse } from '../block-sync/collect-response.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'

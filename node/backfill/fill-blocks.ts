@@ -1,7 +1,10 @@
 /** Fills the gaps of the chain from their tops down, without executing a block. */
-import { equalBytes, sumOf, unwrap } from '../../core/base/index.ts'
-import { beleniosElection, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
-import type { Gap } from '../../storage/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { blockId, decodeHeaderOf } from '../../core/ledger/blocks/block.ts'
+import { beleniosElection } from '../../core/ledger/state/state.ts'
+import type { Gap } from '../../storage/types.ts'
 import { SYNC_BATCH_BLOCKS } from '../block-sync/limits.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import { createForkError } from '../chain/divergence.ts'

@@ -1,6 +1,7 @@
 /** Fetches the headers in a gap at which the validators change, because each new light client asks for them. */
-import { MAX_AMENDMENTS, setEnds } from '../../core/ledger/index.ts'
-import { encodeLightRequest } from '../../network/index.ts'
+import { MAX_AMENDMENTS } from '../../core/ledger/limits.ts'
+import { setEnds } from '../../core/ledger/state/amendments.ts'
+import { encodeLightRequest } from '../../network/messages/blocks.ts'
 import { collectResponse } from '../block-sync/collect-response.ts'
 import { LOOKUP_TIMEOUT_MS } from './limits.ts'
 import type { FillContext } from './types.ts'

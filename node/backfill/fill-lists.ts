@@ -1,18 +1,15 @@
 /** Fetches the lists of ended elections, such as roll and board, in the pieces of a snapshot. */
-import { compareBytes, equalBytes } from '../../core/base/index.ts'
-import {
-  type Change,
-  type ElectionState,
-  electionRecord,
-  isElectionDisposed,
-  iterateUnprovedVoters,
-  type KeyRange,
-  listElectionBriefs,
-  loadElectionLists,
-  planElectionLists,
-  type SnapshotPlan,
-} from '../../core/ledger/index.ts'
-import { MAX_PIECES_PER_REQUEST, type PeerName } from '../../network/index.ts'
+import { compareBytes, equalBytes } from '../../core/base/bytes.ts'
+import { isElectionDisposed } from '../../core/ledger/disposal/subjects.ts'
+import { loadElectionLists } from '../../core/ledger/loading/load.ts'
+import { planElectionLists, type SnapshotPlan } from '../../core/ledger/snapshot/plan.ts'
+import { iterateUnprovedVoters } from '../../core/ledger/snapshot/unproved-voters.ts'
+import type { ElectionState } from '../../core/ledger/state/election-state.ts'
+import type { KeyRange } from '../../core/ledger/state/image.ts'
+import { electionRecord, listElectionBriefs } from '../../core/ledger/state/state.ts'
+import type { Change } from '../../core/ledger/types.ts'
+import { MAX_PIECES_PER_REQUEST } from '../../network/limits.ts'
+import type { PeerName } from '../../network/types.ts'
 import { fetchSnapshotPieces } from '../block-sync/fetch-piece.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import { markHistory } from '../chain/history.ts'

@@ -3,18 +3,14 @@
  * node has reached too few validators (`../block-sync/old-blocks.ts`). A stub does not show whose it was, so the node
  * asks for each of its cut blocks again.
  */
-import { equalBytes, toHex, unwrap } from '../../core/base/index.ts'
-import {
-  blockId,
-  countDisposals,
-  decodeBlock,
-  type ElectionState,
-  isCutBlock,
-  iterateBoardIds,
-  listDisposedPieces,
-  mergeCutBlocks,
-  REMOVED_PIECE,
-} from '../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { blockId, decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { isCutBlock, mergeCutBlocks } from '../../core/ledger/blocks/cut-block.ts'
+import { countDisposals, listDisposedPieces } from '../../core/ledger/disposal/subjects.ts'
+import { REMOVED_PIECE } from '../../core/ledger/record/removals.ts'
+import { iterateBoardIds } from '../../core/ledger/snapshot/unproved-voters.ts'
+import type { ElectionState } from '../../core/ledger/state/election-state.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import { indexBlock } from '../chain/indexed-block.ts'
 import { encodeKeptBlock } from '../chain/old-block.ts'

@@ -1,6 +1,6 @@
 /** Chooses the peers to ask for history. A peer that fails moves to the end, so it delays only one request. */
-import { LruMap } from '../../core/base/index.ts'
-import type { PeerName, Transport } from '../../network/index.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import { MAX_BACKFILL_PEERS } from './limits.ts'

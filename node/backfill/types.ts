@@ -1,5 +1,5 @@
 /** Defines what the steps of a backfill work with. */
-import type { ChainStore } from '../../storage/index.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import type { OldBlockFetcher } from '../block-sync/old-blocks.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonDependencies } from '../chain/chain.ts'

@@ -13,16 +13,17 @@
  *
  * The node stops reading a response after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot hold on to a range.
  */
-import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
-import { decodeBlock, isCutBlock, matchesCutRoot } from '../../core/ledger/index.ts'
-import type { CertifiedBlock, PeerName } from '../../network/index.ts'
+import { type CodedError, type Result, refuse } from '../../core/base/result.ts'
+import { decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { isCutBlock, matchesCutRoot } from '../../core/ledger/blocks/cut-block.ts'
+import { MAX_BLOCK_BYTES } from '../../network/limits.ts'
 import {
+  type CertifiedBlock,
   decodeCertifiedBlock,
   encodeBlocksRequest,
-  LACKING_HISTORY,
-  MAX_BLOCK_BYTES,
-  NetworkError,
-} from '../../network/index.ts'
+} from '../../network/messages/blocks.ts'
+import { LACKING_HISTORY, NetworkError } from '../../network/network-error.ts'
+import type { PeerName } from '../../network/types.ts'
 import {
   type BlockImportOptions,
   commitNextBlocks,

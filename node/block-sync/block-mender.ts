@@ -6,7 +6,7 @@
  * It runs apart from `block-fetcher.ts`, because an import can wait for a ballot in a damaged block.
  */
 import { once } from 'node:events'
-import type { PeerName } from '../../network/index.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { BlockImportOptions } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'

@@ -21,9 +21,11 @@
  * it knows of.
  */
 import { setMaxListeners } from 'node:events'
-import { quorum } from '../../consensus/index.ts'
-import { equalBytes } from '../../core/base/index.ts'
-import { decodeStatus, NetworkError, type PeerName } from '../../network/index.ts'
+import { quorum } from '../../consensus/quorum.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { decodeStatus } from '../../network/messages/blocks.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'

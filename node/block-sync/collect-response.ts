@@ -1,5 +1,6 @@
 /** Reads a peer's response for as long as its chunks keep coming. */
-import { NetworkError, type NetworkErrorCode, type PeerName, type Protocol } from '../../network/index.ts'
+import { NetworkError, type NetworkErrorCode } from '../../network/network-error.ts'
+import type { PeerName, Protocol } from '../../network/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 

@@ -1,6 +1,8 @@
 /** Requests pieces of a state from a peer. */
-import { encodeSnapshotRequest, type SnapshotRequest } from '../../core/ledger/index.ts'
-import { encodePiecesRequest, NetworkError, type PeerName, type Protocol } from '../../network/index.ts'
+import { encodeSnapshotRequest, type SnapshotRequest } from '../../core/ledger/snapshot/request.ts'
+import { encodePiecesRequest } from '../../network/messages/snapshot.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName, Protocol } from '../../network/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { PIECE_TIMEOUT_MS } from './limits.ts'

@@ -1,5 +1,5 @@
 /** Limits and delays for catching up with the chain. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { MIB } from '../system/limits.ts'
 
 /**

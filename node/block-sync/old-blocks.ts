@@ -7,16 +7,17 @@
  * counts only if the state has disposed of something. The node then joins the copies of f + 1 validators, of which
  * one is honest. If it has not reached that many for `CUT_PATIENCE_MS`, it joins the copies of all its peers.
  */
-import { maxFaulty, toHex, unwrap } from '../../core/base/index.ts'
-import {
-  type Block,
-  countDisposals,
-  decodeBlock,
-  genesisAt,
-  isCutBlock,
-  mergeCutBlocks,
-} from '../../core/ledger/index.ts'
-import { decodeCertifiedBlock, encodeBlocksRequest, type PeerName } from '../../network/index.ts'
+
+import { toHex } from '../../core/base/bytes.ts'
+import { maxFaulty } from '../../core/base/quorum.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { isCutBlock, mergeCutBlocks } from '../../core/ledger/blocks/cut-block.ts'
+import { countDisposals } from '../../core/ledger/disposal/subjects.ts'
+import { genesisAt } from '../../core/ledger/state/amendments.ts'
+import type { Block } from '../../core/ledger/types.ts'
+import { decodeCertifiedBlock, encodeBlocksRequest } from '../../network/messages/blocks.ts'
+import type { PeerName } from '../../network/types.ts'
 import { type BlockImportOptions, verifyOldBlock } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { OldBlock } from '../chain/old-block.ts'

@@ -3,8 +3,8 @@
  * height that it claimed. The height is lowered if the peer does not deliver the blocks, so that a false
  * claim cannot keep the node waiting.
  */
-import { LruMap } from '../../core/base/index.ts'
-import type { PeerName, Transport } from '../../network/index.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { MAX_KNOWN_PEERS, MAX_TIMED_REQUESTS, STATUS_SILENCE_MS } from './limits.ts'
 

@@ -9,21 +9,26 @@
  * While the chain has a gap, a transaction that is not found may lie in it. A read then rejects with a
  * `LackingHistoryError`, and never says that it is absent.
  */
-import { assert, equalBytes, LruMap, toHex } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
-import { type AnyBallot, anyBallotJson, ballotId } from '../../core/election/index.ts'
-import type { Block, Transaction, TransactionOf } from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import { ballotId } from '../../core/election/ballots/tracker.ts'
+import { anyBallotJson } from '../../core/election/formats/ballot-json.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import { decodeBlock, sliceTransaction } from '../../core/ledger/blocks/block.ts'
+import { subjectOf } from '../../core/ledger/blocks/election-index.ts'
+import { MAX_BLOCK_BYTES } from '../../core/ledger/limits.ts'
+import type { Transaction, TransactionOf } from '../../core/ledger/transactions/transaction.ts'
 import {
-  decodeBlock,
   decodeTransaction,
   encodeTransaction,
   isEncodedBallot,
-  MAX_BLOCK_BYTES,
-  sliceTransaction,
-  subjectOf,
   transactionId,
-} from '../../core/ledger/index.ts'
-import { type ChainStore, StorageError } from '../../storage/index.ts'
+} from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block } from '../../core/ledger/types.ts'
+import { StorageError } from '../../storage/errors.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import { NodeError } from '../system/error.ts'
 import { LackingHistoryError } from './damaged-block.ts'
 import { MAX_CACHED_BLOCKS } from './limits.ts'

@@ -10,15 +10,13 @@
  * The recheck has the lowest priority. It runs only while the node has no certified blocks left to import,
  * and the verifier handles all other ballots first.
  */
-import { assert, batchesOf } from '../../core/base/index.ts'
-import {
-  beleniosElection,
-  decodeBlock,
-  decodeLazilyWithId,
-  type FindBelenios,
-  isStub,
-} from '../../core/ledger/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { batchesOf } from '../../core/base/collections.ts'
+import { decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { isStub } from '../../core/ledger/blocks/cut-block.ts'
+import { beleniosElection } from '../../core/ledger/state/state.ts'
+import { decodeLazilyWithId, type FindBelenios } from '../../core/ledger/transactions/decoded.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import { NodeError } from '../system/error.ts'
 import type { CommonDependencies } from './chain.ts'
 import { catchDamagedBlock } from './damaged-block.ts'

@@ -1,29 +1,20 @@
 /** Checks and imports certified blocks from peers. */
 
-import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
-import { assert, type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
-import type {
-  Block,
-  BlockHeader,
-  BlockRejection,
-  ReferringBlock,
-  WholeBlock,
-} from '../../core/ledger/index.ts'
-import {
-  beleniosElection,
-  blockId,
-  decodeBlock,
-  decodeHeaderOf,
-  decodeLazilyWithId,
-  decodeReferring,
-  decodeWholeBlock,
-  evictEndedElectionLists,
-  executeWholeBlock,
-  matchesCutRoot,
-  neededBallots,
-  validatorsRoot,
-} from '../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../network/index.ts'
+import { decodeCertificate, verifyCertificate } from '../../consensus/certificate.ts'
+import type { Certificate } from '../../consensus/types.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { blockId, decodeBlock, decodeHeaderOf } from '../../core/ledger/blocks/block.ts'
+import { decodeReferring, type ReferringBlock } from '../../core/ledger/blocks/compact-block.ts'
+import { matchesCutRoot } from '../../core/ledger/blocks/cut-block.ts'
+import { executeWholeBlock, neededBallots } from '../../core/ledger/blocks/execute.ts'
+import { decodeWholeBlock, type WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import { evictEndedElectionLists } from '../../core/ledger/state/eviction.ts'
+import { beleniosElection, validatorsRoot } from '../../core/ledger/state/state.ts'
+import { decodeLazilyWithId } from '../../core/ledger/transactions/decoded.ts'
+import type { Block, BlockHeader, BlockRejection } from '../../core/ledger/types.ts'
+import type { CertifiedBlock } from '../../network/messages/blocks.ts'
 import type { Logger } from '../system/log/logger.ts'
 import {
   type Chain,

@@ -4,53 +4,38 @@
  * committed block has a quorum's certificate.
  */
 
-import type { Certificate } from '../../consensus/index.ts'
-import { encodeCertificate } from '../../consensus/index.ts'
-import {
-  assert,
-  equalBytes,
-  LruMap,
-  Mutex,
-  memoize,
-  ok,
-  type Result,
-  refuse,
-  sumOf,
-  toHex,
-} from '../../core/base/index.ts'
-import type { AnyBallot } from '../../core/election/index.ts'
+import { encodeCertificate } from '../../consensus/certificate.ts'
+import type { Certificate } from '../../consensus/types.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { ok, type Result, refuse } from '../../core/base/result.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import { checkHeader, decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { buildWholeBlock } from '../../core/ledger/blocks/build.ts'
+import { checkArrangement } from '../../core/ledger/blocks/capacity.ts'
+import { subjectsOf } from '../../core/ledger/blocks/election-index.ts'
+import { type Execution, executeWholeBlock, neededBallots } from '../../core/ledger/blocks/execute.ts'
+import { transactionsRoot } from '../../core/ledger/blocks/transactions-root.ts'
+import type { WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import { isElectionDisposed } from '../../core/ledger/disposal/subjects.ts'
+import { loadLiveState } from '../../core/ledger/loading/load.ts'
+import type { Release } from '../../core/ledger/protocol-version.ts'
+import type { ElectionState } from '../../core/ledger/state/election-state.ts'
 import {
   areElectionListsEvicted,
-  type Block,
-  type BlockHeader,
-  type BlockRejection,
-  buildWholeBlock,
-  type Change,
-  checkArrangement,
-  checkHeader,
-  type Decoded,
-  decodeBlock,
-  type ElectionState,
-  type Execution,
   evictEndedElectionLists,
-  executeWholeBlock,
-  findElectionEntry,
-  type Genesis,
-  isElectionDisposed,
-  listWrappedBallotIds,
-  loadLiveState,
-  neededBallots,
-  type Rejection,
-  type Release,
-  type State,
-  stateRoot,
-  subjectsOf,
-  transactionsRoot,
-  type WholeBlock,
   withElectionListsRestored,
-} from '../../core/ledger/index.ts'
-import type { Transport } from '../../network/index.ts'
-import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
+} from '../../core/ledger/state/eviction.ts'
+import { findElectionEntry, type State, stateRoot } from '../../core/ledger/state/state.ts'
+import { type Decoded, listWrappedBallotIds } from '../../core/ledger/transactions/decoded.ts'
+import type { Rejection } from '../../core/ledger/transactions/transaction.ts'
+import type { Block, BlockHeader, BlockRejection, Change, Genesis } from '../../core/ledger/types.ts'
+import type { Transport } from '../../network/types.ts'
+import type { ChainStore, FinalisedHeight } from '../../storage/types.ts'
 import { NodeError } from '../system/error.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'

@@ -5,20 +5,22 @@
  */
 
 import {
-  CHECKPOINT_CHANGES_MAX,
-  type Checkpoint,
   classifyCheckpointRelation,
-  decodeSentLightBlock,
-  encodeCheckpointFile,
-  type LightBlock,
   lastCheckpointChangeOf,
   NO_CHANGES,
-  type TrustRoot,
   verifyAgainstCheckpoint,
-} from '../../client/index.ts'
-import { equalBytes, Mutex, reasonOf, unwrap } from '../../core/base/index.ts'
-import { genesisAt, type State, setEnds } from '../../core/ledger/index.ts'
-import type { SentLightBlock } from '../../network/index.ts'
+} from '../../client/light/checkpoint.ts'
+import { encodeCheckpointFile } from '../../client/light/checkpoint-file.ts'
+import { decodeSentLightBlock } from '../../client/light/light-block.ts'
+import { CHECKPOINT_CHANGES_MAX } from '../../client/light/limits.ts'
+import type { Checkpoint, LightBlock, TrustRoot } from '../../client/types.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { genesisAt, setEnds } from '../../core/ledger/state/amendments.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import type { SentLightBlock } from '../../network/messages/blocks.ts'
 import { loadCheckpointRoot, saveCheckpoint } from '../home/checkpoint.ts'
 import type { PublicHome } from '../home/home.ts'
 import type { Logger } from '../system/log/logger.ts'

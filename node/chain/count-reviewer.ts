@@ -12,25 +12,19 @@
  * - A quorum can certify a false result of a large count, which an audit exposes. An honest node may serve
  *   that result before it finds the error, or miss the error after a restart.
  */
-import { assert, equalBytes, present, reasonOf } from '../../core/base/index.ts'
-import {
-  checkTransaction,
-  type ElectionRecord,
-  electionRecord,
-  encodeTransaction,
-  type FlatRows,
-  findingSubject,
-  listActiveElections,
-  mixingPieces,
-  outcomeRoot,
-  type Reviewed,
-  type ReviewedWork,
-  reviewedBy,
-  reviewInput,
-  reviewJob,
-  statusOf,
-  type Transaction,
-} from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { present } from '../../core/base/present.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { checkTransaction } from '../../core/ledger/kinds/check.ts'
+import type { FlatRows } from '../../core/ledger/mixing/mixnet.ts'
+import { findingSubject, mixingPieces, outcomeRoot } from '../../core/ledger/mixing/review.ts'
+import { type Reviewed, reviewedBy, reviewInput, reviewJob } from '../../core/ledger/mixing/review-job.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import { electionRecord, listActiveElections } from '../../core/ledger/state/state.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord, ReviewedWork } from '../../core/ledger/types.ts'
 import type { KeyHolder } from '../keys/key-holder.ts'
 import { NodeError } from '../system/error.ts'
 import type { ScratchSpace } from '../system/files/scratch.ts'

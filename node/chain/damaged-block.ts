@@ -1,5 +1,5 @@
 /** Defines the errors with which a node refuses a block that is damaged on its disk, or not fetched yet. */
-import { LACKING_HISTORY, NetworkError } from '../../network/index.ts'
+import { LACKING_HISTORY, NetworkError } from '../../network/network-error.ts'
 
 /** It is a refusal, so a peer or client that gets it asks another node, and punishes none. */
 export class DamagedBlockError extends NetworkError {

@@ -1,19 +1,18 @@
 /** Applies a state's disposals and removals of files to what a node stores. */
-import { concat, utf8 } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
+import { concat, utf8 } from '../../core/base/bytes.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import { cutBlock } from '../../core/ledger/blocks/cut-block.ts'
+import { subjectOf } from '../../core/ledger/blocks/election-index.ts'
 import {
-  type Block,
   countDisposals,
-  cutBlock,
-  decodeTransaction,
   isElectionDisposed,
   isTransactionDisposed,
   listDisposedElections,
   listRemovedFiles,
-  type State,
-  subjectOf,
-  transactionId,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/disposal/subjects.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import { decodeTransaction, transactionId } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block } from '../../core/ledger/types.ts'
 
 /** Something that a node must erase. */
 export interface Erasable {

@@ -1,14 +1,10 @@
 /** Logs each change of an election's status and of the network's members, so that an operator can follow both. */
-import { equalBytes, toHex } from '../../core/base/index.ts'
-import {
-  electionRecord,
-  findChangedElections,
-  type Genesis,
-  genesisAt,
-  type Party,
-  type State,
-  statusOf,
-} from '../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import { genesisAt } from '../../core/ledger/state/amendments.ts'
+import { findChangedElections } from '../../core/ledger/state/differences.ts'
+import { electionRecord, type State } from '../../core/ledger/state/state.ts'
+import type { Genesis, Party } from '../../core/ledger/types.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Chain } from './chain.ts'
 

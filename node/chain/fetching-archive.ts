@@ -2,9 +2,10 @@
  * Lets a node's own work read final transactions that lie in a gap, by fetching them from peers. Handlers of
  * `transactions` must not use it, or two nodes with gaps would ask each other for ever.
  */
-import { toHex } from '../../core/base/index.ts'
-import type { AnyBallot } from '../../core/election/index.ts'
-import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import type { AnyBallot } from '../../core/election/question-types.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
 import type { BallotArchive, BoardArchive } from './ballot-archive.ts'
 import { catchLackingHistory, LackingHistoryError } from './damaged-block.ts'
 

@@ -2,8 +2,9 @@
  * Says which entries of the stored state belong to the chain's history (`storage/history-digest.ts`): the
  * lists of all elections. A start checks the other entries against the state root.
  */
-import { buildListRanges, type Change } from '../../core/ledger/index.ts'
-import type { StateChange } from '../../storage/index.ts'
+import { buildListRanges } from '../../core/ledger/state/image.ts'
+import type { Change } from '../../core/ledger/types.ts'
+import type { StateChange } from '../../storage/types.ts'
 
 /** The keys of the lists of all elections. */
 export const HISTORY_RANGES: ReturnType<typeof buildListRanges> = buildListRanges(0, 2 ** 32 - 1)

@@ -1,16 +1,16 @@
 /** Lists the index entries of a block that the node stores without executing it. */
-import { unwrap } from '../../core/base/index.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { isStub } from '../../core/ledger/blocks/cut-block.ts'
+import { subjectsOf } from '../../core/ledger/blocks/election-index.ts'
 import {
-  decodeBlock,
   decodeLazilyWithId,
   type FindBelenios,
   findWrappedBallotId,
-  isStub,
-  subjectsOf,
-  type Transaction,
-} from '../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../network/index.ts'
-import type { IndexedBlock } from '../../storage/index.ts'
+} from '../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { CertifiedBlock } from '../../network/messages/blocks.ts'
+import type { IndexedBlock } from '../../storage/types.ts'
 
 /** The block must be verified, and may be cut. With `findElection`, the ids of ballots cost less. */
 export function indexBlock(

@@ -1,18 +1,13 @@
 /** Replaces the stored state by a later one that a state sync has fetched. */
-import { unwrap } from '../../core/base/index.ts'
-import {
-  buildListRanges,
-  buildNonListRanges,
-  type Change,
-  canEvictElectionLists,
-  decodeBlock,
-  findElectionEntry,
-  listDisposedElections,
-  listElectionBriefs,
-  type State,
-} from '../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../network/index.ts'
-import type { ChainStore, StateChange } from '../../storage/index.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { listDisposedElections } from '../../core/ledger/disposal/subjects.ts'
+import { canEvictElectionLists } from '../../core/ledger/state/eviction.ts'
+import { buildListRanges, buildNonListRanges } from '../../core/ledger/state/image.ts'
+import { findElectionEntry, listElectionBriefs, type State } from '../../core/ledger/state/state.ts'
+import type { Change } from '../../core/ledger/types.ts'
+import type { CertifiedBlock } from '../../network/messages/blocks.ts'
+import type { ChainStore, StateChange } from '../../storage/types.ts'
 import { markHistory, markRemoval } from './history.ts'
 import { indexBlock } from './indexed-block.ts'
 import { encodeKeptBlock } from './old-block.ts'

@@ -1,5 +1,5 @@
 /** Limits of importing, executing and rechecking blocks. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { MIB } from '../system/limits.ts'
 import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
 

@@ -4,8 +4,9 @@
  * The limit does not count the largest group of elections with one closing, such as the ballot papers of a
  * vote. The node has held these together before, and on election night they would push each other out.
  */
-import { addTo, sumOf } from '../../core/base/index.ts'
-import { type ElectionState, estimateElectionListsMemory } from '../../core/ledger/index.ts'
+import { addTo, sumOf } from '../../core/base/collections.ts'
+import type { ElectionState } from '../../core/ledger/state/election-state.ts'
+import { estimateElectionListsMemory } from '../../core/ledger/state/eviction.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LIST_IDLE_MS, MAX_CACHED_LIST_BYTES } from './limits.ts'
 

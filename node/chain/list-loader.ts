@@ -9,18 +9,16 @@
  * Damaged lists, and those that a state sync has skipped, are refused, so that the client asks another node. The
  * node keeps running.
  */
-import { assert, refuse } from '../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  type ElectionState,
-  electionRecord,
-  estimateElectionListsMemory,
-  findElectionEntry,
-  loadElectionLists,
-  type State,
-} from '../../core/ledger/index.ts'
-import { BUSY_LOADING, DISPOSED_OF, NetworkError } from '../../network/index.ts'
-import { type ChainStore, StorageError } from '../../storage/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { refuse } from '../../core/base/result.ts'
+import { loadElectionLists } from '../../core/ledger/loading/load.ts'
+import type { ElectionState } from '../../core/ledger/state/election-state.ts'
+import { estimateElectionListsMemory } from '../../core/ledger/state/eviction.ts'
+import { electionRecord, findElectionEntry, type State } from '../../core/ledger/state/state.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
+import { BUSY_LOADING, DISPOSED_OF, NetworkError } from '../../network/network-error.ts'
+import { StorageError } from '../../storage/errors.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LackingHistoryError } from './damaged-block.ts'

@@ -1,11 +1,8 @@
 /** Opens the stored chain. If an older release wrote the database, first converts it to the current layout. */
-import { subjectsOfBlock } from '../../core/ledger/index.ts'
-import {
-  type ChainDatabase,
-  type MigrationProgress,
-  openChainStore,
-  type RewritableChainStore,
-} from '../../storage/index.ts'
+import { subjectsOfBlock } from '../../core/ledger/blocks/election-index.ts'
+import { openChainStore, type RewritableChainStore } from '../../storage/chain-store.ts'
+import type { MigrationProgress } from '../../storage/migrations.ts'
+import type { ChainDatabase } from '../../storage/types.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { PROGRESS_INTERVAL_MS } from './limits.ts'

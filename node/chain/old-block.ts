@@ -1,6 +1,9 @@
 /** Prepares a block for the store that comes from a peer or a backup, and that the node does not execute. */
-import { type Block, encodeBlock, type State } from '../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../network/index.ts'
+
+import { encodeBlock } from '../../core/ledger/blocks/block.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import type { Block } from '../../core/ledger/types.ts'
+import type { CertifiedBlock } from '../../network/messages/blocks.ts'
 import { cutDisposed } from './disposed.ts'
 
 /** A verified block, which may be cut, and its encoded certificate. */

@@ -6,8 +6,8 @@
  * or signs anything at that height. So two releases can never disagree about a block. The log and `psephos
  * status` warn about the stop long in advance.
  */
-import type { Release, State } from '../../core/ledger/index.ts'
-import { governance, newestOf, protocolVersionAt, rulesOf } from '../../core/ledger/index.ts'
+import { newestOf, type Release, rulesOf } from '../../core/ledger/protocol-version.ts'
+import { governance, protocolVersionAt, type State } from '../../core/ledger/state/state.ts'
 import { NodeError } from '../system/error.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { PACE_BLOCKS } from './limits.ts'

@@ -8,9 +8,9 @@ import {
   encodeStartCache,
   MAX_START_CACHE_BYTES,
   type StartCacheItem,
-  type State,
-} from '../../core/ledger/index.ts'
-import type { DurableFiles } from '../../storage/index.ts'
+} from '../../core/ledger/loading/start-cache.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import type { DurableFiles } from '../../storage/types.ts'
 import { MIN_UNCACHED_ELECTIONS } from './limits.ts'
 
 export interface StartCacheFile {

@@ -8,28 +8,18 @@
  * checked lately is only hashed, so that a crowd of light clients does not repeat the same signature checks.
  */
 import { createHash } from 'node:crypto'
-import {
-  assert,
-  type CodedError,
-  equalBytes,
-  LruMap,
-  ok,
-  type Result,
-  reasonOf,
-  refuse,
-  toHex,
-  unwrap,
-} from '../../core/base/index.ts'
-import {
-  decodeHeader,
-  decodeHeaderOf,
-  draftedAt,
-  encodeHeader,
-  findElectionEntry,
-  validatorsRoot,
-} from '../../core/ledger/index.ts'
-import { type CertifiedBlock, decodeLightBlock, type SentLightBlock } from '../../network/index.ts'
-import { type ChainStore, findGap, StorageError } from '../../storage/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { type CodedError, ok, type Result, refuse, unwrap } from '../../core/base/result.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { decodeHeader, decodeHeaderOf, encodeHeader } from '../../core/ledger/blocks/block.ts'
+import { draftedAt } from '../../core/ledger/protocol-version.ts'
+import { findElectionEntry, validatorsRoot } from '../../core/ledger/state/state.ts'
+import { type CertifiedBlock, decodeLightBlock, type SentLightBlock } from '../../network/messages/blocks.ts'
+import { StorageError } from '../../storage/errors.ts'
+import { findGap } from '../../storage/missing-history.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import { sleep } from '../system/time/clock.ts'
 import { verifyCertifiedHeader, verifyOldBlock } from './block-import.ts'
 import type { CommonDependencies } from './chain.ts'

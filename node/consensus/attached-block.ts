@@ -3,9 +3,10 @@
  * transaction.
  */
 
-import type { Message } from '../../consensus/index.ts'
-import { toHex } from '../../core/base/index.ts'
-import { blockId, decodeHeaderOf, type ReferringBlock } from '../../core/ledger/index.ts'
+import type { Message } from '../../consensus/types.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { blockId, decodeHeaderOf } from '../../core/ledger/blocks/block.ts'
+import type { ReferringBlock } from '../../core/ledger/blocks/compact-block.ts'
 import { attachedBlockId } from '../chain/validators/consensus-message.ts'
 
 /**

@@ -17,10 +17,20 @@
  * - A persistent peer's message never joins a fetch that a stranger started.
  * - A fetch that a stranger started never sends requests to persistent peers.
  */
-import { assert, fromHex, LruMap, sumOf } from '../../core/base/index.ts'
-import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
-import { decodeLazilyWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
-import { NetworkError, type PeerName } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { fromHex } from '../../core/base/bytes.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { missingFrom, type ReferringBlock, resolve } from '../../core/ledger/blocks/compact-block.ts'
+import type { WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import { MAX_BLOCK_BYTES } from '../../core/ledger/limits.ts'
+import {
+  type Decoded,
+  decodeLazilyWithId,
+  type FindBelenios,
+} from '../../core/ledger/transactions/decoded.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { selectFittingAccelerator } from '../mempool/entry.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'

@@ -21,19 +21,17 @@
  *
  * A fast quorum could leave a slow validator behind, so a proposer begins early only while all validators keep up.
  */
-import { type State as HeightState, proposerOf } from '../../consensus/index.ts'
-import { memoize, sumOf } from '../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  hasOutdatedWait,
-  listActiveElections,
-  MAX_BLOCK_BYTES,
-  nextTurnOf,
-  type Parameters,
-  type State,
-  statusOf,
-  sumLiveElectionAgendas,
-} from '../../core/ledger/index.ts'
+
+import { proposerOf } from '../../consensus/quorum.ts'
+import type { State as HeightState } from '../../consensus/state.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { hasOutdatedWait } from '../../core/ledger/blocks/idle.ts'
+import { MAX_BLOCK_BYTES } from '../../core/ledger/limits.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import { nextTurnOf } from '../../core/ledger/state/lifecycle.ts'
+import { listActiveElections, type State, sumLiveElectionAgendas } from '../../core/ledger/state/state.ts'
+import type { ElectionRecord, Parameters } from '../../core/ledger/types.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import { nextBlockTime } from '../mempool/admission.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'

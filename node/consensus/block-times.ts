@@ -11,17 +11,14 @@
  * - A node that reaches only one validator believes the height and time that this validator reports.
  */
 
-import { type BlockId, maxFaulty } from '../../consensus/index.ts'
-import { LruMap } from '../../core/base/index.ts'
-import {
-  electionCeremony,
-  isDraft,
-  liveElections,
-  nextTurnOf,
-  restsUntil,
-  type State,
-  type WholeBlock,
-} from '../../core/ledger/index.ts'
+import { maxFaulty } from '../../consensus/quorum.ts'
+import type { BlockId } from '../../consensus/types.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { restsUntil } from '../../core/ledger/blocks/idle.ts'
+import type { WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import { isDraft } from '../../core/ledger/record/status.ts'
+import { nextTurnOf } from '../../core/ledger/state/lifecycle.ts'
+import { electionCeremony, liveElections, type State } from '../../core/ledger/state/state.ts'
 import type { Chain } from '../chain/chain.ts'
 import { nextBlockTime } from '../mempool/admission.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'

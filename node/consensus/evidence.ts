@@ -6,15 +6,16 @@
  * chain has convicted the validator.
  */
 
-import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'
-import { assert, compareBytes, equalBytes, toHex } from '../../core/base/index.ts'
-import type { Conviction, SignedContent, TransactionOf } from '../../core/ledger/index.ts'
-import {
-  convictions,
-  encodeTransaction,
-  genesisAt,
-  STATEMENT_CONTENT_BYTES,
-} from '../../core/ledger/index.ts'
+import { statementBytes } from '../../consensus/statement.ts'
+import type { Evidence, Signed, ValidatorSet } from '../../consensus/types.ts'
+import { assert } from '../../core/base/assert.ts'
+import { compareBytes, equalBytes, toHex } from '../../core/base/bytes.ts'
+import { convictions } from '../../core/ledger/governance/evidence.ts'
+import { STATEMENT_CONTENT_BYTES } from '../../core/ledger/limits.ts'
+import { genesisAt } from '../../core/ledger/state/amendments.ts'
+import type { Conviction, SignedContent } from '../../core/ledger/state/evidence-ssz.ts'
+import type { TransactionOf } from '../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import type { Mempool } from '../mempool/mempool.ts'

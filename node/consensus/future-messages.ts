@@ -2,9 +2,9 @@
  * Keeps consensus messages for heights that this node has not reached yet. Each validator has its own limit,
  * so that no validator can take another's space.
  */
-import type { AuthenticMessage } from '../../consensus/index.ts'
-import { sumOf } from '../../core/base/index.ts'
-import type { WholeBlock } from '../../core/ledger/index.ts'
+import type { AuthenticMessage } from '../../consensus/types.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import type { WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
 import { signedStatementKey } from '../chain/validators/consensus-message.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from './limits.ts'
 

@@ -20,30 +20,32 @@
  * height. If they are no quorum, every block goes into the WAL.
  */
 
-import {
-  type AuthenticMessage,
-  type BlockId,
-  type Certificate,
-  createState,
-  type Effect,
-  type Evidence,
-  encodeEvidence,
-  type HeightReport,
-  type Input,
-  MAX_ROUNDS_AHEAD,
-  MAX_ROUNDS_BEHIND,
-  type MessageRefusalCode,
-  phaseOf,
-  type Rule,
-  report,
-  type State,
-  shouldSkipRound,
-  step,
-  wasPrepared,
-} from '../../consensus/index.ts'
-import { assert, type CodedError, equalBytes, LruMap, present, toHex } from '../../core/base/index.ts'
-import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '../../core/ledger/index.ts'
-import type { WriteAheadLog } from '../../storage/index.ts'
+import { shouldSkipRound } from '../../consensus/absence.ts'
+import { encodeEvidence } from '../../consensus/evidence.ts'
+import { MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from '../../consensus/limits.ts'
+import { phaseOf, report } from '../../consensus/report.ts'
+import type { Rule } from '../../consensus/rule-numbers.ts'
+import { createState, type State } from '../../consensus/state.ts'
+import { step } from '../../consensus/step.ts'
+import type {
+  AuthenticMessage,
+  BlockId,
+  Certificate,
+  Effect,
+  Evidence,
+  HeightReport,
+  Input,
+  MessageRefusalCode,
+} from '../../consensus/types.ts'
+import { wasPrepared } from '../../consensus/vote-counting.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { present } from '../../core/base/present.ts'
+import type { CodedError } from '../../core/base/result.ts'
+import { decodeWholeBlock, transactionIn, type WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import type { Decoded } from '../../core/ledger/transactions/decoded.ts'
+import type { WriteAheadLog } from '../../storage/types.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
 import { catchLackingHistory } from '../chain/damaged-block.ts'
@@ -55,8 +57,7 @@ import { decodeWalRecord, encodeWalRecord, hasVotingBar, IN_STORE } from '../cha
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { NodeError } from '../system/error.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'
-import type { Timer } from '../system/time/clock.ts'
-import { sleep } from '../system/time/clock.ts'
+import { sleep, type Timer } from '../system/time/clock.ts'
 import type { BlockTimes } from './block-times.ts'
 import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { type PendingEffect, PendingEffects } from './pending-effects.ts'

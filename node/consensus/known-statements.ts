@@ -5,8 +5,12 @@
  * - A conflicting statement becomes evidence even if it arrives after its height is final. That is the usual
  *   case if the author sent it to other validators only, because they pass it on after a delay.
  */
-import { type AuthenticMessage, isSameStatement, type Signed, signaturesOf } from '../../consensus/index.ts'
-import { equalBytes, LruMap } from '../../core/base/index.ts'
+
+import { signaturesOf } from '../../consensus/authenticate.ts'
+import { isSameStatement } from '../../consensus/statement.ts'
+import type { AuthenticMessage, Signed } from '../../consensus/types.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
 import { signerAndSlotKey } from '../chain/validators/consensus-message.ts'
 import { MAX_KNOWN_STATEMENTS } from './limits.ts'
 

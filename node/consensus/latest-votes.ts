@@ -10,11 +10,14 @@
  * of the latest blocks.
  */
 
-import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/index.ts'
-import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
-import { toHex } from '../../core/base/index.ts'
-import { genesisAt, type State } from '../../core/ledger/index.ts'
-import { type ChainStore, compareSlots, type WriteAheadLog } from '../../storage/index.ts'
+import { signaturesOf } from '../../consensus/authenticate.ts'
+import { decodeCertificate } from '../../consensus/certificate.ts'
+import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/types.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { genesisAt } from '../../core/ledger/state/amendments.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import { compareSlots } from '../../storage/last-signed.ts'
+import type { ChainStore, WriteAheadLog } from '../../storage/types.ts'
 import { findSameNode } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import { decodeWalRecord } from '../chain/validators/wal-record.ts'

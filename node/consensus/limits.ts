@@ -1,5 +1,5 @@
 /** Defines the limits and delays that apply while validators agree on a block. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { MIB } from '../system/limits.ts'
 
 /** How far a block's time may be ahead of this validator's clock (design, section 4). */

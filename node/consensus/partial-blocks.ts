@@ -1,7 +1,8 @@
 /** Stores the transactions that peers have sent for incomplete blocks, within limits. */
-import { LruMap } from '../../core/base/index.ts'
-import { type Decoded, MAX_BLOCK_BYTES } from '../../core/ledger/index.ts'
-import type { PeerName } from '../../network/index.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { MAX_BLOCK_BYTES } from '../../core/ledger/limits.ts'
+import type { Decoded } from '../../core/ledger/transactions/decoded.ts'
+import type { PeerName } from '../../network/types.ts'
 import { MAX_PARTIAL_BLOCKS_PER_PEER, MAX_PARTIAL_PERSISTENT_PEERS, MAX_PARTIAL_STRANGERS } from './limits.ts'
 
 /** The transactions that all peers together have sent for one block. */

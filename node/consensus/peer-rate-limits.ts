@@ -3,9 +3,11 @@
  * its own votes, so that the messages it forwards for other validators cannot crowd out those votes.
  */
 
-import { decodeMessage } from '../../consensus/index.ts'
-import { RateLimiter, toHex } from '../../core/base/index.ts'
-import { decodeEnvelope, type PeerName } from '../../network/index.ts'
+import { decodeMessage } from '../../consensus/message.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { RateLimiter } from '../../core/base/rate-limiter.ts'
+import { decodeEnvelope } from '../../network/messages/blocks.ts'
+import type { PeerName } from '../../network/types.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'

@@ -2,7 +2,9 @@
  * Tracks the consensus core's unanswered requests. After a replay of the WAL, only the requests that a
  * crash interrupted are left, and the node carries them out.
  */
-import { type BlockId, type Effect, type Input, isSameStatement } from '../../consensus/index.ts'
+
+import { isSameStatement } from '../../consensus/statement.ts'
+import type { BlockId, Effect, Input } from '../../consensus/types.ts'
 
 /**
  * The effects from the consensus core that stay pending until they are done. All other effects are handled at

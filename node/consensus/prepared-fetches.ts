@@ -6,8 +6,10 @@
  * Many short forms arrive at once, and one answer completes them all. So the later ones wait a moment for the
  * first request. Then each asks its own sender, because the first sender may be faulty.
  */
-import { encodeSigned, type Signed } from '../../consensus/index.ts'
-import { NetworkError, type PeerName } from '../../network/index.ts'
+import { encodeSigned } from '../../consensus/message.ts'
+import type { Signed } from '../../consensus/types.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { sleep } from '../system/time/clock.ts'
 import { PREPARED_HEDGE_MS } from './limits.ts'

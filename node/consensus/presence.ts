@@ -6,15 +6,12 @@
  * A crash shows sooner in the validator's connections [R25]. From when this node would have proposed until the block is
  * final, it looks at them again and again (`reachability.ts`).
  */
-import {
-  awaitsProposal,
-  findAbsentValidators,
-  proposerOf,
-  type SignOfLife,
-  type State,
-} from '../../consensus/index.ts'
-import { toHex } from '../../core/base/index.ts'
-import { listActiveElections, statusOf } from '../../core/ledger/index.ts'
+import { awaitsProposal, findAbsentValidators, type SignOfLife } from '../../consensus/absence.ts'
+import { proposerOf } from '../../consensus/quorum.ts'
+import type { State } from '../../consensus/state.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import { listActiveElections } from '../../core/ledger/state/state.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
 import { peerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'

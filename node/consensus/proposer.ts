@@ -7,16 +7,14 @@
  *
  * Ballots that this node took before a closing get a block that is dated before that closing [T5].
  */
-import {
-  closingOf,
-  computeMoment,
-  type Decoded,
-  electionRecord,
-  MAX_BLOCK_BYTES,
-  MAX_BLOCK_TRANSACTIONS,
-  type Parameters,
-  takesBallots,
-} from '../../core/ledger/index.ts'
+
+import { computeMoment } from '../../core/ledger/blocks/clock.ts'
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../../core/ledger/limits.ts'
+import { closingOf } from '../../core/ledger/record/course.ts'
+import { takesBallots } from '../../core/ledger/record/status.ts'
+import { electionRecord } from '../../core/ledger/state/state.ts'
+import type { Decoded } from '../../core/ledger/transactions/decoded.ts'
+import type { Parameters } from '../../core/ledger/types.ts'
 import type { CommonDependencies, ExecutedBlock } from '../chain/chain.ts'
 import { nextBlockTime } from '../mempool/admission.ts'
 import type { Mempool } from '../mempool/mempool.ts'

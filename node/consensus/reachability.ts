@@ -10,9 +10,12 @@
  * its answer to the request `lost`. A witness that lies, cannot be asked or runs an older release only prevents the
  * verdict. Only a signature ends it, because a node that restarts connects long before it can propose.
  */
-import { computePatienceMs, quorum, type Timing } from '../../consensus/index.ts'
-import { fromUtf8, utf8 } from '../../core/base/index.ts'
-import { NetworkError, type PeerName } from '../../network/index.ts'
+import { computePatienceMs } from '../../consensus/absence.ts'
+import { quorum } from '../../consensus/quorum.ts'
+import type { Timing } from '../../consensus/types.ts'
+import { fromUtf8, utf8 } from '../../core/base/bytes.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName } from '../../network/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import {
   ABSENCE_LOOK_MS,

@@ -8,20 +8,19 @@
  * key.
  */
 
-import type { AuthenticMessage, Evidence, Message, Signed, Statement } from '../../consensus/index.ts'
-import { authenticate, decodeMessage, isFlawed } from '../../consensus/index.ts'
-import { LruMap } from '../../core/base/index.ts'
-import { sha256Hex } from '../../core/crypto/index.ts'
-import {
-  beleniosElection,
-  type Decoded,
-  decodeReferring,
-  findOnlyIds,
-  type ReferringBlock,
-  type WholeBlock,
-} from '../../core/ledger/index.ts'
-import { decodeEnvelope, type PeerName, type Transport, type ValidationResult } from '../../network/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import { authenticate } from '../../consensus/authenticate.ts'
+import { isFlawed } from '../../consensus/justification.ts'
+import { decodeMessage } from '../../consensus/message.ts'
+import type { AuthenticMessage, Evidence, Message, Signed, Statement } from '../../consensus/types.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { sha256Hex } from '../../core/crypto/hash.ts'
+import { decodeReferring, findOnlyIds, type ReferringBlock } from '../../core/ledger/blocks/compact-block.ts'
+import type { WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import { beleniosElection } from '../../core/ledger/state/state.ts'
+import type { Decoded } from '../../core/ledger/transactions/decoded.ts'
+import { decodeEnvelope } from '../../network/messages/blocks.ts'
+import type { PeerName, Transport, ValidationResult } from '../../network/types.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import { encodeMessageWithBlock } from '../chain/validators/consensus-message.ts'

@@ -4,10 +4,13 @@
  * recovers an interrupted height from the WAL.
  */
 
-import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
-import { MAX_HEIGHT, preparesFor, type Signed } from '../../consensus/index.ts'
-import { assert, Mutex } from '../../core/base/index.ts'
-import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
+import { MAX_HEIGHT } from '../../consensus/limits.ts'
+import type { AuthenticMessage, HeightReport, Signed } from '../../consensus/types.ts'
+import { preparesFor } from '../../consensus/vote-counting.ts'
+import { assert } from '../../core/base/assert.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import type { WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import type { Decoded } from '../../core/ledger/transactions/decoded.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import { requireSupportedProtocol } from '../chain/protocol-upgrade.ts'
 import { stateHasStatement } from '../chain/validators/consensus-message.ts'

@@ -4,8 +4,9 @@
  * submits an acceptance transaction. It submits the transaction again after each block, until the transaction
  * is final.
  */
-import { equalBytes, toHex } from '../../core/base/index.ts'
-import { awaitedSeat, encodeTransaction, SETTLED_AHEAD } from '../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { awaitedSeat, SETTLED_AHEAD } from '../../core/ledger/state/amendments.ts'
+import { encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import type { KeyHolder } from '../keys/key-holder.ts'
 import type { EvidenceSubmitterDependencies } from './evidence.ts'

@@ -7,8 +7,9 @@
  * streams stay free for requests about blocks that it did send. For any one sender's blocks, at most one
  * shared stream to each peer is in use. The senders take turns.
  */
-import { assert } from '../../core/base/index.ts'
-import { type PeerName, PROTOCOL_LIMITS } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
+import type { PeerName } from '../../network/types.ts'
 
 const SHARED_STREAMS = 2
 for (const { streamsPerPeer } of [PROTOCOL_LIMITS.offered, PROTOCOL_LIMITS.transactions])

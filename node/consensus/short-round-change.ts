@@ -6,8 +6,13 @@
  * A node adds its own copies before the consensus core sees the message, so [R14] holds unchanged. A node
  * that has none fetches them (`prepared-fetches.ts`).
  */
-import { type Input, type Message, preparesFor, type State } from '../../consensus/index.ts'
-import { applies, type State as Ledger, protocolVersionAt, validatorsAt } from '../../core/ledger/index.ts'
+
+import type { State } from '../../consensus/state.ts'
+import type { Input, Message } from '../../consensus/types.ts'
+import { preparesFor } from '../../consensus/vote-counting.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { validatorsAt } from '../../core/ledger/state/amendments.ts'
+import { type State as Ledger, protocolVersionAt } from '../../core/ledger/state/state.ts'
 import { SHORT_FORM_VALIDATORS } from './limits.ts'
 
 /** Whether the round changes of a height travel in the short form. */

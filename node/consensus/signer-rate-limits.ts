@@ -6,8 +6,10 @@
  * count statements instead of messages, and each statement counts against its signer's limit only once.
  */
 
-import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
-import { LruMap, RateLimiter } from '../../core/base/index.ts'
+import { MAX_ROUNDS_AHEAD } from '../../consensus/limits.ts'
+import type { Signed } from '../../consensus/types.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { RateLimiter } from '../../core/base/rate-limiter.ts'
 import { signedStatementKey, signerAndSlotKey } from '../chain/validators/consensus-message.ts'
 import type { Clock } from '../system/time/clock.ts'
 import {

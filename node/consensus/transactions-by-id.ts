@@ -5,11 +5,10 @@
 import {
   decodeTransactionBatch,
   encodeIds,
-  NetworkError,
   type OfferedTransaction,
-  type PeerName,
-  type Transport,
-} from '../../network/index.ts'
+} from '../../network/messages/transactions.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
 
 /** Yields the transactions that the peer sends, without checking them. Throws a `NetworkError` on failure. */
 export async function* fetchTransactions(

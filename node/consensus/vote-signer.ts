@@ -4,6 +4,7 @@
  * until the height ends, because gossip can lose messages and other validators may have been offline.
  */
 
+import { authenticate } from '../../consensus/authenticate.ts'
 import type {
   AuthenticMessage,
   BlockId,
@@ -11,12 +12,14 @@ import type {
   Message,
   Timing,
   ValidatorSet,
-} from '../../consensus/index.ts'
-import { authenticate } from '../../consensus/index.ts'
-import { assert } from '../../core/base/index.ts'
-import type { WholeBlock } from '../../core/ledger/index.ts'
-import type { Publish } from '../chain/validators/consensus-message.ts'
-import { attachedBlockId, encodeMessageWithBlock } from '../chain/validators/consensus-message.ts'
+} from '../../consensus/types.ts'
+import { assert } from '../../core/base/assert.ts'
+import type { WholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import {
+  attachedBlockId,
+  encodeMessageWithBlock,
+  type Publish,
+} from '../chain/validators/consensus-message.ts'
 import type { OwnSeat } from '../chain/validators/validator-sets.ts'
 import type { KeyHolder } from '../keys/key-holder.ts'
 import { signingSlotOf } from '../keys/signing-rules.ts'

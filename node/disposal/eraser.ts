@@ -6,25 +6,19 @@
  * It cannot be undone, so the node's own clock must agree with the chain's time. The trustee's records stay: they
  * guard against a second decryption, and strangers may have kept the ballots.
  */
-import { hasErrorCode, reasonOf, toHex } from '../../core/base/index.ts'
-import {
-  buildListRanges,
-  countDisposals,
-  decodeBlock,
-  encodeBlock,
-  isStub,
-  iteratePieceUses,
-  type State,
-} from '../../core/ledger/index.ts'
-import {
-  type Database,
-  type Erasure,
-  eraseFromStore,
-  loadErasedSubjects,
-  noteErasedSubjects,
-  type RewritableChainStore,
-  type WriteAheadLog,
-} from '../../storage/index.ts'
+
+import { toHex } from '../../core/base/bytes.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
+import { decodeBlock, encodeBlock } from '../../core/ledger/blocks/block.ts'
+import { isStub } from '../../core/ledger/blocks/cut-block.ts'
+import { countDisposals, iteratePieceUses } from '../../core/ledger/disposal/subjects.ts'
+import { buildListRanges } from '../../core/ledger/state/image.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import type { RewritableChainStore } from '../../storage/chain-store.ts'
+import { loadErasedSubjects, noteErasedSubjects } from '../../storage/erased-subjects.ts'
+import { type Erasure, eraseFromStore } from '../../storage/erasure.ts'
+import type { Database, WriteAheadLog } from '../../storage/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import { cutDisposed, type Erasable, listErasables } from '../chain/disposed.ts'

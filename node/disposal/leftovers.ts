@@ -4,7 +4,7 @@
  */
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { removeRecursively } from '../../storage/writes.ts'
+import { removeRecursively } from '../../storage/files.ts'
 import { dataPaths } from '../home/home.ts'
 import { listFolder } from '../system/files/folders.ts'
 import type { Clock } from '../system/time/clock.ts'

@@ -5,10 +5,12 @@
  * - `reject` if an honest peer would never forward the message, whatever the state of its chain;
  * - `ignore` otherwise: the message is already known, outdated or too early, or there is no space for it.
  */
-import { proposerOf } from '../../consensus/index.ts'
-import { decodeHeaderOf, encodeReferring } from '../../core/ledger/index.ts'
-import type { GossipHandler, PeerName, Topic, ValidationResult } from '../../network/index.ts'
-import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
+import { proposerOf } from '../../consensus/quorum.ts'
+import { decodeHeaderOf } from '../../core/ledger/blocks/block.ts'
+import { encodeReferring } from '../../core/ledger/blocks/compact-block.ts'
+import { decodeCertifiedBlock, encodeCertifiedBlock } from '../../network/messages/blocks.ts'
+import { decodeTransactionBatch } from '../../network/messages/transactions.ts'
+import type { GossipHandler, PeerName, Topic, ValidationResult } from '../../network/types.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import { importAnnouncedBlock } from '../chain/block-import.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'

@@ -1,5 +1,5 @@
 /** Limits and delays of gossip. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { MAX_MEMPOOL_BYTES, PEER_TRANSACTIONS_BURST } from '../mempool/limits.ts'
 import { KIB } from '../system/limits.ts'
 

@@ -2,8 +2,8 @@
  * Gossips the transactions that this node received from clients or created itself. Transactions are collected
  * for a short time, so that one message carries many of them. They are resent until they are final (T27).
  */
-import { assert } from '../../core/base/index.ts'
-import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { encodeTransactionBatch, type OfferedTransaction } from '../../network/messages/transactions.ts'
 import type { Publish } from '../chain/validators/consensus-message.ts'
 import type { MempoolEntry } from '../mempool/entry.ts'
 import type { Mempool } from '../mempool/mempool.ts'

@@ -1,6 +1,6 @@
 /** Sends gossip messages. */
 
-import type { Transport } from '../../network/index.ts'
+import type { Transport } from '../../network/types.ts'
 import type { Publish } from '../chain/validators/consensus-message.ts'
 import type { Logger } from '../system/log/logger.ts'
 

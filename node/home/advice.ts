@@ -1,5 +1,5 @@
 /** Completes the errors about a home. Commands and the validator word them alike. */
-import { shell } from '../../core/base/index.ts'
+import { shell } from '../../core/base/shell.ts'
 import { NodeError } from '../system/error.ts'
 import type { CommandFailure } from '../system/process/failure.ts'
 import { KEYS_LOCKED } from './key-lock.ts'

@@ -18,9 +18,12 @@
  */
 
 import * as z from 'zod'
-import { assert, type CodedError, ok, type Result, refuse, unicodeJson, utf8 } from '../../core/base/index.ts'
-import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, verifySignature } from '../../core/crypto/index.ts'
-import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+import { assert } from '../../core/base/assert.ts'
+import { utf8 } from '../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
+import { unicodeJson } from '../../core/base/unicode.ts'
+import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, verifySignature } from '../../core/crypto/signatures.ts'
+import { requirePeerIdInAddress } from '../../network/peers/addresses.ts'
 import { NodeError } from '../system/error.ts'
 import { encodeJsonFile, hexSchema } from '../system/files/json-files.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'

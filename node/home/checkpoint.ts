@@ -1,13 +1,9 @@
 /** Loads and saves `checkpoint.json`, which lies beside a genesis file once the validators have changed. */
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import {
-  CHECKPOINT_BYTES_MAX,
-  type Checkpoint,
-  encodeCheckpointFile,
-  parseAndVerifyCheckpoint,
-  type TrustRoot,
-} from '../../client/index.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../client/light/checkpoint-file.ts'
+import { CHECKPOINT_BYTES_MAX } from '../../client/light/limits.ts'
+import type { Checkpoint, TrustRoot } from '../../client/types.ts'
 import { NodeError } from '../system/error.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { pathExists } from './home.ts'

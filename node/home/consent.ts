@@ -6,9 +6,12 @@
  */
 
 import * as z from 'zod'
-import { fromJson, fromUtf8, utf8 } from '../../core/base/index.ts'
-import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
-import { type DurableFiles, systemFiles } from '../../storage/index.ts'
+import { fromJson, fromUtf8, utf8 } from '../../core/base/bytes.ts'
+import { closingOf } from '../../core/ledger/record/course.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import { elections, type State } from '../../core/ledger/state/state.ts'
+import { systemFiles } from '../../storage/files.ts'
+import type { DurableFiles } from '../../storage/types.ts'
 import { encodeJsonFile } from '../system/files/json-files.ts'
 import { type DataPaths, dataPaths } from './home.ts'
 import { MAX_MARK_BYTES, MAX_NAMED_ELECTIONS } from './limits.ts'

@@ -2,9 +2,9 @@
 
 import { readdir, realpath } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { hasErrorCode } from '../../core/base/index.ts'
-import { openLevelDatabase } from '../../storage/index.ts'
-import { createPrivateDirectory, removeRecursively } from '../../storage/writes.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
+import { createPrivateDirectory, removeRecursively } from '../../storage/files.ts'
+import { openLevelDatabase } from '../../storage/level-database.ts'
 import { NodeError } from '../system/error.ts'
 import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { dataPaths } from './home.ts'

@@ -1,12 +1,8 @@
 /** Says whether a validator's key has a seat, had one, or is about to get one. */
-import { equalBytes } from '../../core/base/index.ts'
-import {
-  type Amended,
-  hasBeenValidator,
-  type Measure,
-  type OpenMotion,
-  validatorsAt,
-} from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { type Amended, hasBeenValidator, validatorsAt } from '../../core/ledger/state/amendments.ts'
+import type { OpenMotion } from '../../core/ledger/state/governance-ssz.ts'
+import type { Measure } from '../../core/ledger/state/measure.ts'
 
 /** What the chain says about a validator's key. */
 export type KeyStanding =

@@ -5,7 +5,7 @@
 
 import { readlink } from 'node:fs/promises'
 import { join } from 'node:path'
-import { utf8 } from '../../core/base/index.ts'
+import { utf8 } from '../../core/base/bytes.ts'
 import { NodeError } from '../system/error.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { listFolder } from '../system/files/folders.ts'

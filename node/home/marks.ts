@@ -1,6 +1,7 @@
 /** Marks a home whose validator may not sign: `data/restored` until it has recovered, `data/key-in-use` until a repair. */
-import { utf8 } from '../../core/base/index.ts'
-import { type DurableFiles, systemFiles } from '../../storage/index.ts'
+import { utf8 } from '../../core/base/bytes.ts'
+import { systemFiles } from '../../storage/files.ts'
+import type { DurableFiles } from '../../storage/types.ts'
 import { NodeError } from '../system/error.ts'
 import { type DataPaths, pathExists } from './home.ts'
 

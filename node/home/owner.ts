@@ -5,7 +5,7 @@
  * The user is a state of the whole process. So a command must do nothing else during {@link accessNamedPath}.
  */
 import { join, resolve, sep } from 'node:path'
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 
 export interface HomeOwner {
   readonly uid: number

@@ -2,7 +2,7 @@
 import { isIP } from 'node:net'
 import * as z from 'zod'
 import type { SiteOffice } from '../../client/site.ts'
-import { normaliseWebAddress } from '../../network/index.ts'
+import { normaliseWebAddress } from '../../network/http/requests.ts'
 import { parseListenAddress } from '../system/listen-address.ts'
 import { MAX_ENROLMENT_SERVERS, MAX_HOSTS, MAX_TEXT_LENGTH } from './limits.ts'
 

@@ -7,7 +7,8 @@
  * the file.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { Mutex, reasonOf } from '../../core/base/index.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { reasonOf } from '../../core/base/text.ts'
 import { LOG_LEVELS, type RootLogger } from '../system/log/logger.ts'
 import { type PublicHome, readSettings } from './home.ts'
 import { removeHomeNote, saveHomeNote } from './notes.ts'

@@ -2,7 +2,7 @@
 
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { sha256Hex } from '../../core/base/index.ts'
+import { sha256Hex } from '../../core/base/sha256.ts'
 import { readSettings } from './home.ts'
 import { type HomeNotes, loadHomeNote } from './notes.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'

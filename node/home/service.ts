@@ -1,7 +1,7 @@
 /** Says how the node of a home is started and stopped. All advice takes these commands from here. */
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { shell } from '../../core/base/index.ts'
+import { shell } from '../../core/base/shell.ts'
 import { homeKeyFiles } from './home.ts'
 
 /** The directory of the homes that the systemd unit can run. */

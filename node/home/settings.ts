@@ -9,8 +9,14 @@
 import { isIP } from 'node:net'
 import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
-import { present, shell, unicodeText } from '../../core/base/index.ts'
-import { parseListenMultiaddr, requirePeerIdInAddress, type SocketAddress } from '../../network/multiaddrs.ts'
+import { present } from '../../core/base/present.ts'
+import { shell } from '../../core/base/shell.ts'
+import { unicodeText } from '../../core/base/unicode.ts'
+import {
+  parseListenMultiaddr,
+  requirePeerIdInAddress,
+  type SocketAddress,
+} from '../../network/peers/addresses.ts'
 import { NodeError } from '../system/error.ts'
 import { expandListenAddress, parseListenAddress } from '../system/listen-address.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'

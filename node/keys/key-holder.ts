@@ -6,11 +6,11 @@
  * Requests and responses are plain data, so that the holder can become a process. The synchronous members only
  * read facts that the last response or change of keys has settled, so a remote holder's client can keep copies.
  */
-import type { Statement } from '../../consensus/index.ts'
-import type { CodedError, Result } from '../../core/base/index.ts'
-import type { Transaction } from '../../core/ledger/index.ts'
-import type { Pulse } from '../../network/index.ts'
-import type { SigningSlot } from '../../storage/index.ts'
+import type { Statement } from '../../consensus/types.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { Pulse } from '../../network/messages/pulse.ts'
+import type { SigningSlot } from '../../storage/types.ts'
 
 /** A response. The promise rejects only if the last-signed record cannot be written, which stops the node. */
 export type Signing<T = Uint8Array> = Promise<

@@ -1,6 +1,7 @@
 /** The secrets of a home as plain values. Only this folder and the commands see them. */
-import { concatAll, present } from '../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES } from '../../core/crypto/index.ts'
+import { concatAll } from '../../core/base/bytes.ts'
+import { present } from '../../core/base/present.ts'
+import { PRIVATE_KEY_BYTES } from '../../core/crypto/signatures.ts'
 import { NodeError } from '../system/error.ts'
 import {
   decodeTrusteeRoots,

@@ -1,5 +1,5 @@
 /** Limits of key files and passphrases. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { KIB } from '../system/limits.ts'
 
 /**

@@ -6,20 +6,20 @@
  * While `data/key-in-use` exists, the record does not open. Otherwise a twin that has stopped would recover at its
  * machine's next boot.
  */
-import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
-import { assert, Mutex, refuse } from '../../core/base/index.ts'
+import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/limits.ts'
+import { assert } from '../../core/base/assert.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { refuse } from '../../core/base/result.ts'
+import { prepareDoubleSignGuards } from '../../storage/double-sign-guards.ts'
+import { systemFiles } from '../../storage/files.ts'
 import {
   compareSlots,
-  type DurableFiles,
   highestSlotOf,
-  type LastSigned,
   openLastSigned,
-  prepareDoubleSignGuards,
   readLastSigned,
-  type SigningSlot,
   saveLastSigned,
-  systemFiles,
-} from '../../storage/index.ts'
+} from '../../storage/last-signed.ts'
+import type { DurableFiles, LastSigned, SigningSlot } from '../../storage/types.ts'
 import { OperatorConsent } from '../home/consent.ts'
 import { dataPaths } from '../home/home.ts'
 import { MAX_MARK_BYTES } from '../home/limits.ts'

@@ -1,9 +1,9 @@
 /** Says in which slot a statement is signed, and what else a signature covers. Verifiers use it too. */
-import type { Statement, StatementKind } from '../../consensus/index.ts'
-import { concatAll, utf8 } from '../../core/base/index.ts'
-import { SIGNATURE_BYTES } from '../../core/crypto/index.ts'
-import { encodePulse, type Pulse } from '../../network/index.ts'
-import type { SigningSlot } from '../../storage/index.ts'
+import type { Statement, StatementKind } from '../../consensus/types.ts'
+import { concatAll, utf8 } from '../../core/base/bytes.ts'
+import { SIGNATURE_BYTES } from '../../core/crypto/signatures.ts'
+import { encodePulse, type Pulse } from '../../network/messages/pulse.ts'
+import type { SigningSlot } from '../../storage/types.ts'
 
 /** Order of the statements within a round (`SigningSlot`). */
 const STEP: Readonly<Record<StatementKind, number>> = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 }

@@ -14,8 +14,12 @@
  * - A thief of one month's key can compute the keys of all later months.
  * - Elections that use no month key stay readable as long as the trustees keep their seeds.
  */
-import { assert, bigEndian, concat, memoize, toBigEndian } from '../../core/base/index.ts'
-import { deriveBytes, PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { bigEndian, concat, toBigEndian } from '../../core/base/bytes.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { deriveBytes } from '../../core/crypto/hash.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import { PRIVATE_KEY_BYTES } from '../../core/crypto/signatures.ts'
 import { MAX_MONTHS_AHEAD } from './limits.ts'
 
 const MONTH_BYTES = 4

@@ -5,8 +5,8 @@
  * A request only names its subject. The holder reads the election, the tally and the ballot from its own
  * board, so a caller chooses when the holder acts, but never on which data.
  */
-import type { CodedError, Result } from '../../core/base/index.ts'
-import type { Transaction } from '../../core/ledger/index.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
 
 /** A duty for which a trustee submits one transaction. */
 export interface DueDuty {

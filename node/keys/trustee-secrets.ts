@@ -11,9 +11,12 @@
  * Older releases derived secrets from only the seed, the network, the uuid and the attempt number. That
  * derivation (version 1) is still used for the elections whose keys were made with it.
  */
-import { assert, concat, sha256Hex, toHex } from '../../core/base/index.ts'
-import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/index.ts'
-import { trusteeSeedOf } from '../../core/election/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { concat, toHex } from '../../core/base/bytes.ts'
+import { sha256Hex } from '../../core/base/sha256.ts'
+import { deriveBytes, deriveScalar } from '../../core/crypto/hash.ts'
+import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/signatures.ts'
+import { trusteeSeedOf } from '../../core/election/dkg/certificate.ts'
 
 /** Derives the Ed25519 private key that signs the trustee's transactions. */
 export function deriveTrusteeSigningKey(seed: Uint8Array): Uint8Array {

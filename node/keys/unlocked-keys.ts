@@ -2,15 +2,14 @@
  * Keeps a home's unlocked keys in a value that the rest of the node can pass around, but not look into. Its methods
  * are the only ways out: the network key goes to libp2p, and all other keys go to a key holder.
  */
-import { assert, concat } from '../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/index.ts'
-import {
-  createLibp2pTransport,
-  derivePeerName,
-  type Libp2pOptions,
-  type Libp2pTransport,
-} from '../../network/index.ts'
-import { createMemoryLastSigned, type DurableFiles, type LastSigned } from '../../storage/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { concat } from '../../core/base/bytes.ts'
+import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../core/crypto/signatures.ts'
+import { createLibp2pTransport } from '../../network/hosts/libp2p-transport.ts'
+import type { Libp2pOptions, Libp2pTransport } from '../../network/peers/host.ts'
+import { derivePeerName } from '../../network/peers/peer-id.ts'
+import { createMemoryLastSigned } from '../../storage/last-signed.ts'
+import type { DurableFiles, LastSigned } from '../../storage/types.ts'
 import type { PublicHome } from '../home/home.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { watchHandOvers } from './hand-over.ts'

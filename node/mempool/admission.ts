@@ -1,12 +1,9 @@
 /** Runs the ledger's cheap checks, and turns their results into the mempool's outcomes. */
-import {
-  areElectionListsEvicted,
-  checkTransaction,
-  type Decoded,
-  findWrappedBallotId,
-  isOnBoard,
-  type State,
-} from '../../core/ledger/index.ts'
+
+import { checkTransaction } from '../../core/ledger/kinds/check.ts'
+import { areElectionListsEvicted } from '../../core/ledger/state/eviction.ts'
+import { isOnBoard, type State } from '../../core/ledger/state/state.ts'
+import { type Decoded, findWrappedBallotId } from '../../core/ledger/transactions/decoded.ts'
 import type { MempoolOutcome } from './entry.ts'
 
 export const MINUTE_MS = 60_000

@@ -3,7 +3,8 @@
  * elections and other parties (the "shares" of `shares.ts`). Bytes that one share leaves unused go to the
  * other shares. A chosen transaction is charged to its share even if the ledger then rejects it.
  */
-import { blockRoom, type State } from '../../core/ledger/index.ts'
+import { blockRoom } from '../../core/ledger/blocks/capacity.ts'
+import type { State } from '../../core/ledger/state/state.ts'
 import type { MempoolEntry } from './entry.ts'
 import type { MempoolSpace } from './space.ts'
 

@@ -2,17 +2,12 @@
  * Defines the mempool's entries, the outcomes of offering a transaction to the mempool, and slots. A slot
  * groups transactions that compete with each other, so that the mempool can limit their number.
  */
-import { toHex, unwrap } from '../../core/base/index.ts'
-import { EncodedBallot } from '../../core/election/index.ts'
-import {
-  type Decoded,
-  decodeLazily,
-  type FindBelenios,
-  type RejectionCode,
-  type State,
-  type Transaction,
-  voterNumber,
-} from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { EncodedBallot } from '../../core/election/ballots/encoded-ballot.ts'
+import { type State, voterNumber } from '../../core/ledger/state/state.ts'
+import { type Decoded, decodeLazily, type FindBelenios } from '../../core/ledger/transactions/decoded.ts'
+import type { RejectionCode, Transaction } from '../../core/ledger/transactions/transaction.ts'
 import { PIECES_AT_ONCE } from '../chain/limits.ts'
 
 export interface MempoolOutcome {

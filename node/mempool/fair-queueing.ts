@@ -4,7 +4,7 @@
  * have the lowest total cost after that value is taken.
  */
 
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 
 export interface FairQueueingRules<T> {
   costOf(value: T): number

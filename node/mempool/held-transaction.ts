@@ -1,5 +1,5 @@
 /** Defines the mempool's record of a transaction, and the outcomes that the mempool reports to senders. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import type { Chain } from '../chain/chain.ts'
 import { ON_BOARD } from './admission.ts'
 import type { BallotTimes } from './ballot-times.ts'

@@ -12,10 +12,19 @@
  *
  * Loops over a batch use an index, because V8 often allocates an object for each step of `for … of`.
  */
-import { addTo, assert, LruMap } from '../../core/base/index.ts'
-import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
-import { attachId, beleniosElection, decodeLazily } from '../../core/ledger/index.ts'
-import type { OfferedTransaction } from '../../network/index.ts'
+
+import { assert } from '../../core/base/assert.ts'
+import { addTo } from '../../core/base/collections.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { beleniosElection } from '../../core/ledger/state/state.ts'
+import {
+  attachId,
+  type Decoded,
+  decodeLazily,
+  type FindBelenios,
+} from '../../core/ledger/transactions/decoded.ts'
+import type { Rejection, Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { OfferedTransaction } from '../../network/messages/transactions.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import { MAX_SUBMITTED_JOBS } from '../chain/verifier/limits.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'

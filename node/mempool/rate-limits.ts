@@ -3,7 +3,7 @@
  * "groups" of `shares.ts`), so one party could use up the peer's whole rate limit and block the others. To
  * prevent that, a peer also has a small extra rate limit for each party.
  */
-import { RateLimiter } from '../../core/base/index.ts'
+import { RateLimiter } from '../../core/base/rate-limiter.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from './limits.ts'

@@ -5,7 +5,7 @@
  * these kinds take turns, and only a few are checked after each block. An invalid transaction may therefore
  * stay in the mempool for a few more blocks, but the ledger rejects it if it is picked for a block.
  */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import type { MempoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'
 

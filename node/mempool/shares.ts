@@ -23,8 +23,9 @@
  * group and share that have waited longest. So every share eventually gets a turn, even if a single block has
  * no room for all shares.
  */
-import { assert, toHex } from '../../core/base/index.ts'
-import type { Transaction } from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
 import type { MempoolEntry } from './entry.ts'
 import { mergeQueuesFairly } from './fair-queueing.ts'
 import { ROOM_SHARE } from './limits.ts'

@@ -2,7 +2,9 @@
  * Tracks the verified transactions in each slot (see `mempoolSlotOf`). Unverified transactions do not count, because
  * an attacker could otherwise fill a slot with forgeries.
  */
-import { appendTo, assert } from '../../core/base/index.ts'
+
+import { assert } from '../../core/base/assert.ts'
+import { appendTo } from '../../core/base/collections.ts'
 import { MINUTE_MS } from './admission.ts'
 import type { MempoolEntry, MempoolSlot } from './entry.ts'
 import { MAX_MEMPOOL_EVIDENCE, MAX_MEMPOOL_PER_SLOT } from './limits.ts'

@@ -14,8 +14,8 @@
  * Memory use stays bounded, because new groups come only from the network's administrators, registrars and
  * validators. A group exceeds its minimum by at most one transaction, which may have any size.
  */
-import { assert } from '../../core/base/index.ts'
-import type { Transaction } from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
 import { MAX_VERIFIER_JOBS } from '../chain/verifier/limits.ts'
 import { isGovernanceOrEvidence, type MempoolEntry } from './entry.ts'
 import { GROUP_MINIMUM, MAX_VERIFYING_BYTES, VALIDATORS_RESERVE } from './limits.ts'

@@ -15,7 +15,8 @@
  * The transactions in a request keep their order. They go to the mempool only when it is the client's turn to
  * use the main thread (`network/fair-scheduler.ts`).
  */
-import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
+import type { OfferedTransaction } from '../../network/messages/transactions.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
 import type { Chain } from '../chain/chain.ts'
 import { MAX_SUBMITTED_JOBS } from '../chain/verifier/limits.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'

@@ -2,19 +2,13 @@
  * Holds the mempool's transactions from their arrival until a block includes them or makes them invalid.
  * `mempool.ts` decides which transactions are admitted, and sends them for verification.
  */
-import { assert } from '../../core/base/index.ts'
-import {
-  awaitsCount,
-  type Decoded,
-  type ElectionRecord,
-  electionRecord,
-  isBeforeCount,
-  isDraft,
-  provisionsOf,
-  type Rejection,
-  type State,
-  type Transaction,
-} from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { provisionsOf } from '../../core/ledger/record/course.ts'
+import { awaitsCount, isBeforeCount, isDraft } from '../../core/ledger/record/status.ts'
+import { electionRecord, type State } from '../../core/ledger/state/state.ts'
+import type { Decoded } from '../../core/ledger/transactions/decoded.ts'
+import type { Rejection, Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
 import {

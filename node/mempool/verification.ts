@@ -1,15 +1,13 @@
 /** Runs the costly checks on new transactions: proofs and signatures. Ballots are verified in batches. */
-import { assert, batchesOf } from '../../core/base/index.ts'
-import type { BallotOutcome } from '../../core/election/index.ts'
-import {
-  applies,
-  checkTransaction,
-  dependsOnState,
-  protocolVersionAt,
-  type TransactionKind,
-  verifyTransaction,
-} from '../../core/ledger/index.ts'
-import type { Transport } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { batchesOf } from '../../core/base/collections.ts'
+import type { BallotOutcome } from '../../core/election/batch-verification/verify-accelerated.ts'
+import { checkTransaction, verifyTransaction } from '../../core/ledger/kinds/check.ts'
+import { dependsOnState } from '../../core/ledger/kinds/kinds.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { protocolVersionAt } from '../../core/ledger/state/state.ts'
+import type { TransactionKind } from '../../core/ledger/transactions/transaction.ts'
+import type { Transport } from '../../network/types.ts'
 import type { Chain, CommonDependencies } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../chain/verifier/limits.ts'
 import { type BallotVerifier, createBallotVerifyJob } from '../chain/verifier/verifier.ts'

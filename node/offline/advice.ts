@@ -2,7 +2,10 @@
  * Puts a plan of recovery into words: what may be lost, and which commands come next. With `--json`, `repair`
  * and `restore` print these as `loss` and `next`.
  */
-import { assert, isoTime, listText, optionArgs, shell } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { optionArgs, shell } from '../../core/base/shell.ts'
+import { listText } from '../../core/base/text.ts'
 import type { ConsentWait, LiveElection } from '../home/consent.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { describeLastSignedSlot } from './last-signed.ts'

@@ -7,34 +7,36 @@
  * Blocks are not executed again, because the parent hashes tie every block to the signed last block.
  */
 
-import type { TrustRoot } from '../../client/index.ts'
-import { equalBytes, hasErrorCode, reasonOf } from '../../core/base/index.ts'
+import type { TrustRoot } from '../../client/types.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
+import { blockId, decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { isCutBlock, matchesCutRoot } from '../../core/ledger/blocks/cut-block.ts'
+import { isElectionDisposed } from '../../core/ledger/disposal/subjects.ts'
+import { genesisState } from '../../core/ledger/kinds/release.ts'
+import { loadElectionLists, loadLiveState } from '../../core/ledger/loading/load.ts'
+import type { StartCacheItem } from '../../core/ledger/loading/start-cache.ts'
 import {
   type Amended,
   amendmentsIn,
-  areElectionListsEvicted,
-  type Block,
-  beleniosElection,
-  blockId,
-  decodeBlock,
-  type Genesis,
   genesisAt,
-  genesisState,
-  isCutBlock,
-  isElectionDisposed,
-  listElectionBriefs,
-  loadElectionLists,
-  loadLiveState,
-  matchesCutRoot,
-  type StartCacheItem,
-  type State,
   setEnds,
-  stateRoot,
   validatorKeysOf,
+} from '../../core/ledger/state/amendments.ts'
+import { areElectionListsEvicted } from '../../core/ledger/state/eviction.ts'
+import {
+  beleniosElection,
+  listElectionBriefs,
+  type State,
+  stateRoot,
   validatorsRoot,
-} from '../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../network/index.ts'
-import { type ChainStore, findGap, type IndexedBlock, type MigrationProgress } from '../../storage/index.ts'
+} from '../../core/ledger/state/state.ts'
+import type { Block, Genesis } from '../../core/ledger/types.ts'
+import type { CertifiedBlock } from '../../network/messages/blocks.ts'
+import type { MigrationProgress } from '../../storage/migrations.ts'
+import { findGap } from '../../storage/missing-history.ts'
+import type { ChainStore, IndexedBlock } from '../../storage/types.ts'
 import { type BlockImportOptions, verifyCertifiedHeader, verifyOldBlock } from '../chain/block-import.ts'
 import { indexBlock } from '../chain/indexed-block.ts'
 import { NodeError } from '../system/error.ts'

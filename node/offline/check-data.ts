@@ -1,23 +1,17 @@
 /** Finds out whether a home's database, WAL and last-signed record are sound, missing or damaged. */
 
 import { readdir } from 'node:fs/promises'
-import type { TrustRoot } from '../../client/index.ts'
-import { hasErrorCode } from '../../core/base/index.ts'
-import type { StartCacheItem } from '../../core/ledger/index.ts'
-import {
-  type ChainStore,
-  type Database,
-  loadErasedSubjects,
-  MAX_WAL_BYTES,
-  MAX_WAL_RECORD_BYTES,
-  openChainDatabase,
-  previewChainDatabase,
-  readLastSigned,
-  readWal,
-  requireWellFormedLevelTables,
-  type SignedSlot,
-  StorageError,
-} from '../../storage/index.ts'
+import type { TrustRoot } from '../../client/types.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
+import type { StartCacheItem } from '../../core/ledger/loading/start-cache.ts'
+import { loadErasedSubjects } from '../../storage/erased-subjects.ts'
+import { StorageError } from '../../storage/errors.ts'
+import { readLastSigned, type SignedSlot } from '../../storage/last-signed.ts'
+import { openChainDatabase, requireWellFormedLevelTables } from '../../storage/level-database.ts'
+import { previewChainDatabase } from '../../storage/level-preview.ts'
+import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from '../../storage/limits.ts'
+import type { ChainStore, Database } from '../../storage/types.ts'
+import { readWal } from '../../storage/wal.ts'
 import { openMigratedStore } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
 import { tryEnableNativeHasher } from '../system/process/native-hasher.ts'

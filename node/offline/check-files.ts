@@ -7,9 +7,12 @@
 
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, join, relative, resolve } from 'node:path'
-import type { TrustRoot } from '../../client/index.ts'
-import { assert, hasErrorCode, toHex, unicodeText } from '../../core/base/index.ts'
-import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+import type { TrustRoot } from '../../client/types.ts'
+import { assert } from '../../core/base/assert.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { unicodeText } from '../../core/base/unicode.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
+import { requirePeerIdInAddress } from '../../network/peers/addresses.ts'
 import { decodeCard, decodeTrusteeCard } from '../home/card.ts'
 import { checkpointPath, loadCheckpointRoot } from '../home/checkpoint.ts'
 import {

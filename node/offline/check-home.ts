@@ -3,10 +3,13 @@
  * every block with its signatures, and the guards. Damage is a value, never an exception.
  */
 
-import { checkpointHeadOrGenesis, lastCheckpointChangeOf, type TrustRoot } from '../../client/index.ts'
-import { assert, equalBytes, toHex } from '../../core/base/index.ts'
-import type { GenesisValidator, State } from '../../core/ledger/index.ts'
-import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
+import { checkpointHeadOrGenesis, lastCheckpointChangeOf } from '../../client/light/checkpoint.ts'
+import type { TrustRoot } from '../../client/types.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import type { GenesisValidator } from '../../core/ledger/types.ts'
+import { selectDialableAddressesOfOnePeer } from '../../network/peers/addresses.ts'
 import { dataPaths, genesisPath, pathExists } from '../home/home.ts'
 import { requireLinkedData } from '../home/lost-data.ts'
 import { isHomeMarkedRestored } from '../home/marks.ts'

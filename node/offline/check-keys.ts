@@ -4,9 +4,8 @@
  */
 
 import { relative } from 'node:path'
-import { fromHex } from '../../core/base/index.ts'
-import type { KeyRole } from '../home/home.ts'
-import { homeKeyFiles, type KeyFile } from '../home/home.ts'
+import { fromHex } from '../../core/base/bytes.ts'
+import { homeKeyFiles, type KeyFile, type KeyRole } from '../home/home.ts'
 import { accessNamedPath } from '../home/owner.ts'
 import { inspectKeyFile, type KeyCondition } from '../keys/files/inspect-key.ts'
 import type { PassphraseProvider } from '../keys/files/key-files.ts'

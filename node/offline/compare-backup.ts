@@ -6,7 +6,7 @@
 
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { sha256Hex } from '../../core/base/index.ts'
+import { sha256Hex } from '../../core/base/sha256.ts'
 import { pathExists } from '../home/home.ts'
 import { loadHomeNote } from '../home/notes.ts'
 import { accessNamedPath } from '../home/owner.ts'

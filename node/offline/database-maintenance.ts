@@ -6,20 +6,16 @@
 import { statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { present, reasonOf, sumOf } from '../../core/base/index.ts'
-import { decodeHeaderOf, elections, loadLiveState } from '../../core/ledger/index.ts'
-import {
-  type ChainDatabase,
-  type ChainStore,
-  type Database,
-  type DatabaseMaintenance,
-  type DataKind,
-  estimateDiskSizeByKind,
-  measureRecords,
-  openChainDatabase,
-  previewChainDatabase,
-  requireWellFormedLevelTables,
-} from '../../storage/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { present } from '../../core/base/present.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { decodeHeaderOf } from '../../core/ledger/blocks/block.ts'
+import { loadLiveState } from '../../core/ledger/loading/load.ts'
+import { elections } from '../../core/ledger/state/state.ts'
+import { openChainDatabase, requireWellFormedLevelTables } from '../../storage/level-database.ts'
+import { previewChainDatabase } from '../../storage/level-preview.ts'
+import { type DataKind, estimateDiskSizeByKind, measureRecords } from '../../storage/sizes.ts'
+import type { ChainDatabase, ChainStore, Database, DatabaseMaintenance } from '../../storage/types.ts'
 import { type OnMigration, openMigratedStore } from '../chain/migration.ts'
 import { dataPaths, type PublicHome, pathExists } from '../home/home.ts'
 import { NodeError } from '../system/error.ts'

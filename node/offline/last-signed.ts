@@ -1,16 +1,14 @@
 /** Derives from the WAL the last statement that a validator may have signed. */
-import {
-  createState,
-  MAX_ROUND,
-  type Statement,
-  statementBytes,
-  step,
-  type ValidatorSet,
-  verifySigned,
-} from '../../consensus/index.ts'
-import { equalBytes } from '../../core/base/index.ts'
-import type { Genesis } from '../../core/ledger/index.ts'
-import { compareSlots, createSignedSlot, type SignedSlot } from '../../storage/index.ts'
+
+import { verifySigned } from '../../consensus/authenticate.ts'
+import { MAX_ROUND } from '../../consensus/limits.ts'
+import { createState } from '../../consensus/state.ts'
+import { statementBytes } from '../../consensus/statement.ts'
+import { step } from '../../consensus/step.ts'
+import type { Statement, ValidatorSet } from '../../consensus/types.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import type { Genesis } from '../../core/ledger/types.ts'
+import { compareSlots, createSignedSlot, type SignedSlot } from '../../storage/last-signed.ts'
 import { decodeWalRecord, hasVotingBar } from '../chain/validators/wal-record.ts'
 import { listFollowingVotes, signingSlotOf } from '../keys/signing-rules.ts'
 import { createSigningBarrier } from '../safety/signed-slots.ts'

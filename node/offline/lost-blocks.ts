@@ -4,17 +4,17 @@
  */
 import { mkdtempDisposable } from 'node:fs/promises'
 import { join } from 'node:path'
-import { assert, equalBytes, unwrap } from '../../core/base/index.ts'
-import {
-  blockId,
-  countDisposals,
-  decodeBlock,
-  decodeHeaderOf,
-  isCutBlock,
-  loadLiveState,
-} from '../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../network/index.ts'
-import { type ChainStore, findGap, openChainDatabase } from '../../storage/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { blockId, decodeBlock, decodeHeaderOf } from '../../core/ledger/blocks/block.ts'
+import { isCutBlock } from '../../core/ledger/blocks/cut-block.ts'
+import { countDisposals } from '../../core/ledger/disposal/subjects.ts'
+import { loadLiveState } from '../../core/ledger/loading/load.ts'
+import type { CertifiedBlock } from '../../network/messages/blocks.ts'
+import { openChainDatabase } from '../../storage/level-database.ts'
+import { findGap } from '../../storage/missing-history.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import { verifyOldBlock } from '../chain/block-import.ts'
 import { openMigratedStore } from '../chain/migration.ts'
 import { encodeKeptBlock } from '../chain/old-block.ts'

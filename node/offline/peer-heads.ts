@@ -4,20 +4,19 @@
  * it.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import {
-  asResult,
-  type ClientConnection,
-  connect,
-  createClientTransport,
-  readOldBlocks,
-  type TrustRoot,
-  wrapReader,
-} from '../../client/index.ts'
-import { fromJson, toHex, unwrap } from '../../core/base/index.ts'
-import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
-import { NetworkError } from '../../network/index.ts'
-import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
-import { type ChainStore, findGap } from '../../storage/index.ts'
+import { wrapReader } from '../../client/connection/client.ts'
+import { type ClientConnection, connect, createClientTransport } from '../../client/connection/connect.ts'
+import { asResult } from '../../client/error.ts'
+import { readOldBlocks } from '../../client/queries/blocks.ts'
+import type { TrustRoot } from '../../client/types.ts'
+import { fromJson, toHex } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { blockId, decodeHeaderOf } from '../../core/ledger/blocks/block.ts'
+import { amendedAt } from '../../core/ledger/state/amendments.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import { requirePeerIdInAddress } from '../../network/peers/addresses.ts'
+import { findGap } from '../../storage/missing-history.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import { QUERY_OTHERS_MS } from '../safety/limits.ts'
 import { lacksHistory } from '../state-sync/peer-history.ts'
 

@@ -24,8 +24,8 @@
  *   answer, its node does that by itself (`safety/rules.ts`).
  * - A home that has stopped with `key-in-use` is treated as a restored one.
  */
-import { MAX_ROUND } from '../../consensus/index.ts'
-import { compareSlots, highestSlotOf, type SignedSlot } from '../../storage/index.ts'
+import { MAX_ROUND } from '../../consensus/limits.ts'
+import { compareSlots, highestSlotOf, type SignedSlot } from '../../storage/last-signed.ts'
 import { COMMIT_STEP, createSigningBarrier } from '../safety/signed-slots.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import type { DatabaseCondition, DataConditions, GuardConditions } from './check-data.ts'

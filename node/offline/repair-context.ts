@@ -1,8 +1,9 @@
 /** Gathers what a plan of recovery depends on: the checked home, its notes, and other nodes' answers. */
 
 import { dirname, join } from 'node:path'
-import { shell, toHex } from '../../core/base/index.ts'
-import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { shell } from '../../core/base/shell.ts'
+import { requirePeerIdInAddress } from '../../network/peers/addresses.ts'
 import { formatShortBlockName, listElectionsTakingBallots } from '../home/consent.ts'
 import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
 import { hasHadBlocks } from '../home/lost-data.ts'

@@ -6,25 +6,23 @@
 
 import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
-import { assert, hasErrorCode, isoTime } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { hasErrorCode } from '../../core/base/unknown.ts'
+import { copyAside, moveAside, removeRecursively, systemFiles } from '../../storage/files.ts'
+import { saveLastSigned } from '../../storage/last-signed.ts'
 import {
-  copyAside,
-  moveAside,
   openLevelDatabase,
   repairLevelDatabase,
   requireDatabaseUnlocked,
-  saveLastSigned,
-  saveWal,
-  systemFiles,
-} from '../../storage/index.ts'
-import { removeRecursively } from '../../storage/writes.ts'
+} from '../../storage/level-database.ts'
+import { saveWal } from '../../storage/wal.ts'
 import { SILENCE } from '../chain/validators/wal-record.ts'
 import { type ConsentWait, OperatorConsent } from '../home/consent.ts'
 import { dataPaths, pathExists, readHome } from '../home/home.ts'
 import { markHomeRestored, unmarkHomeRestored } from '../home/marks.ts'
 import { loadHomeNote, removeHomeNote, saveHomeNote } from '../home/notes.ts'
-import type { PassphraseProvider } from '../keys/files/key-files.ts'
-import { memoizePassphraseProvider } from '../keys/files/key-files.ts'
+import { memoizePassphraseProvider, type PassphraseProvider } from '../keys/files/key-files.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { DECRYPTED_PATH, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
 import { NodeError } from '../system/error.ts'

@@ -2,8 +2,11 @@
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { compact, sha256Hex, toHex } from '../../core/base/index.ts'
-import { type State, validatorsAt } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { compact } from '../../core/base/lists.ts'
+import { sha256Hex } from '../../core/base/sha256.ts'
+import { validatorsAt } from '../../core/ledger/state/amendments.ts'
+import type { State } from '../../core/ledger/state/state.ts'
 import { cardPath, homeKeyFiles, listKeySetNumbers, pathExists } from '../home/home.ts'
 import { accessNamedPath } from '../home/owner.ts'
 import type { PassphraseProvider } from '../keys/files/key-files.ts'

@@ -8,7 +8,8 @@
  */
 
 import { dirname, join, resolve } from 'node:path'
-import { assert, sumOf } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { sumOf } from '../../core/base/collections.ts'
 import { BACKUP_MANIFEST, dataPaths, listKeySetFiles } from '../home/home.ts'
 import { markHasBlocks } from '../home/lost-data.ts'
 import { markHomeRestored } from '../home/marks.ts'

@@ -2,8 +2,8 @@
 
 import { readdir, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isoTime } from '../../core/base/index.ts'
-import { removeRecursively } from '../../storage/writes.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { removeRecursively } from '../../storage/files.ts'
 import { listFolder } from '../system/files/folders.ts'
 import { MAX_BACKUP_MS } from './limits.ts'
 import { type BackupManifest, findManifestHash, tryLoadBackupManifest } from './manifest.ts'

@@ -7,12 +7,9 @@
  * The difference stays the same while the node goes on, so the backup notes it in the home, and the next backup
  * accepts it.
  */
-import {
-  type ChainDatabase,
-  type DatabaseMaintenance,
-  loadHistoryDigestOffset,
-  ZERO_DIGEST_OFFSET,
-} from '../../storage/index.ts'
+
+import { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from '../../storage/history-check.ts'
+import type { ChainDatabase, DatabaseMaintenance } from '../../storage/types.ts'
 import { HISTORY_RANGES } from '../chain/history.ts'
 
 export interface ComparedHistory {

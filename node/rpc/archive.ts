@@ -7,23 +7,15 @@
  * A node sends at most 16 archives at once. While other clients wait, it ends a download that stays slower
  * than 64 KiB a second, so that slow readers cannot prevent a recount.
  */
-import { concat } from '../../core/base/index.ts'
-import { archivePieces } from '../../core/election/index.ts'
-import {
-  archiveTimestamp,
-  boardStream,
-  electionRecord,
-  encodeElectionProof,
-  proveElection,
-} from '../../core/ledger/index.ts'
-import {
-  ARCHIVE_TAGS,
-  type ArchiveRequest,
-  decodeArchiveRequest,
-  evictRequestOfBusiestHost,
-  NetworkError,
-  type SlotHolder,
-} from '../../network/index.ts'
+import { concat } from '../../core/base/bytes.ts'
+import { archivePieces } from '../../core/election/archive/archive.ts'
+import { archiveTimestamp, boardStream } from '../../core/ledger/count/board.ts'
+import { proveElection } from '../../core/ledger/proofs/queries.ts'
+import { encodeElectionProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { electionRecord } from '../../core/ledger/state/state.ts'
+import { ARCHIVE_TAGS, type ArchiveRequest, decodeArchiveRequest } from '../../network/messages/queries.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import { evictRequestOfBusiestHost, type SlotHolder } from '../../network/rpc/request-slots.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { encodeWithCertifiedHead, type QuerySource, requireWellFormed } from './election-queries.ts'

@@ -2,20 +2,16 @@
  * Answers `cast`: takes a voter's ballot, and holds the response back until the ballot has left the mempool.
  * So a voter needs one request for the ballot and its proof.
  */
-import { equalBytes, toHex } from '../../core/base/index.ts'
-import {
-  areElectionListsEvicted,
-  computeWrappedTransactionId,
-  encodeBallotProof,
-  isOnBoard,
-  proveBallot,
-} from '../../core/ledger/index.ts'
-import {
-  decodeCastRequest,
-  encodeOutcomes,
-  MAX_CAST_WAIT_MS,
-  type RequestHandler,
-} from '../../network/index.ts'
+import { equalBytes, toHex } from '../../core/base/bytes.ts'
+import { proveBallot } from '../../core/ledger/proofs/queries.ts'
+import { encodeBallotProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { areElectionListsEvicted } from '../../core/ledger/state/eviction.ts'
+import { isOnBoard } from '../../core/ledger/state/state.ts'
+import { computeWrappedTransactionId } from '../../core/ledger/transactions/transaction-ssz.ts'
+import { MAX_CAST_WAIT_MS } from '../../network/limits.ts'
+import { encodeOutcomes } from '../../network/messages/transactions.ts'
+import { decodeCastRequest } from '../../network/messages/voting.ts'
+import type { RequestHandler } from '../../network/types.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { SubmissionQueue } from '../mempool/submission-queue.ts'

@@ -3,37 +3,42 @@
  * that header, so clients need not trust this node. The cost of a response does not grow with the amount of
  * unrelated data in the state.
  */
-import { type CodedError, getOrInsert, LruMap, memoize, type Result } from '../../core/base/index.ts'
+
+import { getOrInsert } from '../../core/base/collections.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import type { CodedError, Result } from '../../core/base/result.ts'
+import { encodeHeader } from '../../core/ledger/blocks/block.ts'
+import { proveListing } from '../../core/ledger/proofs/listing.ts'
+import { proveGovernance, proveValidators } from '../../core/ledger/proofs/proofs.ts'
+import {
+  proveBallot,
+  proveBoardGrowth,
+  proveElection,
+  proveSummary,
+  proveVoters,
+} from '../../core/ledger/proofs/queries.ts'
 import {
   encodeBallotProof,
   encodeBoardGrowthProof,
   encodeElectionProof,
   encodeGovernanceProof,
-  encodeHeader,
   encodeSummaryProof,
   encodeValidatorsProof,
   encodeVotersProof,
-  proveBallot,
-  proveBoardGrowth,
-  proveElection,
-  proveGovernance,
-  proveListing,
-  proveSummary,
-  proveValidators,
-  proveVoters,
-  type State,
-} from '../../core/ledger/index.ts'
-import type { Protocol, Transport, VoterRequest } from '../../network/index.ts'
+} from '../../core/ledger/proofs/queries-ssz.ts'
+import type { State } from '../../core/ledger/state/state.ts'
 import {
   decodeBallotRequest,
   decodeElectionsRequest,
   decodeGrowthRequest,
   decodeUuid,
-  decodeVoterRequest,
   decodeVotersRequest,
   encodeCertifiedResponse,
-  NetworkError,
-} from '../../network/index.ts'
+} from '../../network/messages/queries.ts'
+import { decodeVoterRequest, type VoterRequest } from '../../network/messages/voting.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { Protocol, Transport } from '../../network/types.ts'
 import type { Chain, ChainSnapshot } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LISTED_AT_ONCE, MAX_CACHED_ELECTION_PROOFS, MAX_ENCLOSED_OFFICES_BYTES } from './limits.ts'

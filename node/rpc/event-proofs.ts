@@ -1,30 +1,19 @@
 /** Answers `records` and `count-end`, from which clients derive events (`client/records/event-feed.ts`). */
-import { unwrap } from '../../core/base/index.ts'
-import {
-  decodeBlock,
-  decodeTransaction,
-  electionRecord,
-  encodeHeader,
-  encodeRecordRangeProof,
-  encodeTransactionProof,
-  findChangedElections,
-  hasEnded,
-  isCountWork,
-  isEncodedBallot,
-  isStub,
-  proveRecordRange,
-  proveTransaction,
-  subjectOf,
-} from '../../core/ledger/index.ts'
-import {
-  decodeRecordsRequest,
-  decodeUuid,
-  encodeCertifiedResponse,
-  MAX_ACT_HEIGHTS,
-  NetworkError,
-  type Transport,
-} from '../../network/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { decodeBlock, encodeHeader } from '../../core/ledger/blocks/block.ts'
+import { isStub, proveTransaction } from '../../core/ledger/blocks/cut-block.ts'
+import { isCountWork, subjectOf } from '../../core/ledger/blocks/election-index.ts'
+import { encodeRecordRangeProof, encodeTransactionProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { proveRecordRange } from '../../core/ledger/proofs/record-range.ts'
+import { hasEnded } from '../../core/ledger/record/status.ts'
+import { findChangedElections } from '../../core/ledger/state/differences.ts'
+import { electionRecord } from '../../core/ledger/state/state.ts'
+import { decodeTransaction, isEncodedBallot } from '../../core/ledger/transactions/transaction-ssz.ts'
+import { MAX_ACT_HEIGHTS } from '../../network/limits.ts'
+import { decodeRecordsRequest, decodeUuid, encodeCertifiedResponse } from '../../network/messages/queries.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { Transport } from '../../network/types.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import { encodeWithCertifiedHead, requireWellFormed } from './election-queries.ts'

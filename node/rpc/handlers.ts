@@ -3,27 +3,27 @@
  * in `election-queries.ts`.
  */
 
-import { decodeSigned, encodeSigned } from '../../consensus/index.ts'
-import { toHex, utf8 } from '../../core/base/index.ts'
-import { subjectOf } from '../../core/ledger/index.ts'
+import { decodeSigned, encodeSigned } from '../../consensus/message.ts'
+import { toHex, utf8 } from '../../core/base/bytes.ts'
+import { subjectOf } from '../../core/ledger/blocks/election-index.ts'
+import { MAX_ACT_HEIGHTS } from '../../network/limits.ts'
 import {
-  decodeActsRequest,
   decodeBlocksRequest,
-  decodeEnvelopesRequest,
-  decodeIds,
   decodeLightRequest,
   decodeReachedRequest,
   decodeStatementRequest,
-  decodeTransactionBatch,
   encodeCertifiedBlock,
-  encodeHeights,
-  encodeOutcomes,
   encodeReached,
   encodeStatus,
-  MAX_ACT_HEIGHTS,
+} from '../../network/messages/blocks.ts'
+import {
+  decodeActsRequest,
+  decodeEnvelopesRequest,
+  encodeHeights,
   parseIdPrefixQuery,
-} from '../../network/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+} from '../../network/messages/queries.ts'
+import { decodeIds, decodeTransactionBatch, encodeOutcomes } from '../../network/messages/transactions.ts'
+import type { ChainStore } from '../../storage/types.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from '../block-sync/limits.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'

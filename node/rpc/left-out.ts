@@ -2,13 +2,13 @@
  * Serves the ballots that were left out of a closed election's bulletin board. A ballot is left out if its
  * voter was struck off the roll, or if it stayed sealed.
  */
-import {
-  countBoardRebuildProgress,
-  countLeftOutBallots,
-  electionRecord,
-  leftOutBallots,
-} from '../../core/ledger/index.ts'
-import { decodeLeftOutRequest, encodeIndexedBallot, NetworkError } from '../../network/index.ts'
+
+import { leftOutBallots } from '../../core/ledger/count/board.ts'
+import { countBoardRebuildProgress } from '../../core/ledger/count/sorting.ts'
+import { countLeftOutBallots } from '../../core/ledger/record/course.ts'
+import { electionRecord } from '../../core/ledger/state/state.ts'
+import { decodeLeftOutRequest, encodeIndexedBallot } from '../../network/messages/queries.ts'
+import { NetworkError } from '../../network/network-error.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'

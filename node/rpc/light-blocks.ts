@@ -4,9 +4,11 @@
  * for comes last. The state records the height at which each set ends, so the node reads only the blocks that
  * it sends.
  */
-import { encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
-import type { LightRequest, SentLightBlock } from '../../network/index.ts'
-import { encodeLightBlock, MAX_LIGHT_BLOCKS, NetworkError } from '../../network/index.ts'
+import { encodeHeader } from '../../core/ledger/blocks/block.ts'
+import { setEnds, validatorsAt } from '../../core/ledger/state/amendments.ts'
+import { MAX_LIGHT_BLOCKS } from '../../network/limits.ts'
+import { encodeLightBlock, type LightRequest, type SentLightBlock } from '../../network/messages/blocks.ts'
+import { NetworkError } from '../../network/network-error.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { StoredBlocks, TakeTurn } from '../chain/stored-blocks.ts'
 

@@ -1,6 +1,6 @@
 /** Limits and delays of responses to peers. */
 
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from '../block-sync/limits.ts'
 import { KIB } from '../system/limits.ts'
 

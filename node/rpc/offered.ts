@@ -2,7 +2,7 @@
  * Answers a request for transactions by their ids. The response consists of batches, in which ballots come
  * with their accelerators (extra data that speeds up verification).
  */
-import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
+import { encodeTransactionBatch, type OfferedTransaction } from '../../network/messages/transactions.ts'
 import { MAX_GOSSIP_BATCH_BYTES } from '../gossip/limits.ts'
 
 /** Yields batches of the requested transactions. Skips each id for which `find` returns undefined. */

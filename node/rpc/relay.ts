@@ -4,23 +4,21 @@
  *
  * A *sentry* is an observer that serves the pages at a validator's published web address.
  */
+
+import { normaliseWebAddress } from '../../network/http/requests.ts'
+import { MAX_RELAY_HOPS } from '../../network/limits.ts'
 import {
   decodeAroundRequest,
   encodeAroundRequest,
   encodeReachedRequest,
   encodeRelayed,
   encodeStatementRequest,
-  MAX_RELAY_HOPS,
-  multiaddrToPageUrl,
-  NetworkError,
-  normaliseWebAddress,
-  type PeerName,
-  PROTOCOL_LIMITS,
-  type Protocol,
-  type RequestHandler,
-  type Transport,
-} from '../../network/index.ts'
-import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+} from '../../network/messages/blocks.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import { multiaddrToPageUrl } from '../../network/page-addresses.ts'
+import { requirePeerIdInAddress } from '../../network/peers/addresses.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
+import type { PeerName, Protocol, RequestHandler, Transport } from '../../network/types.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'

@@ -1,15 +1,18 @@
 /** Answers `keep-state` and `snapshot`, with which a peer fetches a state or an ended election's lists. */
+
+import { hasSnapshot } from '../../core/ledger/snapshot/plan.ts'
+import { findPieceListsUuid, proveSnapshotPiece } from '../../core/ledger/snapshot/prove.ts'
 import {
-  areElectionListsEvicted,
   decodeSnapshotRequest,
-  findPieceListsUuid,
   formatSnapshotRequest,
-  hasSnapshot,
-  proveSnapshotPiece,
   type SnapshotRequest,
-  type State,
-} from '../../core/ledger/index.ts'
-import { decodeLightRequest, decodePiecesRequest, encodeHeights, NetworkError } from '../../network/index.ts'
+} from '../../core/ledger/snapshot/request.ts'
+import { areElectionListsEvicted } from '../../core/ledger/state/eviction.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import { decodeLightRequest } from '../../network/messages/blocks.ts'
+import { encodeHeights } from '../../network/messages/queries.ts'
+import { decodePiecesRequest } from '../../network/messages/snapshot.ts'
+import { NetworkError } from '../../network/network-error.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { Witnesses } from '../safety/witnesses.ts'
 import { KeptStates } from '../state-sync/kept-states.ts'

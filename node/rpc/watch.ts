@@ -4,19 +4,18 @@
  * answers. The node answers a few at a time. Requests that ask for a voter's proofs go first.
  */
 
-import { sumOf } from '../../core/base/index.ts'
-import { findChangedElections, type State } from '../../core/ledger/index.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { findChangedElections } from '../../core/ledger/state/differences.ts'
+import type { State } from '../../core/ledger/state/state.ts'
+import { MAX_WATCHED_CHANGES, MAX_WATCHED_VOTER_BYTES, WATCH_MS } from '../../network/limits.ts'
 import {
   decodeWatchRequest,
   encodeChanges,
-  MAX_WATCHED_CHANGES,
-  MAX_WATCHED_VOTER_BYTES,
-  type RequestHandler,
   type VoterRequest,
-  WATCH_MS,
   type WatchRequest,
   type WatchResponse,
-} from '../../network/index.ts'
+} from '../../network/messages/voting.ts'
+import type { RequestHandler } from '../../network/types.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { requireWellFormed } from './election-queries.ts'
 import { HALL_LEAD_MS, MAX_RECENT_CHANGES, PROOFS_AT_ONCE } from './limits.ts'

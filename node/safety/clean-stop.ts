@@ -20,7 +20,7 @@
  */
 
 import * as z from 'zod'
-import type { DurableFiles } from '../../storage/index.ts'
+import type { DurableFiles } from '../../storage/types.ts'
 import { MAX_MARK_BYTES } from '../home/limits.ts'
 import { encodeJsonFile, loadJsonFile } from '../system/files/json-files.ts'
 

@@ -1,7 +1,7 @@
 /**
  * Collects the evidence for the rules of `clock-rule.ts`, and says when the guarded clock believes a jump.
  */
-import { present } from '../../core/base/index.ts'
+import { present } from '../../core/base/present.ts'
 import type { Chain } from '../chain/chain.ts'
 import { INCIDENT_MEMORY_MS } from '../system/limits.ts'
 import type { Logger } from '../system/log/logger.ts'

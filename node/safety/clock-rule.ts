@@ -29,7 +29,7 @@
  * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
  *   blocks in the past during the hold, and takes ballots although the closing may have passed.
  */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { MAX_CLOCK_STEP_MS, MAX_WITNESS_DIFFERENCE_MS } from '../system/limits.ts'
 
 /** All times are in milliseconds since 1970. */

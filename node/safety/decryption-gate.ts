@@ -18,38 +18,27 @@
  *   share that it received. This works even after a proper restore.
  */
 
-import {
-  assert,
-  concat,
-  concatAll,
-  isoTime,
-  Mutex,
-  present,
-  reasonOf,
-  sha256Hex,
-  shell,
-  toHex,
-} from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
-import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
-import {
-  closingOf,
-  draftedAt,
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  type FlatRows,
-  hasEnded,
-  isDraft,
-  lacksCompanion,
-  leastToDecrypt,
-  maxCountDurationMs,
-  provisionsOf,
-  revealsVotes,
-  type Succession,
-  statusOf,
-  successionsOf,
-  trusteePlace,
-} from '../../core/ledger/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { concat, concatAll, toHex } from '../../core/base/bytes.ts'
+import { isoTime } from '../../core/base/iso-time.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { present } from '../../core/base/present.ts'
+import { sha256Hex } from '../../core/base/sha256.ts'
+import { shell } from '../../core/base/shell.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import { payloadHash } from '../../core/election/archive/events.ts'
+import { decodeTally, tallyJson } from '../../core/election/tally/encrypted-tally.ts'
+import type { FlatRows } from '../../core/ledger/mixing/mixnet.ts'
+import { draftedAt } from '../../core/ledger/protocol-version.ts'
+import { lacksCompanion } from '../../core/ledger/record/companion.ts'
+import { closingOf, maxCountDurationMs, provisionsOf } from '../../core/ledger/record/course.ts'
+import { successionsOf } from '../../core/ledger/record/registrars.ts'
+import { leastToDecrypt } from '../../core/ledger/record/secrecy.ts'
+import { hasEnded, isDraft, statusOf } from '../../core/ledger/record/status.ts'
+import { trusteePlace } from '../../core/ledger/record/trustees.ts'
+import { revealsVotes } from '../../core/ledger/trustee/held-count.ts'
+import type { ElectionRecord, ElectionWithCeremony, Succession } from '../../core/ledger/types.ts'
 import { MAX_CLOCK_STEP_MS } from '../system/limits.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { retainKeys } from '../system/retain-keys.ts'

@@ -1,5 +1,5 @@
 /** Looks for a running copy of this node, with a transport that has another peer id. */
-import { createDiallingTransport } from '../../network/index.ts'
+import { createDiallingTransport } from '../../network/hosts/libp2p-transport.ts'
 import { FIND_TWIN_MS } from './limits.ts'
 
 /** Returns one of these addresses at which a node with that address's peer id answers. */

@@ -1,12 +1,8 @@
 /** Defines what the decryption gate reads of the chain. `keys/trustee/duty.ts` extends it. */
-import type {
-  ElectionRecord,
-  ElectionWithCeremony,
-  TallyCheck,
-  TallyCheckOptions,
-  TicketBatch,
-  WeightFacts,
-} from '../../core/ledger/index.ts'
+
+import type { TallyCheck, TallyCheckOptions } from '../../core/ledger/trustee/board-counter.ts'
+import type { WeightFacts } from '../../core/ledger/trustee/held-count.ts'
+import type { ElectionRecord, ElectionWithCeremony, TicketBatch } from '../../core/ledger/types.ts'
 
 /**
  * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), together with

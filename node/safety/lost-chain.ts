@@ -1,5 +1,7 @@
 /** Keeps a validator that has lost its chain and its guards from signing a second chain from height 1. */
-import { type DurableFiles, readLastSigned } from '../../storage/index.ts'
+
+import { readLastSigned } from '../../storage/last-signed.ts'
+import type { DurableFiles } from '../../storage/types.ts'
 import { dataPaths, pathExists } from '../home/home.ts'
 import { createLostDataError, hasHadBlocks } from '../home/lost-data.ts'
 import { isHomeMarkedRestored, markHomeRestored } from '../home/marks.ts'

@@ -6,18 +6,14 @@
  *
  * The record is behind the key holder (`../keys/signing-record.ts`). This file keeps the WAL in step with it.
  */
-import { MAX_HEIGHT } from '../../consensus/index.ts'
-import { assert, Mutex, utf8 } from '../../core/base/index.ts'
-import {
-  compareSlots,
-  type DurableFiles,
-  openWal,
-  type SignedSlot,
-  type SigningSlot,
-  saveWal,
-  systemFiles,
-  type WriteAheadLog,
-} from '../../storage/index.ts'
+import { MAX_HEIGHT } from '../../consensus/limits.ts'
+import { assert } from '../../core/base/assert.ts'
+import { utf8 } from '../../core/base/bytes.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { systemFiles } from '../../storage/files.ts'
+import { compareSlots, type SignedSlot } from '../../storage/last-signed.ts'
+import type { DurableFiles, SigningSlot, WriteAheadLog } from '../../storage/types.ts'
+import { openWal, saveWal } from '../../storage/wal.ts'
 import { SILENCE } from '../chain/validators/wal-record.ts'
 import { OperatorConsent } from '../home/consent.ts'
 import { type DataPaths, dataPaths } from '../home/home.ts'

@@ -7,9 +7,10 @@
  * one thing that the node waits for. Only `answers`, `patience` and `missing-validator` give up on a
  * validator.
  */
-import { MAX_ROUND, quorum } from '../../consensus/index.ts'
-import { listText } from '../../core/base/index.ts'
-import type { SigningSlot } from '../../storage/index.ts'
+import { MAX_ROUND } from '../../consensus/limits.ts'
+import { quorum } from '../../consensus/quorum.ts'
+import { listText } from '../../core/base/text.ts'
+import type { SigningSlot } from '../../storage/types.ts'
 import { START_WAIT_MS } from '../block-sync/limits.ts'
 import { type ClockDoubt, type ClockEvidence, findClockDoubt } from './clock-rule.ts'
 import { BLOCK_PATIENCE_MS, COUNT_PATIENCE_MS, MAX_UNEXPLAINED_GROWTHS, OVERDUE_MS } from './limits.ts'

@@ -8,13 +8,16 @@
  * - A resting twin does not vote. So a restored home, and the only validator with a copy, dial their own
  *   addresses before they listen. Any home that may be a copy also asks through its peers (`twin-probe.ts`).
  */
-import { MAX_ROUND, type Signed, type Statement } from '../../consensus/index.ts'
-import { LruMap, Mutex, toHex } from '../../core/base/index.ts'
-import type { Random } from '../../core/crypto/index.ts'
-import { computeHeartbeatMs } from '../../core/ledger/index.ts'
-import type { PeerName } from '../../network/index.ts'
-import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
-import type { SigningSlot } from '../../storage/index.ts'
+import { MAX_ROUND } from '../../consensus/limits.ts'
+import type { Signed, Statement } from '../../consensus/types.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import { computeHeartbeatMs } from '../../core/ledger/blocks/idle.ts'
+import { selectDialableAddressesOfOnePeer } from '../../network/peers/addresses.ts'
+import type { PeerName } from '../../network/types.ts'
+import type { SigningSlot } from '../../storage/types.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
 import { STATUS_INTERVAL_MS } from '../block-sync/limits.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
@@ -29,8 +32,16 @@ import type { ClockCheck } from './clock-check.ts'
 import type { ClockDoubt } from './clock-rule.ts'
 import { MAX_AWAITED_DECRYPTIONS, TWIN_WATCH_MS } from './limits.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
-import type { Answer, CountFacts, NodeFacts, OtherValidator } from './rules.ts'
-import { consentMarksTrustee, decide, findLostHeight, listMissingValidators } from './rules.ts'
+import {
+  type Answer,
+  type CountFacts,
+  consentMarksTrustee,
+  decide,
+  findLostHeight,
+  listMissingValidators,
+  type NodeFacts,
+  type OtherValidator,
+} from './rules.ts'
 import { SigningRecovery } from './signing-recovery.ts'
 import type { DecryptionRecords, MarkCause } from './trustee-decryptions.ts'
 import { TwinProbe } from './twin-probe.ts'

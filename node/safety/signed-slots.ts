@@ -1,7 +1,7 @@
 /** Makes a *barrier*: a last-signed record that forbids signing anything up to a given height. */
-import { MAX_ROUND } from '../../consensus/index.ts'
-import { assert } from '../../core/base/index.ts'
-import type { SignedSlot } from '../../storage/index.ts'
+import { MAX_ROUND } from '../../consensus/limits.ts'
+import { assert } from '../../core/base/assert.ts'
+import type { SignedSlot } from '../../storage/last-signed.ts'
 
 /** The step of a commit, which is the last statement of a round. */
 export const COMMIT_STEP = 3

@@ -37,27 +37,24 @@
  * Of two validators, every quorum has both. So one answer replaces the consent there.
  */
 
-import {
-  decodeCertificate,
-  MAX_ROUND,
-  NONCE_BYTES,
-  quorum,
-  verifyCertificate,
-  verifyReached,
-} from '../../consensus/index.ts'
-import { assert, LruMap, toHex } from '../../core/base/index.ts'
-import type { Random } from '../../core/crypto/index.ts'
+import { decodeCertificate, verifyCertificate } from '../../consensus/certificate.ts'
+import { NONCE_BYTES, verifyReached } from '../../consensus/height-attestation.ts'
+import { MAX_ROUND } from '../../consensus/limits.ts'
+import { quorum } from '../../consensus/quorum.ts'
+import { assert } from '../../core/base/assert.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import { MAX_RELAY_HOPS } from '../../network/limits.ts'
 import {
   decodeReached,
   decodeRelayed,
   encodeAroundRequest,
   encodeReachedRequest,
-  MAX_RELAY_HOPS,
-  NetworkError,
-  type PeerName,
-  type Transport,
-} from '../../network/index.ts'
-import type { SigningSlot } from '../../storage/index.ts'
+} from '../../network/messages/blocks.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
+import type { SigningSlot } from '../../storage/types.ts'
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import { PENALTY_BAD_STATEMENT } from '../chain/limits.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'

@@ -3,13 +3,12 @@
  * each election.
  */
 
-import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
-import {
-  type ElectionWithCeremony,
-  type FlatRows,
-  isCountHeld,
-  mayHoldCount,
-} from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import type { FlatRows } from '../../core/ledger/mixing/mixnet.ts'
+import { isCountHeld, mayHoldCount } from '../../core/ledger/trustee/held-count.ts'
+import type { ElectionWithCeremony } from '../../core/ledger/types.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'

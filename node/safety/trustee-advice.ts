@@ -1,5 +1,5 @@
 /** Words the trustee's requests for permission, so that the tasks and `psephos trustee allow` agree. */
-import { durationText, listText } from '../../core/base/index.ts'
+import { durationText, listText } from '../../core/base/text.ts'
 import type { MarkCause, WaitingDecryption } from './trustee-decryptions.ts'
 
 /** One trustee's decryption can already give the tally, so a missing result proves nothing. */

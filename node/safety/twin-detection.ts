@@ -19,12 +19,17 @@
  * from each other. Only an operator can prevent that.
  */
 
-import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
-import { decodeSigned, MAX_ROUND, statementBytes } from '../../consensus/index.ts'
-import { LruMap } from '../../core/base/index.ts'
-import { verifySignature } from '../../core/crypto/index.ts'
-import { encodeStatementRequest, NetworkError, type PeerName, type Transport } from '../../network/index.ts'
-import { compareSlots, type SigningSlot } from '../../storage/index.ts'
+import { MAX_ROUND } from '../../consensus/limits.ts'
+import { decodeSigned } from '../../consensus/message.ts'
+import { statementBytes } from '../../consensus/statement.ts'
+import type { Evidence, Signed, Statement } from '../../consensus/types.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import { verifySignature } from '../../core/crypto/signatures.ts'
+import { encodeStatementRequest } from '../../network/messages/blocks.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
+import { compareSlots } from '../../storage/last-signed.ts'
+import type { SigningSlot } from '../../storage/types.ts'
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import { PENALTY_BAD_STATEMENT } from '../chain/limits.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'

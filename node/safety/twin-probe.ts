@@ -8,17 +8,15 @@
  *
  * Remaining risks: a peer of an earlier release passes nothing on, and a twin that is catching up does not answer.
  */
-import { decodeCertificate, NONCE_BYTES, reachedBytes } from '../../consensus/index.ts'
-import { equalBytes, LruMap } from '../../core/base/index.ts'
-import { type Random, verifySignature } from '../../core/crypto/index.ts'
-import {
-  decodeReached,
-  decodeRelayed,
-  encodeAroundRequest,
-  NetworkError,
-  type PeerName,
-  type Transport,
-} from '../../network/index.ts'
+import { decodeCertificate } from '../../consensus/certificate.ts'
+import { NONCE_BYTES, reachedBytes } from '../../consensus/height-attestation.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { LruMap } from '../../core/base/lru-map.ts'
+import type { Random } from '../../core/crypto/random.ts'
+import { verifySignature } from '../../core/crypto/signatures.ts'
+import { decodeReached, decodeRelayed, encodeAroundRequest } from '../../network/messages/blocks.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import type { PeerName, Transport } from '../../network/types.ts'
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 

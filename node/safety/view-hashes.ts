@@ -4,19 +4,21 @@
  * result of a check, it uses the hash of the input data as the key.
  */
 
-import { concat, memoize, sha256Hex, toHex } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
-import {
-  applies,
-  type Ceremony,
-  type ElectionDraft,
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  encodeTransaction,
-  isDraft,
-  ownerOf,
-  type Publication,
-} from '../../core/ledger/index.ts'
+import { concat, toHex } from '../../core/base/bytes.ts'
+import { memoize } from '../../core/base/memoize.ts'
+import { sha256Hex } from '../../core/base/sha256.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import { applies } from '../../core/ledger/protocol-version.ts'
+import { isDraft } from '../../core/ledger/record/status.ts'
+import { ownerOf } from '../../core/ledger/record/trustees.ts'
+import { encodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type {
+  Ceremony,
+  ElectionDraft,
+  ElectionRecord,
+  ElectionWithCeremony,
+  Publication,
+} from '../../core/ledger/types.ts'
 
 /**
  * Caches each draft's hash by network and administrator, because drafts are large and their hashes are needed

@@ -2,7 +2,7 @@
  * Keeps the states that peers fetch. A state is immutable, so keeping one costs only the memory of what later
  * blocks have replaced, and nothing while no peer asks.
  */
-import type { State } from '../../core/ledger/index.ts'
+import type { State } from '../../core/ledger/state/state.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { KEPT_IDLE_MS, KEPT_LIFE_MS, KEPT_SAFE_MS, MAX_KEPT_STATES, MAX_RECENT_STATES } from './limits.ts'

@@ -1,5 +1,5 @@
 /** Limits and delays of state sync. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { MIB } from '../system/limits.ts'
 
 // ---- serving --------------------------------------------------------------------------------------------------

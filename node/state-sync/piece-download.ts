@@ -4,9 +4,11 @@
  * disconnected, and a peer that sends none is left out. No deadline applies while all peers are left, and no
  * better one has come.
  */
-import { tabulate } from '../../core/base/index.ts'
-import type { Change, MissingPiece, SnapshotPlan } from '../../core/ledger/index.ts'
-import { MAX_PIECES_PER_REQUEST, type PeerName } from '../../network/index.ts'
+import { tabulate } from '../../core/base/lists.ts'
+import type { MissingPiece, SnapshotPlan } from '../../core/ledger/snapshot/plan.ts'
+import type { Change } from '../../core/ledger/types.ts'
+import { MAX_PIECES_PER_REQUEST } from '../../network/limits.ts'
+import type { PeerName } from '../../network/types.ts'
 import { fetchSnapshotPieces } from '../block-sync/fetch-piece.ts'
 import { PENALTY_BAD_BLOCK } from '../block-sync/limits.ts'
 import type { CommonDependencies } from '../chain/chain.ts'

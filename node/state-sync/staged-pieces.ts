@@ -1,7 +1,7 @@
 /** Keeps fetched pieces on disk until the state is installed, so that no later attempt or run fetches them again. */
-import { toHex } from '../../core/base/index.ts'
-import { encodeSnapshotRequest, type SnapshotRequest } from '../../core/ledger/index.ts'
-import type { Staging } from '../../storage/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { encodeSnapshotRequest, type SnapshotRequest } from '../../core/ledger/snapshot/request.ts'
+import type { Staging } from '../../storage/types.ts'
 
 export class StagedPieces {
   readonly #staging: Staging

@@ -8,16 +8,12 @@
  * ends if blocks reach its head first. Each attempt verifies the staged pieces against its own head, so an earlier
  * attempt can only save it work.
  */
-import { compareBytes } from '../../core/base/index.ts'
-import {
-  type Change,
-  loadLiveState,
-  planSnapshot,
-  type ReadImage,
-  type SnapshotPlan,
-} from '../../core/ledger/index.ts'
-import type { PeerName } from '../../network/index.ts'
-import type { Staging } from '../../storage/index.ts'
+import { compareBytes } from '../../core/base/bytes.ts'
+import { loadLiveState, type ReadImage } from '../../core/ledger/loading/load.ts'
+import { planSnapshot, type SnapshotPlan } from '../../core/ledger/snapshot/plan.ts'
+import type { Change } from '../../core/ledger/types.ts'
+import type { PeerName } from '../../network/types.ts'
+import type { Staging } from '../../storage/types.ts'
 import type { BlockSync, Shortcut } from '../block-sync/block-sync.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { SYNC_PROGRESS_MS } from '../chain/limits.ts'

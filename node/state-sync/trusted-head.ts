@@ -6,33 +6,26 @@
  * Signatures show that a quorum vouches for a head, but not that it descends from this node's chain. So the peer
  * must also show the node's own last block. The backfill later checks the parents' hashes.
  */
-import {
-  decodeLightTrace,
-  headOfTrace,
-  type LightBlock,
-  type TrustedHead,
-  toTrustedHead,
-  verifySkipping,
-} from '../../client/index.ts'
-import { encodeCertificate } from '../../consensus/index.ts'
-import { compact, toHex } from '../../core/base/index.ts'
-import {
-  blockId,
-  decodeBlock,
-  hasSnapshot,
-  rulesOf,
-  type State,
-  validatorsAt,
-} from '../../core/ledger/index.ts'
+
+import { type TrustedHead, toTrustedHead } from '../../client/light/light-block.ts'
+import { decodeLightTrace, headOfTrace, verifySkipping } from '../../client/light/verify-skipping.ts'
+import type { LightBlock } from '../../client/types.ts'
+import { encodeCertificate } from '../../consensus/certificate.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { compact } from '../../core/base/lists.ts'
+import { blockId, decodeBlock } from '../../core/ledger/blocks/block.ts'
+import { rulesOf } from '../../core/ledger/protocol-version.ts'
+import { hasSnapshot } from '../../core/ledger/snapshot/plan.ts'
+import { validatorsAt } from '../../core/ledger/state/amendments.ts'
+import type { State } from '../../core/ledger/state/state.ts'
 import {
   decodeCertifiedBlock,
-  decodeHeights,
   encodeBlocksRequest,
   encodeLightRequest,
   type LightRequest,
-  type PeerName,
-  type Protocol,
-} from '../../network/index.ts'
+} from '../../network/messages/blocks.ts'
+import { decodeHeights } from '../../network/messages/queries.ts'
+import type { PeerName, Protocol } from '../../network/types.ts'
 import { fetchResponse } from '../block-sync/fetch-piece.ts'
 import { verifyCertifiedHeader } from '../chain/block-import.ts'
 import { type CommonDependencies, matchesTransactionsRoot } from '../chain/chain.ts'

@@ -1,7 +1,7 @@
 /** Parses the HTTP addresses in settings. */
 import { isIP } from 'node:net'
-import { assert } from '../../core/base/index.ts'
-import type { SocketAddress } from '../../network/multiaddrs.ts'
+import { assert } from '../../core/base/assert.ts'
+import type { SocketAddress } from '../../network/peers/addresses.ts'
 
 export interface HttpAddress extends SocketAddress {
   /** The port number. With 0, the system picks a free port. */

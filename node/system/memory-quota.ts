@@ -1,6 +1,7 @@
 /** Shares the memory for requests among client hosts. */
 
-import { addTo, assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { addTo } from '../../core/base/collections.ts'
 
 /** The requests of one client host that are held in memory, oldest first, each with its size in bytes. */
 interface HostUsage {

@@ -2,7 +2,7 @@
  * Defines the `Meter` interface, through which a node reports events for its metrics. The meter's methods
  * return nothing, so a node behaves the same with and without metrics.
  */
-import type { HeightReport, StatementKind } from '../../consensus/index.ts'
+import type { HeightReport, StatementKind } from '../../consensus/types.ts'
 
 export type ConsensusStep = HeightReport['phase']
 

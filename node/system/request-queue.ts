@@ -3,8 +3,8 @@
  * host with many queries mostly delays itself. A query that cannot be answered soon is refused, because the
  * browser can ask another node.
  */
-import { assert } from '../../core/base/index.ts'
-import { RequestSlots } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { RequestSlots } from '../../network/rpc/request-slots.ts'
 import { QUEUE_PATIENCE_MS } from './limits.ts'
 
 export interface QueueLimits {

@@ -3,26 +3,25 @@
  * inside a daemon uses the daemon's chain, and a standalone trustee asks peers.
  */
 
-import { assert, ok, refuse } from '../../core/base/index.ts'
-import { exchangeUuid } from '../../core/election/internal.ts'
+import { assert } from '../../core/base/assert.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import { exchangeUuid } from '../../core/election/exchange/exchange.ts'
+import { rowsToShuffle } from '../../core/ledger/mixing/mixing-work.ts'
+import { flatRows } from '../../core/ledger/mixing/mixnet.ts'
+import { isLastCounting } from '../../core/ledger/record/exchange.ts'
+import { type ElectionStatus, hasEnded, statusOf } from '../../core/ledger/record/status.ts'
+import { listWeightsThatCount } from '../../core/ledger/state/election-state.ts'
+import { hasLeftOffice } from '../../core/ledger/state/offices.ts'
 import {
-  decodeTransaction,
-  type ElectionStatus,
-  type ElectionWithCeremony,
   electionCeremony,
   electionRecord,
-  flatRows,
-  hasEnded,
-  hasLeftOffice,
-  isLastCounting,
   listActiveElections,
-  listWeightsThatCount,
   liveElections,
   requireElectionLists,
-  rowsToShuffle,
-  statusOf,
-} from '../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../network/index.ts'
+} from '../../core/ledger/state/state.ts'
+import { decodeTransaction } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony } from '../../core/ledger/types.ts'
+import type { SubmitOutcome } from '../../network/messages/transactions.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { CountReviewer } from '../chain/count-reviewer.ts'

@@ -15,9 +15,13 @@
  * - Another administrator's election can slow the answers to 30 voters a second (by calculation), or far
  *   fewer.
  */
-import { assert, Mutex, sumOf, toHex } from '../../core/base/index.ts'
-import { electionRecord } from '../../core/ledger/index.ts'
-import { type EnvelopesRequest, NetworkError } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { electionRecord } from '../../core/ledger/state/state.ts'
+import type { EnvelopesRequest } from '../../network/messages/queries.ts'
+import { NetworkError } from '../../network/network-error.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import type { EnvelopeKeyHolder, EnvelopeResult } from '../keys/trustee-port.ts'
 import type { QueueFill } from '../system/meter.ts'

@@ -3,19 +3,20 @@
  * verified its shuffles, so a faulty quorum could have certified one voter's ballot as the tally. The check is that
  * of a trustee without a node (`core/ledger/trustee/board-counter.ts`), on the node's own blocks.
  */
-import { batchesOf, ok, refuse } from '../../core/base/index.ts'
-import { archivePieces, arrivingParts } from '../../core/election/index.ts'
+import { batchesOf } from '../../core/base/collections.ts'
+import { ok, refuse } from '../../core/base/result.ts'
+import { archivePieces } from '../../core/election/archive/archive.ts'
+import { arrivingParts } from '../../core/election/archive/read-archive.ts'
+import { archiveTimestamp, boardStream } from '../../core/ledger/count/board.ts'
 import {
-  archiveTimestamp,
   BoardCounter,
-  boardStream,
   type CountVerifier,
-  type ElectionWithCeremony,
   RECOUNT_BATCH,
-  ReviewedShuffles,
   type TallyCheck,
   type TallyCheckOptions,
-} from '../../core/ledger/index.ts'
+} from '../../core/ledger/trustee/board-counter.ts'
+import { ReviewedShuffles } from '../../core/ledger/trustee/reviewed-shuffles.ts'
+import type { ElectionWithCeremony } from '../../core/ledger/types.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { BallotVerifier, Mixer } from '../chain/verifier/verifier.ts'

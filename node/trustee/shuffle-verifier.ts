@@ -1,4 +1,4 @@
-import type { ShuffleVerifier } from '../../core/ledger/index.ts'
+import type { ShuffleVerifier } from '../../core/ledger/trustee/board-counter.ts'
 import type { Mixer } from '../chain/verifier/verifier.ts'
 
 /** Lets a recount verify its shuffles with a mixer. */

@@ -12,8 +12,9 @@
  *   at once, or repeated restarts. An exchange soon excludes an offline trustee.
  */
 
-import { Mutex, toHex } from '../../core/base/index.ts'
-import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { encodeTransaction, transactionId } from '../../core/ledger/transactions/transaction-ssz.ts'
 import type { DueDuty, TrusteeKeyHolder } from '../keys/trustee-port.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../safety/limits.ts'
 import { JobLanes } from '../system/job-lanes.ts'

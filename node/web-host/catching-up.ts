@@ -1,5 +1,6 @@
 /** Keeps `api/` from describing an old state as the present one. */
-import { type HttpResponder, NetworkError } from '../../network/index.ts'
+import type { HttpResponder } from '../../network/http/responses.ts'
+import { NetworkError } from '../../network/network-error.ts'
 import { API_CLIENT } from '../web-link/messages.ts'
 
 /**

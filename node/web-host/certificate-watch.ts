@@ -1,7 +1,7 @@
 /** Switches to a renewed TLS certificate without a restart, and warns before a certificate expires. */
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { ok, type Result } from '../../core/base/index.ts'
+import { ok, type Result } from '../../core/base/result.ts'
 import type { DatedCertificate } from '../web-link/messages.ts'
 import { CERTIFICATE_CHECK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 import { type CertificateError, type CertificateSettings, readTlsCertificate } from './tls-certificate.ts'

@@ -1,7 +1,7 @@
 /** Tells the sandbox what the web server must not reach, and the operator whether that holds. */
 import { access, constants, realpath, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { reasonOf } from '../../core/base/index.ts'
+import { reasonOf } from '../../core/base/text.ts'
 import { dataPaths, homeKeyFiles, listKeySetFiles } from '../home/home.ts'
 import { removeHomeNote, saveHomeNote } from '../home/notes.ts'
 import type { Logger } from '../system/log/logger.ts'

@@ -1,6 +1,7 @@
 /** Chooses the other nodes that a node's pages ask. */
-import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { listValidatorPageUrls, normaliseWebAddress } from '../../network/index.ts'
+import type { GenesisValidator } from '../../core/ledger/types.ts'
+import { normaliseWebAddress } from '../../network/http/requests.ts'
+import { listValidatorPageUrls } from '../../network/page-addresses.ts'
 import { MAX_HOSTS } from '../home/limits.ts'
 import type { PagesSettings } from '../home/pages-settings.ts'
 

@@ -1,6 +1,7 @@
 /** Limits that the node sets on its web server. */
-import { assert } from '../../core/base/index.ts'
-import { PROTOCOL_LIMITS, WEB_PROTOCOLS } from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { WEB_PROTOCOLS } from '../../network/http/responses.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
 import { KIB, MIB } from '../system/limits.ts'
 import { MAX_HELD_BYTES, READING_MS } from '../web-link/limits.ts'
 

@@ -4,8 +4,8 @@
  * inherits the same limit for its own process.
  */
 import { readFile } from 'node:fs/promises'
-import { MAX_WEBSOCKET_SOCKETS } from '../../network/index.ts'
-import { isWebSocket } from '../../network/multiaddrs.ts'
+import { MAX_WEBSOCKET_SOCKETS } from '../../network/limits.ts'
+import { isWebSocket } from '../../network/peers/addresses.ts'
 import { applyDefaultSettings, type NodeSettings } from '../home/settings.ts'
 import { FILES_PER_THREAD, MAX_HTTP_CONNECTIONS, MIN_SHARED_FILES, RESERVED_FILES } from '../system/limits.ts'
 import { expandListenAddress } from '../system/listen-address.ts'

@@ -2,7 +2,9 @@
  * Follows the operator's own certificate for the pages. A missing or unusable certificate closes the pages, but
  * never stops the node. The home's note `certificate` tells the operator.
  */
-import { assert, Mutex, reasonOf } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { reasonOf } from '../../core/base/text.ts'
 import { type HomeNotes, saveHomeNote } from '../home/notes.ts'
 import type { PagesSettings } from '../home/pages-settings.ts'
 import type { WriteLog } from '../system/log/levels.ts'

@@ -3,8 +3,11 @@
  * its client is ready for it, so that a slow reader costs the node nothing. The node does not rely on the
  * server's queues: it refuses queries beyond its own quotas.
  */
-import { addTo } from '../../core/base/index.ts'
-import { type HttpResponder, NetworkError, PROTOCOL_LIMITS, type Protocol } from '../../network/index.ts'
+import { addTo } from '../../core/base/collections.ts'
+import type { HttpResponder } from '../../network/http/responses.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
+import type { Protocol } from '../../network/types.ts'
 import { QUEUE_BY_PROTOCOL, type QueueName, RPC_QUEUES } from '../web-link/limits.ts'
 import type { BridgeRequest, BridgeResponse } from '../web-link/messages.ts'
 import {

@@ -1,6 +1,6 @@
 /** Checks the web server's messages. Each text has a fixed set of values, a pattern or a maximum length. */
 import * as z from 'zod'
-import { WEB_PROTOCOLS } from '../../network/index.ts'
+import { WEB_PROTOCOLS } from '../../network/http/responses.ts'
 import { MAX_TEXT_LENGTH } from '../web-link/limits.ts'
 import {
   ACME_ENTRIES,

@@ -4,8 +4,9 @@
  */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { RateLimiter, reasonOf } from '../../core/base/index.ts'
-import type { HttpResponder } from '../../network/index.ts'
+import { RateLimiter } from '../../core/base/rate-limiter.ts'
+import { reasonOf } from '../../core/base/text.ts'
+import type { HttpResponder } from '../../network/http/responses.ts'
 import type { WriteLog } from '../system/log/levels.ts'
 import { createFrameReader, FrameWriter } from '../web-link/frames.ts'
 import { MAX_TEXT_LENGTH } from '../web-link/limits.ts'

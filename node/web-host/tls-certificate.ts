@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
-import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/result.ts'
 import { type AcmeSettings, hostnameOfUrl, type PagesSettings } from '../home/pages-settings.ts'
 import type { DatedCertificate } from '../web-link/messages.ts'
 

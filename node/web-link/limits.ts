@@ -1,5 +1,5 @@
 /** Limits that the web server keeps, and on which the node relies. */
-import type { Protocol } from '../../network/index.ts'
+import type { Protocol } from '../../network/types.ts'
 import { MIB } from '../system/limits.ts'
 
 /**

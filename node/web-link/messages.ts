@@ -2,7 +2,7 @@
  * Defines the messages between the node and its web server. A message is JSON, and some have a body of bytes
  * (`frames.ts`). The server trusts the node. The node checks each message (`../web-host/schema.ts`).
  */
-import type { Protocol } from '../../network/index.ts'
+import type { Protocol } from '../../network/types.ts'
 import type { HomeNotes } from '../home/notes.ts'
 import type { PagesSettings } from '../home/pages-settings.ts'
 import type { ClosedPort } from '../system/http/closed-port.ts'

@@ -2,14 +2,12 @@
  * Sends queries about the chain to the node (`../web-host/responder.ts`). The next piece of a response is
  * requested only when the client is ready for it.
  */
-import { assert } from '../../core/base/index.ts'
-import {
-  type HttpResponder,
-  NetworkError,
-  PROTOCOL_LIMITS,
-  type Protocol,
-  type WholeResponse,
-} from '../../network/index.ts'
+import { assert } from '../../core/base/assert.ts'
+import type { HttpResponder } from '../../network/http/responses.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
+import type { WholeResponse } from '../../network/rpc/response-frames.ts'
+import type { Protocol } from '../../network/types.ts'
 import type { FrameWriter } from '../web-link/frames.ts'
 import type { BridgeRequest, BridgeResponse } from '../web-link/messages.ts'
 

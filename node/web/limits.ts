@@ -1,5 +1,5 @@
 /** Limits of the web server. */
-import { assert } from '../../core/base/index.ts'
+import { assert } from '../../core/base/assert.ts'
 import { KIB, MIB } from '../system/limits.ts'
 import { MAX_CONNECTIONS, MAX_HELD_BYTES, RPC_QUEUES } from '../web-link/limits.ts'
 

@@ -2,7 +2,7 @@
 import type { LookupAddress } from 'node:dns'
 import { isIP } from 'node:net'
 import { domainToASCII } from 'node:url'
-import { fromJson } from '../../core/base/index.ts'
+import { fromJson } from '../../core/base/bytes.ts'
 import { requireListenAddress } from '../system/listen-address.ts'
 import { type Broker, HOST_NAME } from '../web-link/messages.ts'
 

@@ -4,7 +4,8 @@
  * output (`../web-link/`), and ends when the node says so or is gone.
  */
 import { writeSync } from 'node:fs'
-import { Mutex, reasonOf } from '../../core/base/index.ts'
+import { Mutex } from '../../core/base/mutex.ts'
+import { reasonOf } from '../../core/base/text.ts'
 import type { WriteLog } from '../system/log/levels.ts'
 import { createFrameReader, FrameWriter } from '../web-link/frames.ts'
 import { MAX_TEXT_LENGTH } from '../web-link/limits.ts'

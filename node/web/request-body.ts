@@ -1,5 +1,5 @@
 /** Reads the body of a request to the node, which is a form (`network/http/form.ts`) or the bare request. */
-import { decodeForm, isFormType, maxFormBytes } from '../../network/index.ts'
+import { decodeForm, isFormType, maxFormBytes } from '../../network/http/form.ts'
 import type { HttpCall } from './connections/call.ts'
 import { MIN_HELD_PART_BYTES } from './limits.ts'
 

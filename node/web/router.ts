@@ -4,7 +4,9 @@
  */
 import { hash } from 'node:crypto'
 import { isIP } from 'node:net'
-import { buildProtocolUrlPath, hostOfIp, WEB_PROTOCOLS } from '../../network/index.ts'
+import { WEB_PROTOCOLS } from '../../network/http/responses.ts'
+import { buildProtocolUrlPath } from '../../network/protocol-ids.ts'
+import { hostOfIp } from '../../network/sockets/connection-pruning.ts'
 import type { REQUEST_KINDS } from '../web-link/messages.ts'
 import { sendGzippedElectionArchive } from './api/download.ts'
 import type { EventStreams } from './api/events.ts'

@@ -4,19 +4,20 @@
  * responses wait in separate queues, so that no kind delays another.
  */
 
-import { sumOf, toHex } from '../../core/base/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { sumOf } from '../../core/base/collections.ts'
+import { RESPONSE_TYPE } from '../../network/http/form.ts'
 import {
-  encodeIds,
   encodeInMemoryHttpBody,
   encodeStreamedHttpBody,
   type HttpResponder,
-  MAX_HOLD_MS,
-  NetworkError,
-  PROTOCOL_LIMITS,
-  type Protocol,
-  RESPONSE_TYPE,
-  type WholeResponse,
-} from '../../network/index.ts'
+} from '../../network/http/responses.ts'
+import { MAX_HOLD_MS } from '../../network/limits.ts'
+import { encodeIds } from '../../network/messages/transactions.ts'
+import { NetworkError } from '../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../network/protocol-limits.ts'
+import type { WholeResponse } from '../../network/rpc/response-frames.ts'
+import type { Protocol } from '../../network/types.ts'
 import { MemoryQuota } from '../system/memory-quota.ts'
 import { type ReleaseSlot, RequestQueue } from '../system/request-queue.ts'
 import {

@@ -2,7 +2,7 @@
  * Serves the translations of election texts from `translations/` in the node's home directory. Each file is
  * named after its hash, which the node checks (`../web-host/broker.ts`).
  */
-import { readTranslations } from '../../client/index.ts'
+import { readTranslations } from '../../client/queries/translations.ts'
 import type { Broker } from '../web-link/messages.ts'
 import type { HttpHeaders } from './headers.ts'
 import { MAX_SHARED_BYTES, TRANSLATION_MS } from './limits.ts'

@@ -14,7 +14,6 @@
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join, relative, sep } from 'node:path'
 import type { Metafile, Plugin } from 'esbuild'
-import { directImports } from './direct-imports.ts'
 import { ROOT } from './settings.ts'
 
 /** The modules of a page, by their paths in the project. */
@@ -49,7 +48,6 @@ export function fewFiles({ first, next, texts }: PageStages): Plugin {
       // The added imports bind no names, which esbuild would warn of.
       initialOptions.logOverride = { 'ignored-bare-import': 'silent' }
       const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
-      const direct = directImports()
       onResolve({ filter: /^group:/ }, ({ path }) => ({ path: path.slice(6), namespace: 'group' }))
       onLoad({ filter: /./, namespace: 'group' }, ({ path }) => {
         const members = groups.get(path)!.map((module, i) => `export * as member${i} from './${module}';`)
@@ -66,7 +64,7 @@ export function fewFiles({ first, next, texts }: PageStages): Plugin {
       }))
       onLoad({ filter: /\.ts$/, namespace: 'file' }, async ({ path }) => {
         if (browser[`./${nameOf(path)}`] === false) return undefined
-        return { contents: grouped(path, direct(path, await readFile(path, 'utf8'))), loader: 'ts' }
+        return { contents: grouped(path, await readFile(path, 'utf8')), loader: 'ts' }
       })
     },
   }

@@ -9,7 +9,6 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative, sep } from 'node:path'
 import { build, type Plugin } from 'esbuild'
-import { directImports } from './direct-imports.ts'
 import { LEAN_SSZ } from './lean-ssz.ts'
 import { bundledIn, EXTERNAL, HASH_ALIASES, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 
@@ -59,7 +58,7 @@ const WITH_KERNEL: Plugin = {
 }
 
 /**
- * Keeps the first load of a page small. Imports skip `index.ts` files. Each late part of the client also imports
+ * Keeps the first load of a page small. Each late part of the client also imports
  * the client's entry, which is loaded anyway. A page's bundler then puts the whole first load into few files, which
  * compress better than many (`few-files.ts`).
  */
@@ -67,7 +66,6 @@ const SMALL_FIRST_LOAD: Plugin = {
   name: 'small-first-load',
   setup: async ({ onResolve, onLoad }) => {
     const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
-    const direct = directImports()
     const nameOf = (path: string): string => `./${relative(ROOT, path).replaceAll(sep, '/')}`
     onResolve({ filter: /^\..*\.ts$/ }, ({ path, kind, resolveDir }) => {
       const name = nameOf(join(resolveDir, path))
@@ -78,10 +76,6 @@ const SMALL_FIRST_LOAD: Plugin = {
       contents: `import './${CLIENT_IN_PAGES}'; export * from '${path}'`,
       resolveDir: ROOT,
     }))
-    onLoad({ filter: /\.ts$/, namespace: 'file' }, async ({ path }) => {
-      if (browser[nameOf(path)] === false) return undefined
-      return { contents: direct(path, await readFile(path, 'utf8')), loader: 'ts' }
-    })
   },
 }
 

@@ -18,7 +18,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
-import { isDeskLanguage, LANGUAGES } from '../../apps/locales/index.ts'
+import { isDeskLanguage, LANGUAGES } from '../../apps/locales/languages.ts'
 import type { CompiledMessages } from './messages.ts'
 import { ROOT } from './settings.ts'
 

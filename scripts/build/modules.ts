@@ -1,9 +1,8 @@
 /** Bundles programs for Node.js into ES modules. The command and the node's programs share these steps. */
-import { mkdir, readFile, writeFile } from 'node:fs/promises'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild'
-import { directImports } from './direct-imports.ts'
 import { checkLateImports } from './late-imports.ts'
 import { bundledIn, EXTERNAL, NODE_TARGET, ROOT } from './settings.ts'
 
@@ -25,20 +24,6 @@ const WITHOUT_FORGE: Plugin = {
   setup: ({ onLoad }) => {
     onLoad({ filter: /[\\/]acme-client[\\/]src[\\/]crypto[\\/]forge\.js$/ }, () => ({ contents: '' }))
   },
-}
-
-/** Lets a program contain only the files that it uses, not all that an entry exports. */
-export function pastEntries(maySkip?: (entry: string) => boolean): Plugin {
-  return {
-    name: 'past-entries',
-    setup: ({ onLoad }) => {
-      const direct = directImports(maySkip)
-      onLoad({ filter: /\.ts$/ }, async ({ path }) => ({
-        contents: direct(path, await readFile(path, 'utf8')),
-        loader: 'ts',
-      }))
-    },
-  }
 }
 
 export interface Modules {

@@ -6,7 +6,7 @@
 import { basename, dirname, join } from 'node:path'
 import type { Plugin } from 'esbuild'
 import { NODE_PROGRAMS, type NodeProgram } from '../../node/system/installation.ts'
-import { bundleModules, type Modules, pastEntries, writeModules } from './modules.ts'
+import { bundleModules, type Modules, writeModules } from './modules.ts'
 import { programBillOf } from './packages.ts'
 import { findForbiddenFiles } from './reach.ts'
 import { bundledIn, HASH_ALIASES, ROOT } from './settings.ts'
@@ -59,7 +59,7 @@ export async function bundleNodeProgram(
     entryNames: stem,
     chunkNames: `${stem}-[name]-[hash]`,
     alias: HASH_ALIASES,
-    plugins: [WITH_STAND_INS, pastEntries()],
+    plugins: [WITH_STAND_INS],
   }
   let modules = await bundleModules(options)
   const unused = findUnusedImports(modules, join(ROOT, built))

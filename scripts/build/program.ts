@@ -6,9 +6,9 @@
  * The bundle is plain JavaScript, because precompiled code would suit only one version of V8.
  */
 import { chmod, readFile, writeFile } from 'node:fs/promises'
-import { join, sep } from 'node:path'
+import { join } from 'node:path'
 import { build, type Metafile, type Plugin, transform } from 'esbuild'
-import { bundleModules, pastEntries, SHEBANG, writeModules } from './modules.ts'
+import { bundleModules, SHEBANG, writeModules } from './modules.ts'
 import { bundledIn, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 
 /** The entry points of the command and of its worker threads. */
@@ -87,13 +87,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     outdir,
     entryNames: '[name]',
     chunkNames: '[name]-[hash]',
-    // The entries of `core/` stay, because commands need most of it, and many small files load more slowly
-    // than a few large ones.
-    plugins: [
-      WITHOUT_SCHEMA_COMPILERS,
-      LATE_STAND_INS,
-      pastEntries((entry) => !entry.startsWith(join(ROOT, 'core', sep))),
-    ],
+    plugins: [WITHOUT_SCHEMA_COMPILERS, LATE_STAND_INS],
   })
 
   const main = join(outdir, 'main.js')

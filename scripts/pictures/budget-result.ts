@@ -1,7 +1,8 @@
 /** The picture of a budget's result: by votes, and by Equal Shares. */
 import type { Page } from 'playwright-core'
-import { sortBy, tabulate } from '../../core/base/index.ts'
-import { type BudgetBallot, type BudgetRule, buildBudgetQuestion } from '../../core/election/rules/index.ts'
+import { sortBy, tabulate } from '../../core/base/lists.ts'
+import { buildBudgetQuestion } from '../../core/election/rules/budget-question.ts'
+import type { BudgetBallot, BudgetRule } from '../../core/election/rules/types.ts'
 import { servePages } from '../../test/browser/results/chain-site.ts'
 import { COSTS, PROJECTS, QUESTION } from '../../test/browser/vote/city.ts'
 import { viewOf } from '../../test/support/client/certified-peers.ts'

@@ -1,7 +1,7 @@
 /** Generates `draft.schema.json` and `drafts.md` from the schema of draft files. */
 import * as z from 'zod'
 import { DRAFT_FILE } from '../../apps/office/importing/drafts/schema.ts'
-import { present } from '../../core/base/index.ts'
+import { present } from '../../core/base/present.ts'
 import { page, paragraph } from './markdown.ts'
 import { definitionSections, editorAdvice, type JsonSchema, valueText } from './schema-tables.ts'
 

@@ -2,7 +2,8 @@
  * Generates `openapi.json`. The API's and the operator's routes come from the types that bind their handlers.
  * `test/integration/web/openapi.test.ts` compares statuses and the other routes with the answers of a node.
  */
-import { CHECKPOINT_FILE, GENESIS_FILE, SITE_FILE } from '../../node/web/index.ts'
+import { CHECKPOINT_FILE, SITE_FILE } from '../../client/site.ts'
+import { GENESIS_FILE } from '../../node/web/files.ts'
 import { API_SECONDS } from '../../node/web/limits.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import type { TypeCompiler } from './compiler.ts'

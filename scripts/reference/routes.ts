@@ -1,6 +1,6 @@
 /** Builds the parts that describe a route in OpenAPI 3.1. */
 import assert from 'node:assert/strict'
-import { WEB_PROTOCOLS } from '../../network/index.ts'
+import { WEB_PROTOCOLS } from '../../network/http/responses.ts'
 import { oneLine } from './markdown.ts'
 import { OPERATIONS } from './operations.ts'
 import type { JsonSchema } from './schema-tables.ts'

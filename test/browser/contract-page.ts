@@ -1,5 +1,8 @@
 /** The Database's contract, on the IndexedDB of a real browser. */
-import { type Database, openIndexedDatabase, type StorageError } from '../../storage/browser.ts'
+
+import type { StorageError } from '../../storage/errors.ts'
+import { openIndexedDatabase } from '../../storage/indexed-database.ts'
+import type { Database } from '../../storage/types.ts'
 import { databaseSuite } from '../support/contract/database-suite.ts'
 
 /** A behaviour of the suite, and why it is missing. */

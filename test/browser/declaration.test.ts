@@ -1,7 +1,7 @@
 /** A declaration as a clerk prints it: in a browser, out of a file. */
 import assert from 'node:assert/strict'
 import { pathToFileURL } from 'node:url'
-import { DESK_LANGUAGES } from '../../apps/locales/index.ts'
+import { DESK_LANGUAGES } from '../../apps/locales/languages.ts'
 import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { withChainCommands } from '../support/client/chain-commands.ts'
 import { aDeclaredMayor } from '../support/client/declared.ts'

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { letterLink } from '../../client/index.ts'
+import { letterLink } from '../../client/voting/letter-link.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { anHourAgo, openAtPresent } from '../support/browser/past.ts'

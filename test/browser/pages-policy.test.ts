@@ -4,8 +4,8 @@
  */
 import { strict as assert } from 'node:assert'
 import type { Browser, Page } from 'playwright-core'
-import { genesisFile } from '../../core/ledger/index.ts'
-import { NetworkError } from '../../network/index.ts'
+import { genesisFile } from '../../core/ledger/genesis.ts'
+import { NetworkError } from '../../network/network-error.ts'
 import { type RunningWeb, startWebServer } from '../../node/web-host/supervisor.ts'
 import { startChromium } from '../support/browser/chromium.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'

@@ -1,7 +1,7 @@
 /** Two people type paper rankings at the desk, in Chromium. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { agreedTotals } from '../../core/ledger/index.ts'
+import { agreedTotals } from '../../core/ledger/paper/paper-totals.ts'
 import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { newViolationsOf } from '../support/browser/kinds.ts'
 import { atADesk, PASSPHRASE } from '../support/desk/desk.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAX_DOCUMENT_BYTES } from '../../core/election/rules/index.ts'
+import { MAX_DOCUMENT_BYTES } from '../../core/election/rules/limits.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import dns from 'node:dns'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
-import { createLibp2pTransport } from '../../network/index.ts'
+import { createLibp2pTransport } from '../../network/hosts/libp2p-transport.ts'
 import { reservePorts } from '../support/processes/ports.ts'
 
 /** Longer than any version of Node.js waits by default before it tries the next address. */

@@ -9,9 +9,9 @@ import fs, { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, w
 import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { asResult } from '../../client/index.ts'
-import { unwrap } from '../../core/base/index.ts'
-import { auditArchive } from '../../core/election/index.ts'
+import { asResult } from '../../client/error.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
 import { decodeTrusteeBackup, decryptTrusteeBackup } from '../../node/keys/files/trustee-backup.ts'
 import {
   decodeTrusteeRoots,

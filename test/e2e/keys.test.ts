@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { toHex } from '../../core/base/index.ts'
-import { loadHomeWithKeys } from '../../node/keys/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { loadHomeWithKeys } from '../../node/keys/files/home-keys.ts'
 import {
   expectFailure,
   HERE,

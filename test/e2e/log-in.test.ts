@@ -6,7 +6,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Entry } from '../../client/index.ts'
+import type { Entry } from '../../client/api/enrolment-messages.ts'
 import { answersFile } from '../support/basics/answers-file.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../core/ledger/protocol-version.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { decide } from '../support/processes/decide.ts'
 import { expectFailure, psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'

@@ -1,26 +1,16 @@
 /** Ballots in both directions: the official tool takes ours, and we take the official tool's. */
 import { strict as assert } from 'node:assert'
-import { toBase64, unwrap } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
-import {
-  type Ballot,
-  ballotId,
-  ballotJson,
-  createElection,
-  createUuid,
-  decodeBallot,
-  type Election,
-  encodeBallot,
-  parseBallot,
-  parseElection,
-  parsePublicCredentials,
-  parseQuestions,
-  publicCredentialsJson,
-  type Question,
-  questionsJson,
-  tracker,
-  verifyBallot,
-} from '../../core/election/index.ts'
+import { toBase64 } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { sha256 } from '../../core/crypto/hash.ts'
+import { ballotId, tracker } from '../../core/election/ballots/tracker.ts'
+import { verifyBallot } from '../../core/election/ballots/verify-ballot.ts'
+import { ballotJson, parseBallot } from '../../core/election/formats/ballot-json.ts'
+import { decodeBallot, encodeBallot } from '../../core/election/formats/ballot-ssz.ts'
+import { createElection, createUuid, parseElection } from '../../core/election/setup/election.ts'
+import { parseQuestions, questionsJson } from '../../core/election/setup/questions.ts'
+import type { Ballot, Election, Question } from '../../core/election/types.ts'
+import { parsePublicCredentials, publicCredentialsJson } from '../../core/election/voters/roll.ts'
 import {
   aBallot,
   aQuestion,

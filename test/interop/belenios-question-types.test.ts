@@ -4,10 +4,11 @@
  * accepts an archive of ours with questions of all types.
  */
 import { strict as assert } from 'node:assert'
-import { countNumbers } from '../../client/counting/index.ts'
-import { toHex } from '../../core/base/index.ts'
-import { GENERATOR, multiply } from '../../core/crypto/index.ts'
-import { auditArchive, type QuestionOutcome } from '../../core/election/index.ts'
+import { countNumbers } from '../../client/counting/count-numbers.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { GENERATOR, multiply } from '../../core/crypto/group.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
+import type { QuestionOutcome } from '../../core/election/audit/report.ts'
 import { encodeNumbers } from '../../core/election/numbers/encode-points.ts'
 import { encryptNumbers } from '../../core/election/numbers/encrypt.ts'
 import { anArchiveOfAnyType } from '../support/election/any-election.ts'

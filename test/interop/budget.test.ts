@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { tabulate } from '../../core/base/index.ts'
+import { tabulate } from '../../core/base/lists.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'

@@ -1,14 +1,12 @@
 /** The threshold key ceremony between members who use the official tool and one who uses ours. */
 import { strict as assert } from 'node:assert'
-import { GENERATOR, multiply, multiplySecret } from '../../core/crypto/index.ts'
+import { GENERATOR, multiply } from '../../core/crypto/group.ts'
+import { multiplySecret } from '../../core/crypto/secrets.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
+import { ceremonyKeys } from '../../core/election/dkg/certificate.ts'
+import { coefficientBytes, coefficientPoints } from '../../core/election/dkg/coefficients.ts'
 import { openMessage } from '../../core/election/dkg/share.ts'
-import {
-  auditArchive,
-  ceremonyKeys,
-  coefficientBytes,
-  coefficientPoints,
-  type EncryptedShare,
-} from '../../core/election/index.ts'
+import type { EncryptedShare } from '../../core/election/dkg/types.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { seeded } from '../support/election/builders.ts'
 import { type MixedFaults, runMixedCeremony } from '../support/election/mixed-ceremony.ts'

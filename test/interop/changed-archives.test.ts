@@ -1,8 +1,10 @@
 /** Elections whose plans have changed, before the official tool. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../core/base/index.ts'
-import { type ArchiveEntry, writeArchive } from '../../core/election/index.ts'
-import { archiveTimestamp, resultOf, statusOf } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { type ArchiveEntry, writeArchive } from '../../core/election/archive/archive.ts'
+import { archiveTimestamp } from '../../core/ledger/count/board.ts'
+import { resultOf } from '../../core/ledger/record/result.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
 import { unpack } from '../support/election/archive-files.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import {

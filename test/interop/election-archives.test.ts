@@ -1,27 +1,23 @@
 /** Whole elections, made by the official tool and audited by us, and the other way round. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../core/base/index.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { writeArchive } from '../../core/election/archive/archive.ts'
+import { compareArchives } from '../../core/election/archive/compare.ts'
+import { payloadHash, setupJson } from '../../core/election/archive/events.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
+import { createTrusteeKey, electionKey, trusteesJson } from '../../core/election/dkg/trustee-keys.ts'
+import { ballotJson } from '../../core/election/formats/ballot-json.ts'
+import { createElection } from '../../core/election/setup/election.ts'
 import {
   addToTally,
-  auditArchive,
-  ballotJson,
-  compareArchives,
-  computeResult,
-  createElection,
-  createPartialDecryption,
-  createTrusteeKey,
-  electionKey,
   emptyTally,
-  payloadHash,
-  publicCredentialsJson,
-  resultJson,
-  setupJson,
   sizedTallyJson,
-  type TrusteeKind,
   tallyJson,
-  trusteesJson,
-  writeArchive,
-} from '../../core/election/index.ts'
+} from '../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../core/election/tally/partial-decryption.ts'
+import { computeResult, resultJson } from '../../core/election/tally/result.ts'
+import type { TrusteeKind } from '../../core/election/types.ts'
+import { publicCredentialsJson } from '../../core/election/voters/roll.ts'
 import { pack, rechained, rehashed, unpack } from '../support/election/archive-files.ts'
 import { aBallot, aQuestion, aVoter, SIX_CIPHERTEXTS, seeded } from '../support/election/builders.ts'
 import { aCeremony, type CeremonyOptions } from '../support/election/ceremony.ts'

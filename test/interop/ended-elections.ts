@@ -3,15 +3,10 @@
  * gets a new code, voter 1 also votes on paper, and the first paper totals are a mistake.
  */
 import { strict as assert } from 'node:assert'
-import type { Provisions } from '../../core/election/rules/index.ts'
-import {
-  type Act,
-  type Lot,
-  type PaperTotals,
-  releaseFigures,
-  resultFigures,
-  statusOf,
-} from '../../core/ledger/index.ts'
+import type { Provisions } from '../../core/election/rules/provisions.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
+import { releaseFigures, resultFigures } from '../../core/ledger/requests/figures.ts'
+import type { Act, Lot, PaperTotals } from '../../core/ledger/types.ts'
 import { agreed, aVote, published, replacing, rollIndexesOf } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../support/ledger/governance-builders.ts'

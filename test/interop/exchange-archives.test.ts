@@ -1,15 +1,13 @@
 /** An exchange and the election whose roll it makes, before the official tool. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../core/base/index.ts'
-import {
-  type ArchiveEntry,
-  type AuditReport,
-  auditArchive,
-  createBallot,
-  publicCredential,
-  writeArchive,
-} from '../../core/election/index.ts'
-import { archiveTimestamp } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { type ArchiveEntry, writeArchive } from '../../core/election/archive/archive.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
+import type { AuditReport } from '../../core/election/audit/report.ts'
+import { createBallot } from '../../core/election/ballots/create-ballot.ts'
+import { publicCredential } from '../../core/election/voters/credentials.ts'
+import { archiveTimestamp } from '../../core/ledger/count/board.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../support/ledger/exchanges.ts'
 import {

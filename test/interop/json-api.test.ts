@@ -7,27 +7,23 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
-import { encodeCheckpointFile, parseAndVerifyCheckpoint, type TrustRoot } from '../../client/index.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../client/light/checkpoint-file.ts'
 import { toSentLightBlock } from '../../client/light/light-block.ts'
 import { verifySequential } from '../../client/light/verify-sequential.ts'
-import { fromBase64, fromHex, toBase64, toHex, unwrap } from '../../core/base/index.ts'
-import { ballotId } from '../../core/election/index.ts'
-import {
-  type BlockHeader,
-  blockId,
-  decodeBallotProof,
-  decodeElectionProof,
-  decodeTransaction,
-  genesisFile,
-  parseGenesis,
-  transactionId,
-  transactionsRoot,
-  validatorsRoot,
-  verifyBallot,
-  verifyElection,
-} from '../../core/ledger/index.ts'
-import { withHttpResponder } from '../../network/index.ts'
-import { SILENT } from '../../node/index.ts'
+import type { TrustRoot } from '../../client/types.ts'
+import { fromBase64, fromHex, toBase64, toHex } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { ballotId } from '../../core/election/ballots/tracker.ts'
+import { blockId } from '../../core/ledger/blocks/block.ts'
+import { transactionsRoot } from '../../core/ledger/blocks/transactions-root.ts'
+import { genesisFile, parseGenesis } from '../../core/ledger/genesis.ts'
+import { decodeBallotProof, decodeElectionProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { verifyBallot, verifyElection } from '../../core/ledger/proofs/verify-queries.ts'
+import { validatorsRoot } from '../../core/ledger/state/state.ts'
+import { decodeTransaction, transactionId } from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { BlockHeader } from '../../core/ledger/types.ts'
+import { withHttpResponder } from '../../network/http/responses.ts'
+import { SILENT } from '../../node/system/log/logger.ts'
 import type {
   BallotDetails,
   BlockDetails,

@@ -3,15 +3,12 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../core/base/index.ts'
-import {
-  type ArchiveEntry,
-  auditArchive,
-  ballotJson,
-  type Question,
-  writeArchive,
-} from '../../core/election/index.ts'
-import { archiveTimestamp } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { type ArchiveEntry, writeArchive } from '../../core/election/archive/archive.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
+import { ballotJson } from '../../core/election/formats/ballot-json.ts'
+import type { Question } from '../../core/election/types.ts'
+import { archiveTimestamp } from '../../core/ledger/count/board.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { aCeremonyRun } from '../support/ledger/ceremony-builders.ts'

@@ -3,10 +3,10 @@
  * tool.
  */
 import { strict as assert } from 'node:assert'
-import { countNumbers } from '../../client/counting/index.ts'
-import { recordFigures } from '../../client/index.ts'
-import { isNumbers } from '../../core/election/index.ts'
-import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../core/election/internal.ts'
+import { countNumbers } from '../../client/counting/count-numbers.ts'
+import { recordFigures } from '../../client/queries/record-figures.ts'
+import { methodExtra, type StatedMethod } from '../../core/election/numbers/stated-method.ts'
+import { isNumbers, type NumbersQuestion } from '../../core/election/question-types.ts'
 import { countByTool } from '../support/counting/tool-counts.ts'
 import {
   aChain,

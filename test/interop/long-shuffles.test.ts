@@ -1,20 +1,18 @@
 /** The official tool and the audit agree about rows that are long enough for the kernels' bulk operations. */
 import { strict as assert } from 'node:assert'
-import { concatAll, fromUtf8, unwrap } from '../../core/base/index.ts'
+import { concatAll, fromUtf8 } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
 import { MIN_SUBSET_PAIRS } from '../../core/crypto/kernel/limits.ts'
-import { auditArchive, ownedDecryptionJson, payloadHash, writeArchive } from '../../core/election/index.ts'
-import {
-  compactDecryption,
-  computeFlatResult,
-  decryptionText,
-  findDecryptionError,
-  flatRow,
-  makeDecryption,
-  makeShuffle,
-  resultText,
-  shuffledRows,
-  shuffleText,
-} from '../../core/election/internal.ts'
+import { writeArchive } from '../../core/election/archive/archive.ts'
+import { ownedDecryptionJson, payloadHash } from '../../core/election/archive/events.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
+import { makeShuffle } from '../../core/election/mixnet/create-shuffle.ts'
+import { compactDecryption } from '../../core/election/mixnet/decryption-form.ts'
+import { shuffledRows } from '../../core/election/mixnet/layout.ts'
+import { computeFlatResult } from '../../core/election/mixnet/plaintexts.ts'
+import { findDecryptionError, makeDecryption } from '../../core/election/mixnet/proved-decryption.ts'
+import { flatRow } from '../../core/election/mixnet/rows.ts'
+import { decryptionText, resultText, shuffleText } from '../../core/election/mixnet/texts.ts'
 import { encodeRow } from '../../core/election/numbers/tally.ts'
 import { aTalliedBoardOfAnyType } from '../support/election/any-election.ts'
 import { seeded } from '../support/election/builders.ts'

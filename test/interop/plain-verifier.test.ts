@@ -1,25 +1,27 @@
 /** The plain verifier gets only bytes that the product made. It shares no code with the product. */
 
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap, utf8 } from '../../core/base/index.ts'
-import { GENERATOR, hashToScalar, modOrder, pointToHex, sha256 } from '../../core/crypto/index.ts'
-import { anyBallotJson, proveFactors } from '../../core/election/index.ts'
-import { anyDecryptionJson } from '../../core/election/internal.ts'
-import type { ReturnKey } from '../../core/election/return-codes/index.ts'
+import { concat, toHex, utf8 } from '../../core/base/bytes.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { GENERATOR, modOrder, pointToHex } from '../../core/crypto/group.ts'
+import { hashToScalar, sha256 } from '../../core/crypto/hash.ts'
+import { anyBallotJson } from '../../core/election/formats/ballot-json.ts'
+import { anyDecryptionJson } from '../../core/election/formats/tally-json.ts'
+import { proveFactors } from '../../core/election/proofs/factor-proof.ts'
+import type { ReturnKey } from '../../core/election/return-codes/key.ts'
+import { transactionsRoot } from '../../core/ledger/blocks/transactions-root.ts'
+import { proveElection } from '../../core/ledger/proofs/queries.ts'
+import { encodeElectionProof } from '../../core/ledger/proofs/queries-ssz.ts'
+import { electionCeremony } from '../../core/ledger/state/state.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
 import {
-  type Act,
-  type Block,
   decodeTransaction,
-  type Ending,
-  electionCeremony,
-  encodeElectionProof,
   encodeTransaction,
   isEncodedBallot,
-  proveElection,
-  type Transaction,
-  transactionsRoot,
-} from '../../core/ledger/index.ts'
-import { type CertifiedHead, encodeCertifiedBlock } from '../../network/index.ts'
+} from '../../core/ledger/transactions/transaction-ssz.ts'
+import type { Act, Block, Ending } from '../../core/ledger/types.ts'
+import { encodeCertifiedBlock } from '../../network/messages/blocks.ts'
+import type { CertifiedHead } from '../../network/messages/queries.ts'
 import { aCertifiedBlock, certify, flipped, sent } from '../support/client/certified-peers.ts'
 import { rehashed, unpack } from '../support/election/archive-files.ts'
 import { aFalseDecryption } from '../support/election/false-factors.ts'

@@ -1,8 +1,12 @@
 /** Elections with lists, rankings and grades that the ledger ran, before the official tool. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../core/base/index.ts'
-import { type AnyQuestion, type ArchiveEntry, auditArchive, writeArchive } from '../../core/election/index.ts'
-import { archiveTimestamp, resultOf, type Transaction } from '../../core/ledger/index.ts'
+import { toHex } from '../../core/base/bytes.ts'
+import { type ArchiveEntry, writeArchive } from '../../core/election/archive/archive.ts'
+import { auditArchive } from '../../core/election/audit/audit.ts'
+import type { AnyQuestion } from '../../core/election/question-types.ts'
+import { archiveTimestamp } from '../../core/ledger/count/board.ts'
+import { resultOf } from '../../core/ledger/record/result.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
 import { IS_DEEP } from '../support/basics/depth.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import {

@@ -1,7 +1,7 @@
 /** Shows sealed ballots, reversed strikes and voided results to the verifiers that are not the product's. */
 
 import { strict as assert } from 'node:assert'
-import type { Reconciliation } from '../../core/ledger/index.ts'
+import type { Reconciliation } from '../../core/ledger/types.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import * as end from '../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'

@@ -1,5 +1,5 @@
 /** Gives the elections of a simulated run to the official tool and to the plain verifier. */
-import { statusOf } from '../../core/ledger/index.ts'
+import { statusOf } from '../../core/ledger/record/status.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { evidenceOf } from '../support/ledger/plain-evidence.ts'
 import { verify } from '../support/plain-verifier/verify.ts'

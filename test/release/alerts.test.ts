@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../core/ledger/protocol-version.ts'
 import { saveHomeNote } from '../../node/home/notes.ts'
 import type { OperatorTaskCode } from '../../node/monitoring/health/operator-tasks.ts'
 import { answersFile } from '../support/basics/answers-file.ts'

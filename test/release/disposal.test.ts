@@ -5,11 +5,24 @@
 import { strict as assert } from 'node:assert'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { compact, equalBytes, unwrap } from '../../core/base/index.ts'
-import { ballotId } from '../../core/election/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
-import * as ledger from '../../core/ledger/index.ts'
+import { equalBytes } from '../../core/base/bytes.ts'
+import { compact } from '../../core/base/lists.ts'
+import { unwrap } from '../../core/base/result.ts'
+import { ballotId } from '../../core/election/ballots/tracker.ts'
+import { exchangeIn } from '../../core/election/exchange/exchange.ts'
+import { decodeWholeBlock } from '../../core/ledger/blocks/whole-block.ts'
+import { findDisposalError } from '../../core/ledger/disposal/allowed.ts'
+import { networkIdOf, parseGenesis } from '../../core/ledger/genesis.ts'
+import { noticeBlocks } from '../../core/ledger/governance/measure-rules.ts'
 import { MAX_NOTICE_GAP_MS, MAX_TOTALS_MS } from '../../core/ledger/limits.ts'
+import { isDisposed } from '../../core/ledger/record/disposal.ts'
+import { listDisposalMembers } from '../../core/ledger/record/disposal-group.ts'
+import { registrarSeatOf } from '../../core/ledger/record/registrars.ts'
+import { hasEnded, statusOf } from '../../core/ledger/record/status.ts'
+import { genesisAt } from '../../core/ledger/state/amendments.ts'
+import { electionRecord, elections, governance } from '../../core/ledger/state/state.ts'
+import type { Transaction } from '../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 import { createBallotArchive } from '../../node/chain/ballot-archive.ts'
 import { Chain } from '../../node/chain/chain.ts'
 import { openMigratedStore } from '../../node/chain/migration.ts'
@@ -17,7 +30,9 @@ import { StoredBlocks } from '../../node/chain/stored-blocks.ts'
 import { Eraser } from '../../node/disposal/eraser.ts'
 import { checkStoredChain } from '../../node/offline/check-chain.ts'
 import { SILENT } from '../../node/system/log/logger.ts'
-import { loadErasedSubjects, openChainDatabase, openWal } from '../../storage/index.ts'
+import { loadErasedSubjects } from '../../storage/erased-subjects.ts'
+import { openChainDatabase } from '../../storage/level-database.ts'
+import { openWal } from '../../storage/wal.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { keyOf } from '../support/basics/parties.ts'
@@ -65,15 +80,15 @@ describe('the stored elections of a release', () => {
         await cancelUnfinished(node)
         // After this time, a result that lacks its paper totals needs no declaration.
         await addBlock(node, [], MAX_TOTALS_MS)
-        for (const { draft } of ledger.elections(chain.state())) await scheduleDisposal(node, draft.uuid)
+        for (const { draft } of elections(chain.state())) await scheduleDisposal(node, draft.uuid)
 
-        for (const { draft } of ledger.elections(chain.state())) await chain.loadStateWithElection(draft.uuid)
+        for (const { draft } of elections(chain.state())) await chain.loadStateWithElection(draft.uuid)
         for (const ballot of ballots)
           assert.deepEqual(await node.ballots.loadBallot(ballotId(ballot)), ballot)
         assert.deepEqual((await checkStoredChain(store, trust)).faults, [])
         assert.equal(new Set((await search()).map((line) => line.split(': ')[1])).size, traces.size)
 
-        await passDaysUntil(node, ledger.isDisposed)
+        await passDaysUntil(node, isDisposed)
         await erase(node, join(data, 'journal'))
         assert.deepEqual(await search(), [])
         assert.deepEqual(listResults(node), results)
@@ -86,10 +101,10 @@ type StoredNode = Awaited<ReturnType<typeof openNode>>
 
 async function openNode(directory: string, home: string, data: string) {
   const file = new Uint8Array(readFileSync(join(home, 'genesis.json')))
-  const stored = unwrap(ledger.parseGenesis(file))
+  const stored = unwrap(parseGenesis(file))
   // Six upgrades with the default notice would take 21,600 blocks.
   const genesis = { ...stored, parameters: { noticeBlocks: 2, ...stored.parameters } }
-  const trust = { genesis, networkId: ledger.networkIdOf(file) }
+  const trust = { genesis, networkId: networkIdOf(file) }
   const database = await openChainDatabase(join(data, 'chain'))
   const store = await openMigratedStore(database, trust.networkId)
   const clock = createManualClock(trust.genesis.time)
@@ -102,33 +117,29 @@ async function openNode(directory: string, home: string, data: string) {
   names.push('validator 1', 'validator 2', 'registrar 1', 'registrar 2', 'registrar 3')
   /** Returns the names of an office's present holders, in their order; undefined if a key is not stored. */
   const holders = (office: 'validators' | 'registrars'): readonly (string | undefined)[] =>
-    ledger
-      .genesisAt(chain.state(), chain.height() + 1)
-      [office].map(({ publicKey }) => names.find((name) => equalBytes(keyOf(name), publicKey)))
+    genesisAt(chain.state(), chain.height() + 1)[office].map(({ publicKey }) =>
+      names.find((name) => equalBytes(keyOf(name), publicKey)),
+    )
   const model = aChain()
   const place = (): TestChain => ({ ...model, ...trust, state: chain.state() })
   return { trust, database, store, clock, ballots, chain, holders, place }
 }
 
-async function loadTransactions({ store }: StoredNode): Promise<readonly ledger.Transaction[]> {
-  const transactions: ledger.Transaction[] = []
+async function loadTransactions({ store }: StoredNode): Promise<readonly Transaction[]> {
+  const transactions: Transaction[] = []
   for (let height = 1; height <= store.height(); height++) {
-    const block = unwrap(ledger.decodeWholeBlock((await store.loadBlock(height))!.block))
+    const block = unwrap(decodeWholeBlock((await store.loadBlock(height))!.block))
     transactions.push(...block.transactions.map(({ transaction }) => transaction))
   }
   return transactions
 }
 
 function listResults({ chain }: StoredNode): ReadonlyMap<string, unknown> {
-  const counted = ledger.elections(chain.state()).filter(({ result }) => result !== undefined)
+  const counted = elections(chain.state()).filter(({ result }) => result !== undefined)
   return new Map(counted.map(({ draft, result }) => [draft.uuid, result]))
 }
 
-async function addBlock(
-  node: StoredNode,
-  transactions: readonly ledger.Transaction[],
-  gapMs = 1000,
-): Promise<void> {
+async function addBlock(node: StoredNode, transactions: readonly Transaction[], gapMs = 1000): Promise<void> {
   const { chain, trust } = node
   const validators = node.holders('validators')
   const time = chain.state().head.time + gapMs
@@ -143,9 +154,9 @@ async function addBlock(
 
 async function upgrade(node: StoredNode): Promise<void> {
   const { chain, place } = node
-  for (let { version } = ledger.governance(chain.state()); version < 7; version++) {
-    const genesis = ledger.genesisAt(chain.state(), chain.height() + 1)
-    const from = chain.height() + ledger.noticeBlocks(genesis) + 2
+  for (let { version } = governance(chain.state()); version < 7; version++) {
+    const genesis = genesisAt(chain.state(), chain.height() + 1)
+    const from = chain.height() + noticeBlocks(genesis) + 2
     const [first, ...others] = node.holders('validators')
     const motion = aMotion(place(), first!, { from })
     const approvals = others.map((name) => anApproval(place(), name!, motion))
@@ -154,50 +165,44 @@ async function upgrade(node: StoredNode): Promise<void> {
   }
 }
 
-async function passDaysUntil(
-  node: StoredNode,
-  isDone: (record: ledger.ElectionRecord) => boolean,
-): Promise<void> {
+async function passDaysUntil(node: StoredNode, isDone: (record: ElectionRecord) => boolean): Promise<void> {
   for (let days = 0; ; days++) {
-    const left = ledger.elections(node.chain.state()).filter((record) => !isDone(record))
+    const left = elections(node.chain.state()).filter((record) => !isDone(record))
     if (left.length === 0) return
-    assert.ok(days < 100, `${left.map((record) => `${record.draft.name}: ${ledger.statusOf(record)}`)}`)
+    assert.ok(days < 100, `${left.map((record) => `${record.draft.name}: ${statusOf(record)}`)}`)
     await addBlock(node, [], MAX_NOTICE_GAP_MS)
   }
 }
 
-function listRegistrars(
-  { holders }: StoredNode,
-  records: readonly ledger.ElectionRecord[],
-): readonly string[] {
+function listRegistrars({ holders }: StoredNode, records: readonly ElectionRecord[]): readonly string[] {
   return compact(holders('registrars')).filter((name) =>
-    records.some((record) => ledger.registrarSeatOf(record, keyOf(name)) >= 0),
+    records.some((record) => registrarSeatOf(record, keyOf(name)) >= 0),
   )
 }
 
 /** Cancels the elections that are under way, because no trustee runs here. */
 async function cancelUnfinished(node: StoredNode): Promise<void> {
   await addBlock(node, [], MAX_NOTICE_GAP_MS)
-  for (const record of ledger.elections(node.chain.state())) {
+  for (const record of elections(node.chain.state())) {
     const { uuid, questions } = record.draft
     for (const name of listRegistrars(node, [record]))
-      if (!exchangeIn(questions) && !ledger.hasEnded(ledger.electionRecord(node.chain.state(), uuid)!))
+      if (!exchangeIn(questions) && !hasEnded(electionRecord(node.chain.state(), uuid)!))
         await addBlock(node, [requestedBy(node.place(), name, uuid, CANCEL)])
   }
-  await passDaysUntil(node, ledger.hasEnded)
+  await passDaysUntil(node, hasEnded)
 }
 
 /** Has the registrars declare the results of an election's group, and schedule its disposal. */
 async function scheduleDisposal(node: StoredNode, uuid: string): Promise<void> {
   const { chain, place } = node
-  const find = (other: string) => ledger.electionRecord(chain.state(), other)
-  const findError = () => ledger.findDisposalError(find(uuid)!, find, chain.state().head.time)
-  const members = ledger.listDisposalMembers(find(uuid)!, find)
+  const find = (other: string) => electionRecord(chain.state(), other)
+  const findError = () => findDisposalError(find(uuid)!, find, chain.state().head.time)
+  const members = listDisposalMembers(find(uuid)!, find)
   const registrars = listRegistrars(node, members)
 
   for (const name of registrars)
     if (findError()?.code === 'undeclared') {
-      const counted = members.filter((member) => ledger.statusOf(member) === 'tallied')
+      const counted = members.filter((member) => statusOf(member) === 'tallied')
       const uuids = counted.map(({ draft }) => draft.uuid)
       await addBlock(node, [requestedBy(place(), name, uuids, declaring())])
     }

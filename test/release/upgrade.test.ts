@@ -5,7 +5,7 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../core/ledger/protocol-version.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'

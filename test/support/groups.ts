@@ -1,6 +1,8 @@
 /** Builds election groups from records, for tests of plans that need no client. */
-import type { CertifiedElection, ElectionGroup } from '../../client/index.ts'
-import type { ElectionRecord } from '../../core/ledger/index.ts'
+
+import type { ElectionGroup } from '../../client/queries/group.ts'
+import type { CertifiedElection } from '../../client/types.ts'
+import type { ElectionRecord } from '../../core/ledger/types.ts'
 
 /** Returns a group in which all members are selected. Its reads have only their records. */
 export function aGroup(

@@ -4,16 +4,13 @@
  */
 
 import { statSync } from 'node:fs'
-import { countWhere, shell } from '../../../core/base/index.ts'
-import {
-  openArchives,
-  requireKind,
-  requireSound,
-  type TimedAudit,
-  withFile,
-} from '../../office/audit/index.ts'
-import { OfficeError, usageError } from '../../office/base/index.ts'
-import { type AuditOptions, auditFile } from '../../office/documents/index.ts'
+import { countWhere } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { openArchives, requireKind, withFile } from '../../office/audit/file-source.ts'
+import { requireSound } from '../../office/audit/require-sound.ts'
+import type { TimedAudit } from '../../office/audit/timed-audit.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { type AuditOptions, auditFile } from '../../office/documents/report/audit-file.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
 
@@ -34,7 +31,7 @@ export async function runAudit(file: string, options: AuditOptions, context: Com
   const audits: TimedAudit[] = []
   for (const archive of archives) {
     const audit = await auditFile(file, options, context, archive)
-    const { auditText } = await import('../../office/audit/index.ts')
+    const { auditText } = await import('../../office/audit/timed-audit.ts')
     const { election, checks } = audit.report
     if (audits.length > 0) context.say('')
     // If no election can be read, the error tells a person all that the table would.

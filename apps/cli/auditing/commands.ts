@@ -1,6 +1,6 @@
 /** Defines the commands `export`, `records`, `audit`, `verify` and `compare`. */
 
-import { REPORT_LANGUAGES } from '../../office/documents/index.ts'
+import { REPORT_LANGUAGES } from '../../office/documents/report/languages.ts'
 import type { Command } from '../command.ts'
 import { THREADS_MAX } from '../limits.ts'
 

@@ -3,54 +3,41 @@
  * again, and compared whole. Those of an earlier release have other words, so only names and figures are compared.
  */
 
-import { type DossierFile, listZip } from '../../../client/archive/index.ts'
+import { companionFileOf } from '../../../client/archive/companion.ts'
+import type { DossierFile } from '../../../client/archive/files.ts'
+import { proofsFileOf } from '../../../client/archive/proofs.ts'
+import { listZip } from '../../../client/archive/zip.ts'
+import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { pollFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { sumGroup } from '../../../client/queries/results.ts'
+import { archiveStatusOf, statusFileOf } from '../../../client/records/archive-status.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { concatAll, equalBytes, fromJson, toBase64, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { collect, mapAsync, unique } from '../../../core/base/lists.ts'
+import { isSameValue } from '../../../core/base/same-value.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { sourceOf } from '../../../core/election/archive/read-tar.ts'
+import { splitProofsFile } from '../../../core/election/audit/proofs-file.ts'
+import { shownAnswers } from '../../../core/election/rules/budget-question.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { writeDossierTables } from '../../desk/pages/results/dossier-tables.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import type { MatchedArchive } from '../../office/documents/report/declared-archives.ts'
+import type { ReportContent } from '../../office/documents/report/figures.ts'
+import { REPORT_LANGUAGES } from '../../office/documents/report/languages.ts'
 import {
-  allRecords,
-  archiveStatusOf,
-  companionFileOf,
-  currentRecords,
-  type ElectionFigures,
-  type ElectionGroup,
-  pollFigures,
-  proofsFileOf,
-  recordFigures,
-  statusFileOf,
-  sumGroup,
-  type TrustRoot,
-} from '../../../client/index.ts'
-import {
-  collect,
-  concatAll,
-  equalBytes,
-  fromJson,
-  ignoreError,
-  isSameValue,
-  mapAsync,
-  toBase64,
-  toHex,
-  unique,
-  utf8,
-} from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { sourceOf, splitProofsFile } from '../../../core/election/index.ts'
-import { shownAnswers } from '../../../core/election/rules/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { writeDossierTables } from '../../desk/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
-import {
-  compareResults,
-  type MatchedArchive,
-  REPORT_LANGUAGES,
   REPORT_RELEASES,
-  type ReportContent,
   releaseOfReport,
   reportZoneOf,
   THIS_RELEASE,
   type VerifiedReport,
   verifyReport,
-} from '../../office/documents/index.ts'
-import { readList } from '../../office/importing/index.ts'
-import { isRollFileOf } from '../../office/register/index.ts'
+} from '../../office/documents/report/proof.ts'
+import { compareResults } from '../../office/documents/report/result-facts.ts'
+import { readList } from '../../office/importing/tables/read.ts'
+import { isRollFileOf } from '../../office/register/codes/roll-forms.ts'
 import { requireKnownValidators } from './known-validators.ts'
 import { FORMER_README_HASHES, README_HASHES } from './readme-hashes.ts'
 

@@ -4,16 +4,13 @@
  * chain that hides a change cannot be recognised, so the verdict names the validators on whom it rests.
  */
 
-import {
-  type CertifiedGenesis,
-  checkpointHeadOrGenesis,
-  lastCheckpointChangeOf,
-  type TrustRoot,
-} from '../../../client/index.ts'
-import { listText } from '../../../core/base/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
-import { OfficeError, oneLine } from '../../office/base/index.ts'
-import { hasOtherValidators } from '../../office/founding/index.ts'
+import { checkpointHeadOrGenesis, lastCheckpointChangeOf } from '../../../client/light/checkpoint.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../client/types.ts'
+import { listText } from '../../../core/base/text.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { hasOtherValidators } from '../../office/founding/checkpoint.ts'
 import { withNetwork } from '../connect.ts'
 
 /** Fails with `checkpoint-needed` if validators have signed this height who are in none of the user's files. */

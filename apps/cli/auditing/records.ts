@@ -2,44 +2,36 @@
  * Implements `psephos export` and `psephos records`, for one election or for all elections of a poll or series.
  */
 
+import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { addFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { countGroup } from '../../../client/queries/results.ts'
+import { ballotsOnBoard } from '../../../client/records/compare-audit.ts'
+import type { ElectionRecords } from '../../../client/records/types.ts'
+import { hasPaperBallots } from '../../../client/result/figures.ts'
+import { optionArgs, shell } from '../../../core/base/shell.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { type ArchiveExportOptions, exportArchives } from '../../office/audit/export.ts'
+import { writeHints } from '../../office/audit/hints.ts'
+import { auditFailure } from '../../office/audit/verify.ts'
+import { warn } from '../../office/base/diagnostics/message.ts'
+import { usageError } from '../../office/base/error.ts'
+import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { groupReport, reportElection } from '../../office/documents/report/certified.ts'
+import { fetchDeclarationPage } from '../../office/documents/report/declaration.ts'
+import type { Language } from '../../office/documents/report/languages.ts'
+import { courseFields } from '../../office/documents/text/course.ts'
+import { groupField } from '../../office/documents/text/group-text.ts'
 import {
-  addFigures,
-  allRecords,
-  ballotsOnBoard,
-  countGroup,
-  currentRecords,
-  type ElectionGroup,
-  type ElectionRecords,
-  hasPaperBallots,
-  recordFigures,
-} from '../../../client/index.ts'
-import { optionArgs, shell } from '../../../core/base/index.ts'
-import { provisionsOf, statusOf } from '../../../core/ledger/index.ts'
-import {
-  type ArchiveExportOptions,
-  auditFailure,
-  exportArchives,
-  writeHints,
-} from '../../office/audit/index.ts'
-import { oneLine, requireFree, usageError, warn, writeNewFile } from '../../office/base/index.ts'
-import {
-  courseFields,
-  fetchDeclarationPage,
-  groupField,
-  groupReport,
-  type Language,
   pollVerdictLines,
   recordsJson,
   recordsText,
-  reportElection,
   soundDecision,
-} from '../../office/documents/index.ts'
-import {
-  type ConnectionOptions,
-  type NetworkConnection,
-  otherQuestionsMessage,
-  statusText,
-} from '../../office/network/index.ts'
+} from '../../office/documents/text/records-text.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
+import { otherQuestionsMessage } from '../../office/network/queries/other-questions.ts'
+import { statusText } from '../../office/network/queries/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'

@@ -1,51 +1,48 @@
 /** Implements `psephos verify FILE`, for a dossier, a declaration, a report or an archive. */
 
 import { basename } from 'node:path'
-import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../client/archive/index.ts'
-import { allRecords, decodeSignedHead, type ElectionFigures, type TrustRoot } from '../../../client/index.ts'
+import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../client/archive/files.ts'
+import { decodeSignedHead } from '../../../client/light/light-block.ts'
+import { allRecords } from '../../../client/queries/group.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../client/verdict/json.ts'
+import { openTies } from '../../../client/verdict/lots.ts'
+import type { DecidedElection } from '../../../client/verdict/types.ts'
+import { resultView } from '../../../client/verdict/view.ts'
+import { maxOf, minOf } from '../../../core/base/collections.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { compact, mapAsync, unique } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { hasResult, statusOf } from '../../../core/ledger/record/status.ts'
 import {
-  type DecidedElection,
-  decide,
-  decisionJson,
-  openTies,
-  resultView,
-} from '../../../client/verdict/index.ts'
-import { compact, isoTime, mapAsync, maxOf, minOf, shell, unique } from '../../../core/base/index.ts'
-import { hasResult, statusOf } from '../../../core/ledger/index.ts'
-import {
-  loadRecordProofs,
   type NamedArchive,
   type OpenDossier,
   openInput,
   requireKind,
   sourceOfShared,
   unpackDossier,
-  type VerifyOptions,
-} from '../../office/audit/index.ts'
-import {
-  ENGLISH_VERDICTS,
-  joinLines,
-  OfficeError,
-  oneLine,
-  orFail,
-  resultText,
-} from '../../office/base/index.ts'
+} from '../../office/audit/file-source.ts'
+import { loadRecordProofs, type VerifyOptions } from '../../office/audit/verify.ts'
+import { OfficeError, orFail } from '../../office/base/error.ts'
+import { ENGLISH_VERDICTS } from '../../office/base/format/english.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { joinLines } from '../../office/base/lists.ts'
+import { resultText } from '../../office/base/terminal/result-text.ts'
+import { type VerifiedDeclaration, verifyDeclaration } from '../../office/documents/report/declaration.ts'
+import { type DeclaredResult, declaredFigures } from '../../office/documents/report/declaration-layout.ts'
 import {
   auditArchives,
-  type DeclaredResult,
-  declaredFigures,
   isDirectory,
-  leastReportVersion,
   type MatchedArchive,
   matchArchives,
   openArchivesAt,
   readElectionId,
-  soundDecision,
-  type VerifiedDeclaration,
-  type VerifiedReport,
-  verifyDeclaration,
-} from '../../office/documents/index.ts'
-import { trustOf } from '../../office/network/index.ts'
+} from '../../office/documents/report/declared-archives.ts'
+import { leastReportVersion, type VerifiedReport } from '../../office/documents/report/proof.ts'
+import { soundDecision } from '../../office/documents/text/records-text.ts'
+import { trustOf } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import {

@@ -1,44 +1,36 @@
 /** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
+import type { UrnCounts } from '../../../client/archive/urn.ts'
+import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { addFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { pollDifferences } from '../../../client/queries/results.ts'
+import { hasPaperBallots } from '../../../client/result/figures.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { collect, compact } from '../../../core/base/lists.ts'
+import { compareArchives } from '../../../core/election/archive/compare.ts'
+import type { AuditReport } from '../../../core/election/audit/report.ts'
+import { madeChanges, provisionsOf } from '../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
 import {
-  addFigures,
-  allRecords,
-  currentRecords,
-  type ElectionGroup,
-  hasPaperBallots,
-  pollDifferences,
-  recordFigures,
-  type UrnCounts,
-} from '../../../client/index.ts'
-import { collect, compact, isoTime, toHex } from '../../../core/base/index.ts'
-import type { AuditReport } from '../../../core/election/audit/index.ts'
-import { compareArchives } from '../../../core/election/index.ts'
-import {
-  type ElectionRecord,
   hasEndedWithoutResult,
   isCancelledAfterCount,
   isOpenOrAwaitingCount,
-  isRoster,
-  madeChanges,
-  provisionsOf,
   statusOf,
-} from '../../../core/ledger/index.ts'
-import {
-  auditFailure,
-  auditText,
-  type VerifyOptions,
-  verifyElection,
-  withArchiveFile,
-} from '../../office/audit/index.ts'
-import { count, localTime, OfficeError, oneLine, orFail, usageError, warn } from '../../office/base/index.ts'
-import {
-  changedLines,
-  courseFields,
-  groupField,
-  pollVerdictLines,
-  soundDecision,
-} from '../../office/documents/index.ts'
-import { descriptionMessages, requireAddable } from '../../office/network/index.ts'
+} from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { withArchiveFile } from '../../office/audit/file-source.ts'
+import { auditText } from '../../office/audit/timed-audit.ts'
+import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
+import { warn } from '../../office/base/diagnostics/message.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { count, oneLine } from '../../office/base/format/text.ts'
+import { changedLines, courseFields } from '../../office/documents/text/course.ts'
+import { groupField } from '../../office/documents/text/group-text.ts'
+import { pollVerdictLines, soundDecision } from '../../office/documents/text/records-text.ts'
+import { requireAddable } from '../../office/network/queries/other-questions.ts'
+import { descriptionMessages } from '../../office/network/queries/polls.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { describePresentValidators, withKnownValidators } from './known-validators.ts'

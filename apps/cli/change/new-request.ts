@@ -1,9 +1,10 @@
 /** Implements `psephos change cancel`, `closing` and `withdraw`. */
 
-import { shell } from '../../../core/base/index.ts'
-import { provisionsOf } from '../../../core/ledger/index.ts'
-import { type DisclosureOptions, type NamedChange, planNamedChange } from '../../office/acts/index.ts'
-import { usageError } from '../../office/base/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { type NamedChange, planNamedChange } from '../../office/acts/by-name.ts'
+import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { usageError } from '../../office/base/error.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { releaseCounts } from '../election/ending.ts'

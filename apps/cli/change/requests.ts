@@ -1,32 +1,28 @@
 /** Implements `psephos change list`, `sign` and `retract`, for every kind of request. */
 
-import { madeText } from '../../../client/changes/index.ts'
-import type { CertifiedGenesis } from '../../../client/index.ts'
-import { isoTime, shell } from '../../../core/base/index.ts'
-import { type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
-import {
-  type DisclosureOptions,
-  electionName,
-  outcomeJson,
-  outcomeLines,
-  planNamedRetraction,
-  planNamedSignature,
-  planRollRetraction,
-  ROLL_RETRACTION,
-  requestLines,
-  selectedRecords,
-} from '../../office/acts/index.ts'
-import { ENGLISH_CHANGES, indent, oneLine } from '../../office/base/index.ts'
-import { requestJson, requestText } from '../../office/documents/index.ts'
+import { madeText } from '../../../client/changes/lines.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { madeChanges } from '../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { planNamedRetraction, planNamedSignature } from '../../office/acts/by-name.ts'
+import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { outcomeJson, outcomeLines, requestLines } from '../../office/acts/requests/outcome.ts'
+import { electionName } from '../../office/acts/requests/requests.ts'
+import { planRollRetraction, ROLL_RETRACTION } from '../../office/acts/requests/retract.ts'
+import { selectedRecords } from '../../office/acts/requests/subjects.ts'
+import { ENGLISH_CHANGES } from '../../office/base/format/english.ts'
+import { indent, oneLine } from '../../office/base/format/text.ts'
+import { requestJson, requestText } from '../../office/documents/text/requests.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import {
   type AnyStatus,
-  type ConnectionOptions,
   dormantRequests,
   outcomeOf,
-  requestsOf,
-  type SignatureRequest,
   waitingActs,
-} from '../../office/network/index.ts'
+} from '../../office/network/queries/request-status.ts'
+import { requestsOf, type SignatureRequest } from '../../office/network/queries/requests.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,17 +1,13 @@
 /** Signs any request at the terminal. */
 
-import { shell } from '../../../core/base/index.ts'
-import { isDisclosureReason } from '../../../core/ledger/index.ts'
-import {
-  type AnyPlan,
-  type DisclosureOptions,
-  REQUEST_ACT,
-  type RequestReport,
-  requireInTime,
-  settledOutcomes,
-  viewerOf,
-} from '../../office/acts/index.ts'
-import { type AnyStatus, awaitedBy, idOf, type SigningSession } from '../../office/network/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { isDisclosureReason } from '../../../core/ledger/record/secrecy.ts'
+import { REQUEST_ACT, type RequestReport } from '../../office/acts/requests/act.ts'
+import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { type AnyPlan, requireInTime, settledOutcomes } from '../../office/acts/requests/plan.ts'
+import { viewerOf } from '../../office/acts/view-lines.ts'
+import { type AnyStatus, awaitedBy, idOf } from '../../office/network/queries/request-status.ts'
+import type { SigningSession } from '../../office/network/session.ts'
 import { printReport, runAct, warnOfProblems } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal } from '../layout/layout.ts'

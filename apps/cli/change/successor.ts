@@ -1,5 +1,7 @@
 /** Implements `psephos change successor`. */
-import { changePlan, type NamedSuccession, planNamedSuccession } from '../../office/acts/index.ts'
+
+import { type NamedSuccession, planNamedSuccession } from '../../office/acts/by-name.ts'
+import { changePlan } from '../../office/acts/requests/plan.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'

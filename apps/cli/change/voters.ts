@@ -1,21 +1,24 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 
-import { shell } from '../../../core/base/index.ts'
+import { shell } from '../../../core/base/shell.ts'
 import {
   endedPaperWarnings,
-  entryText,
+  unseenProblems,
+  type VoterDecision,
+} from '../../office/acts/code-change/code-change.ts'
+import {
   fetchVoterGroup,
   type NamedVoterChange,
   planNamedVoterChange,
-  unseenProblems,
-  type VoterDecision,
-  voterChangeJson,
   withRegistersOf,
-} from '../../office/acts/index.ts'
-import { oneLine, textOf, warn } from '../../office/base/index.ts'
-import { personKey } from '../../office/importing/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
-import { labelOf, loadVoterRegister, type VoterChangeRow } from '../../office/register/index.ts'
+} from '../../office/acts/code-change/named-voter.ts'
+import { entryText, voterChangeJson } from '../../office/acts/code-change/view.ts'
+import { textOf, warn } from '../../office/base/diagnostics/message.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { personKey } from '../../office/importing/voters/directory.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { labelOf } from '../../office/register/codes/compare.ts'
+import { loadVoterRegister, type VoterChangeRow } from '../../office/register/codes/voter-register.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'

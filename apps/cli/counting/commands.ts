@@ -1,9 +1,10 @@
 /** Defines the commands `count` and `print`. */
 import { InvalidArgumentError } from 'commander'
-import { tabulate } from '../../../core/base/index.ts'
-import { METHODS, MISTAKES } from '../../../core/election/counting/index.ts'
-import { MAX_SUPPORT_PERCENT } from '../../../core/election/rules/index.ts'
-import { FUNDINGS } from '../../office/counting/index.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { METHODS } from '../../../core/election/counting/count.ts'
+import { MISTAKES } from '../../../core/election/counting/preferences.ts'
+import { MAX_SUPPORT_PERCENT } from '../../../core/election/rules/limits.ts'
+import { FUNDINGS } from '../../office/counting/budgets/fundings.ts'
 import type { Command } from '../command.ts'
 import { addMappingOptions } from '../mapping-options.ts'
 

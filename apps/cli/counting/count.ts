@@ -1,34 +1,37 @@
 /** Implements `psephos count FILE... --method NAME`. */
 
 import { extname } from 'node:path'
-import { collect, compact } from '../../../core/base/index.ts'
-import { count, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
+import { collect, compact } from '../../../core/base/lists.ts'
+import { usageError } from '../../office/base/error.ts'
+import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { count, oneLine } from '../../office/base/format/text.ts'
+import {
+  type CountedFile,
+  countFileBallots,
+  countFiles,
+  type FileCount,
+} from '../../office/counting/ballots/count-file.ts'
+import { countText, fileCountView } from '../../office/counting/ballots/count-text.ts'
 import {
   BALLOT_MAPPING,
   type BallotMapping,
-  type BudgetOptions,
-  budgetText,
-  budgetView,
-  type CountedFile,
-  type CountOptions,
-  countBudgetFile,
-  countFileBallots,
-  countFiles,
-  countText,
-  type FileCount,
-  fileCountView,
-  formatBallotsBlt,
-  formatBallotsCsv,
-  formatCountedBudget,
-  isBudgetFile,
   type MappedSheet,
-  PERCENT_FIELDS,
-} from '../../office/counting/index.ts'
-import { drawMappingTable, loadMapping, saveMapping } from '../../office/importing/index.ts'
+} from '../../office/counting/ballots/mapping.ts'
+import type { CountOptions } from '../../office/counting/ballots/settings.ts'
+import { formatBallotsBlt, formatBallotsCsv } from '../../office/counting/ballots/write.ts'
+import { budgetText, budgetView } from '../../office/counting/budgets/budget-text.ts'
+import {
+  type BudgetOptions,
+  countBudgetFile,
+  isBudgetFile,
+} from '../../office/counting/budgets/count-budget.ts'
+import { PERCENT_FIELDS } from '../../office/counting/budgets/fundings.ts'
+import { formatCountedBudget } from '../../office/counting/budgets/write.ts'
+import { loadMapping, saveMapping } from '../../office/importing/tables/mapping-file.ts'
+import { drawMappingTable } from '../../office/importing/tables/mapping-table.ts'
 import type { RepeatedOptions } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
-import type { Prompter } from '../prompter.ts'
-import { requireYes } from '../prompter.ts'
+import { type Prompter, requireYes } from '../prompter.ts'
 import { flag } from '../remedies.ts'
 
 interface Options extends Omit<CountOptions, 'mapping'>, BudgetOptions {

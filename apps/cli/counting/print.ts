@@ -1,7 +1,8 @@
 /** Implements `psephos print FILE.bel --out ballots.html`. */
 
-import { BALLOTS_IN_FILE_MAX, count, oneLine } from '../../office/base/index.ts'
-import { type PrintOptions, printBallots } from '../../office/documents/index.ts'
+import { count, oneLine } from '../../office/base/format/text.ts'
+import { BALLOTS_IN_FILE_MAX } from '../../office/base/limits.ts'
+import { type PrintOptions, printBallots } from '../../office/documents/report/print-ballots.ts'
 import type { CommandContext } from '../context.ts'
 
 export async function runPrint(file: string, options: PrintOptions, context: CommandContext): Promise<void> {

@@ -4,12 +4,23 @@
  * election opens. The private credential stays on this machine.
  */
 
-import { type Client, invalidText } from '../../../client/index.ts'
-import { fromHex, mapAsync, shell } from '../../../core/base/index.ts'
-import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
-import { eligibleOf, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
-import { localTime, OfficeError, oneLine } from '../../office/base/index.ts'
-import { type ConnectionOptions, mayNamePapers } from '../../office/network/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { invalidText } from '../../../client/queries/status.ts'
+import { fromHex } from '../../../core/base/bytes.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import {
+  credentialSecret,
+  parseCredential,
+  publicCredential,
+} from '../../../core/election/voters/credentials.ts'
+import { eligibleOf } from '../../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { mayNamePapers } from '../../office/network/queries/papers.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'

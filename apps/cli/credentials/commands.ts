@@ -4,8 +4,9 @@
  */
 
 import { Option } from 'commander'
-import { pairs, TABLE_FORMATS } from '../../office/base/index.ts'
-import { FIELDS } from '../../office/documents/index.ts'
+import { TABLE_FORMATS } from '../../office/base/files/table-format.ts'
+import { pairs } from '../../office/base/format/text.ts'
+import { FIELDS } from '../../office/documents/letters/fields.ts'
 import type { Command } from '../command.ts'
 
 const LINKS =

@@ -1,14 +1,13 @@
 /** Implements `psephos credentials copy`. */
 
-import { joinLines, usageError } from '../../office/base/index.ts'
-import { carryMailAddresses } from '../../office/mail/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
-import {
-  type CredentialsOptions,
-  copyCodes,
-  registerIn,
-  type VoterAnswers,
-} from '../../office/register/index.ts'
+import { usageError } from '../../office/base/error.ts'
+import { joinLines } from '../../office/base/lists.ts'
+import { carryMailAddresses } from '../../office/mail/corrected-addresses.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { copyCodes } from '../../office/register/codes/changes/copy.ts'
+import type { VoterAnswers } from '../../office/register/codes/changes/identity.ts'
+import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
+import { registerIn } from '../../office/register/codes/credentials-file.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -6,8 +6,11 @@
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import { type CodedError, ignoreError, jsonOf, ok, type Result, refuse } from '../../../core/base/index.ts'
-import { ignoring, ofFile, readText, replaceFile } from '../../office/base/index.ts'
+import { jsonOf } from '../../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { ignoring, ofFile } from '../../office/base/error.ts'
+import { readText, replaceFile } from '../../office/base/files/read-write.ts'
 
 const FILE_BYTES_MAX = 1024 * 1024
 const ENDING = '.enrolment.json'

@@ -3,16 +3,12 @@
  * credential. Not even the office that printed the letter learns who owns the new credential.
  */
 
-import { printCustody } from '../../office/acts/index.ts'
-import {
-  isFailure,
-  localTime,
-  OfficeError,
-  oneLine,
-  requireFree,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+import { printCustody } from '../../office/acts/draft/custody.ts'
+import { isFailure, OfficeError } from '../../office/base/error.ts'
+import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { checkAdvice, readCredential } from '../credential.ts'

@@ -3,10 +3,12 @@
  * twice.
  */
 
-import { type HandedIn, registrarsIn } from '../../../client/index.ts'
-import { rotate } from '../../../core/base/index.ts'
-import { moveDurably } from '../../../node/system/index.ts'
-import { count, OfficeError, oneLine } from '../../office/base/index.ts'
+import type { HandedIn } from '../../../client/api/enrolment.ts'
+import { registrarsIn } from '../../../client/enrolment/receipts.ts'
+import { rotate } from '../../../core/base/lists.ts'
+import { moveDurably } from '../../../node/system/files/create-files.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { count, oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
 import { explainRejection } from './rejections.ts'

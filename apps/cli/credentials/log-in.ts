@@ -6,30 +6,24 @@
  * an interrupted log-in. `client/enrolment/log-in.ts` has the protocol.
  */
 
-import {
-  type Client,
-  type CompletedLogIn,
-  completeLogIn,
-  type DeskNotice,
-  type LogInResult,
-  logInAddress,
-  readDesk,
-  registrarsIn,
-} from '../../../client/index.ts'
-import { reasonOf, toHex } from '../../../core/base/index.ts'
-import { companionOf, firstUuidOf } from '../../../core/ledger/index.ts'
-import { printCustody } from '../../office/acts/index.ts'
-import {
-  count,
-  localTime,
-  OfficeError,
-  oneLine,
-  requireFree,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import { type ConnectionOptions, fetchThroughProxy } from '../../office/network/index.ts'
-import { requireUuid } from '../../office/register/index.ts'
+import type { DeskNotice } from '../../../client/api/enrolment-messages.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { logInAddress } from '../../../client/enrolment/address.ts'
+import { type CompletedLogIn, completeLogIn, type LogInResult } from '../../../client/enrolment/log-in.ts'
+import { registrarsIn } from '../../../client/enrolment/receipts.ts'
+import { readDesk } from '../../../client/enrolment/requests.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { firstUuidOf } from '../../../core/ledger/record/series.ts'
+import { printCustody } from '../../office/acts/draft/custody.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { count, oneLine } from '../../office/base/format/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
+import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { unlessAborted } from '../abort.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withVoterNetwork } from '../connect.ts'

@@ -1,9 +1,11 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { decodeKeyFile, isKeystore, readKeyFile } from '../../../node/keys/index.ts'
-import type { Wording } from '../../office/base/index.ts'
-import type { SigningKey } from '../../office/network/index.ts'
-import { isEncrypted, loadReturnSecrets } from '../../office/register/index.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { decodeKeyFile } from '../../../node/keys/files/key-files.ts'
+import { isKeystore } from '../../../node/keys/files/keystore.ts'
+import { readKeyFile } from '../../../node/keys/private-file.ts'
+import type { Wording } from '../../office/base/format/wording.ts'
+import type { SigningKey } from '../../office/network/session.ts'
+import { isEncrypted, loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
 import type { Prompter } from '../prompter.ts'
 
 export interface KeyOption {

@@ -8,9 +8,10 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import type { LogInResult } from '../../../client/index.ts'
-import { limitHttpSocketsAndRequests, ServerCloser } from '../../../node/web/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import type { LogInResult } from '../../../client/enrolment/log-in.ts'
+import { limitHttpSocketsAndRequests } from '../../../network/http/server-limits.ts'
+import { ServerCloser } from '../../../node/system/http/server-closer.ts'
+import { OfficeError } from '../../office/base/error.ts'
 
 export interface RedirectServer {
   /** Where the enrolment server sends the voter's browser after the log-in. */

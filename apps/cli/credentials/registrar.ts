@@ -4,51 +4,43 @@
  */
 
 import { join } from 'node:path'
-import { votesText } from '../../../client/format/index.ts'
-import { compact, shell, sumOf } from '../../../core/base/index.ts'
-import { requireKeysSent, testTrustees } from '../../office/acts/index.ts'
+import { votesText } from '../../../client/format/votes.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { requireKeysSent } from '../../office/acts/roll/return-key.ts'
+import { testTrustees } from '../../office/acts/roll/trustees-test.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { count, indent, pairs, table } from '../../office/base/format/text.ts'
+import { ENROLMENT_ERRORS_MAX, LETTERS_IN_FILE_MAX } from '../../office/base/limits.ts'
+import { loadElection } from '../../office/documents/letters/election-file.ts'
+import { readLanguage } from '../../office/documents/letters/language.ts'
 import {
-  count,
-  ENROLMENT_ERRORS_MAX,
-  indent,
-  LETTERS_IN_FILE_MAX,
-  OfficeError,
-  pairs,
-  table,
-  usageError,
-} from '../../office/base/index.ts'
-import {
-  hasField,
-  type LetterContent,
-  type LetterRules,
   type LettersOptions,
-  loadElection,
-  readLanguage,
   requireDefaultTemplate,
-  verifySheets,
   writeLetters,
-} from '../../office/documents/index.ts'
-import { scaleOf } from '../../office/importing/index.ts'
-import { type ConnectionOptions, mayNamePapers, mayNamePoll } from '../../office/network/index.ts'
+} from '../../office/documents/letters/letters.ts'
+import type { LetterContent } from '../../office/documents/letters/page.ts'
+import { verifySheets } from '../../office/documents/letters/sheets.ts'
+import { hasField } from '../../office/documents/letters/template.ts'
+import type { LetterRules } from '../../office/documents/letters/texts.ts'
+import { scaleOf } from '../../office/importing/voters/scale.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { mayNamePapers, mayNamePoll } from '../../office/network/queries/papers.ts'
+import { requireNoCodes } from '../../office/register/codes/codes-folder.ts'
 import {
-  type CollectOptions,
   type CredentialsOptions,
-  collectRoll,
-  forgetCredentials,
   generateCredentials,
-  generateTickets,
   type IssuedFiles,
-  loadReturnSecrets,
-  MATCHES_SHOWN_MAX,
-  matchRows,
-  planForgetting,
-  requireAcceptedCodes,
-  requireMotionsFile,
-  requireNoCodes,
-  requireRegisterUnneeded,
-  type TicketsOptions,
-  wantedSpares,
-} from '../../office/register/index.ts'
+} from '../../office/register/codes/credentials.ts'
+import { forgetCredentials, planForgetting } from '../../office/register/codes/forget.ts'
+import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
+import { requireMotionsFile, requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
+import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
+import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
+import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
+import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
+import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -335,7 +327,7 @@ export async function runForget(
       requireRegisterUnneeded(client, ended, directory, options.withoutCorrection),
     )
 
-  const { loadUndelivered } = await import('../../office/mail/index.ts')
+  const { loadUndelivered } = await import('../../office/mail/undelivered.ts')
   const isUndelivered = ended || options.undelivered ? undefined : await loadUndelivered(directory)
   const plan = await planForgetting(directory, ended === undefined, isUndelivered)
   const files = plan.files.length

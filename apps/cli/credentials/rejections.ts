@@ -1,5 +1,5 @@
 /** Explains the refusals of enrolment servers to voters. */
-import type { DeskFailure } from '../../../client/index.ts'
+import type { DeskFailure } from '../../../client/api/enrolment.ts'
 
 const REASONS: Readonly<Record<DeskFailure['code'], string>> = {
   malformed: 'the enrolment server does not understand this release of psephos; use the newest one',

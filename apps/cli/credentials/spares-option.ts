@@ -1,6 +1,8 @@
 /** Advises the number of spare codes for an election. */
-import { provisionsOf, type WithCompanion } from '../../../core/ledger/index.ts'
-import { wantedSpares } from '../../office/register/index.ts'
+
+import type { WithCompanion } from '../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
 
 /** Returns the option that `credentials generate` needs if an election has other spares than the default. */
 export function sparesArgs(election: WithCompanion): readonly string[] {

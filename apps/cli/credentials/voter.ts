@@ -2,11 +2,14 @@
  * Implements `psephos credentials enrol`, which makes a credential. The voter gives its public part to a
  * registrar. The `--log-in` option is handled in `log-in.ts`.
  */
-import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
-import { voterNameError } from '../../office/importing/index.ts'
-import { enrolmentLine, requireUuid } from '../../office/register/index.ts'
+import { createCredential } from '../../../core/election/voters/credentials.ts'
+import { createEnrolment, enrolmentTexts } from '../../../core/election/voters/enrolment.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { usageError } from '../../office/base/error.ts'
+import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { voterNameError } from '../../office/importing/voters/names.ts'
+import { requireUuid } from '../../office/register/codes/credentials.ts'
+import { enrolmentLine } from '../../office/register/codes/enrolments-file.ts'
 import type { CommandContext } from '../context.ts'
 import type { LogInCommandOptions } from './log-in.ts'
 

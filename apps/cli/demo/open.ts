@@ -3,13 +3,16 @@
  * serve the web pages. The election is short, because it cannot be closed before its scheduled closing time.
  */
 
-import { letterLink } from '../../../client/index.ts'
 import { writeLink } from '../../../client/links.ts'
-import { credentialSecret } from '../../../core/election/index.ts'
-import { createAnyBallot } from '../../../core/election/internal.ts'
-import { type ElectionDraft, takesBallots } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { clockTime, count, isFailure } from '../../office/base/index.ts'
+import { letterLink } from '../../../client/voting/letter-link.ts'
+import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { takesBallots } from '../../../core/ledger/record/status.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { isFailure } from '../../office/base/error.ts'
+import { clockTime } from '../../office/base/format/local-time.ts'
+import { count } from '../../office/base/format/text.ts'
 import { untilAborted } from '../abort.ts'
 import { openBrowser } from '../browser.ts'
 import type { CommandContext } from '../context.ts'

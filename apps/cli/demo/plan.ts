@@ -3,18 +3,17 @@
  * estimated in advance. The estimate uses the cost of one ballot on this machine, plus a margin. All
  * validators share the machine's cores, and each validator verifies every ballot.
  */
-import { quorum } from '../../../consensus/index.ts'
-import { multiply, type Random, randomScalar } from '../../../core/crypto/index.ts'
-import {
-  type AnyQuestion,
-  createCredential,
-  createTrusteeKey,
-  createUuid,
-  credentialSecret,
-  verifyAnyBallots,
-} from '../../../core/election/index.ts'
-import { createAnyBallot, createAnyElection } from '../../../core/election/internal.ts'
-import type { RandomChoice } from '../../office/base/index.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { multiply } from '../../../core/crypto/group.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { verifyAnyBallots } from '../../../core/election/ballots/verify-ballot.ts'
+import { createTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { createCredential, credentialSecret } from '../../../core/election/voters/credentials.ts'
+import type { RandomChoice } from '../../office/base/random-choice.ts'
 
 /**
  * The processor time, in milliseconds, to create one ballot, to verify one ballot, and to multiply one curve

@@ -5,27 +5,28 @@
 
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { thresholdText } from '../../../client/index.ts'
-import { quorum } from '../../../consensus/index.ts'
-import { countWhere, sumOf } from '../../../core/base/index.ts'
-import { type AnyElection, createUuid, publicCredentialsJson } from '../../../core/election/index.ts'
-import {
-  type Ceremony,
-  draftBody,
-  type ElectionDraft,
-  type ElectionRecord,
-  electionOf,
-  faultText,
-  hasEndedWithoutResult,
-  isBeforeClosing,
-  signTransaction,
-} from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { publishRoll, signRoll } from '../../office/acts/index.ts'
-import { OfficeError, orFail, writeNewFile } from '../../office/base/index.ts'
-import { attachCompanion } from '../../office/importing/index.ts'
-import { loadPartyKey, sendAndWait } from '../../office/network/index.ts'
-import { type IssuedCredential, issueCredentials, readRoll } from '../../office/register/index.ts'
+import { thresholdText } from '../../../client/records/trustees.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { countWhere } from '../../../core/base/lists.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
+import { faultText } from '../../../core/ledger/dkg/ceremony.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { draftBody } from '../../../core/ledger/record/companion.ts'
+import { hasEndedWithoutResult, isBeforeClosing } from '../../../core/ledger/record/status.ts'
+import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
+import type { Ceremony, ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { publishRoll, signRoll } from '../../office/acts/roll/roll-transactions.ts'
+import { OfficeError, orFail } from '../../office/base/error.ts'
+import { writeNewFile } from '../../office/base/files/read-write.ts'
+import { attachCompanion } from '../../office/importing/drafts/translations.ts'
+import { loadPartyKey } from '../../office/network/session.ts'
+import { sendAndWait } from '../../office/network/transactions.ts'
+import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
+import { readRoll } from '../../office/register/codes/roll.ts'
 import { type BallotCost, type DemoTimes, measureBallot, planTimes } from './plan.ts'
 import {
   awaitStep,

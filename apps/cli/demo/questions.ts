@@ -1,11 +1,11 @@
 /** Provides the questions of a demo: either the defaults, or those in the `--election` file. */
 
 import * as z from 'zod'
-import { type CodedError, ok, type Result, refuse } from '../../../core/base/index.ts'
-import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
-import type { ElectionRules } from '../../../core/election/rules/index.ts'
-import { describeIssue } from '../../office/base/index.ts'
-import { readRuled } from '../../office/importing/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { type AnyQuestion, isNumbers } from '../../../core/election/question-types.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
+import { describeIssue } from '../../office/base/diagnostics/issue.ts'
+import { readRuled } from '../../office/importing/drafts/rules.ts'
 
 export interface DemoElection {
   readonly name: string

@@ -4,31 +4,30 @@
  * board.
  */
 
-import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
-import { batchesOf, fromBase64, sumOf } from '../../../core/base/index.ts'
-import {
-  type AnyElection,
-  ballotId,
-  credentialSecret,
-  signReplacement,
-} from '../../../core/election/index.ts'
-import { createAnyBallot } from '../../../core/election/internal.ts'
+import { trusteeViews } from '../../../client/records/trustees.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { fromBase64 } from '../../../core/base/bytes.ts'
+import { batchesOf, sumOf } from '../../../core/base/collections.ts'
+import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { signReplacement } from '../../../core/election/ballots/replacement.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { MAX_REQUEST_MS } from '../../../core/ledger/limits.ts'
 import {
   awaitsCount,
-  type ElectionDraft,
-  type ElectionRecord,
   hasResult,
   isBeforeClosing,
   isDecryptingOrTallied,
   isUpcoming,
-  MAX_REQUEST_MS,
-  releaseFigures,
-  signTransaction,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
-import type { IssuedCredential } from '../../office/register/index.ts'
+} from '../../../core/ledger/record/status.ts'
+import { releaseFigures } from '../../../core/ledger/requests/figures.ts'
+import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
 import {
   awaitStep,
   type DemoStage,

@@ -2,11 +2,14 @@
  * Simulates the voters of a demo: makes their choices, lets some vote twice, and computes the expected
  * result.
  */
-import { compareBytes, tabulate } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
-import { type AnyQuestion, choiceCount, isNumbers } from '../../../core/election/index.ts'
-import type { AnyResult } from '../../../core/election/internal.ts'
-import { type RandomChoice, randomChoice, toInteger, toJson } from '../../office/base/index.ts'
+import { compareBytes } from '../../../core/base/bytes.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import type { AnyResult } from '../../../core/election/formats/tally-json.ts'
+import { type AnyQuestion, isNumbers } from '../../../core/election/question-types.ts'
+import { choiceCount } from '../../../core/election/setup/questions.ts'
+import { toInteger, toJson } from '../../office/base/format/text.ts'
+import { type RandomChoice, randomChoice } from '../../office/base/random-choice.ts'
 
 export interface DemoVoter {
   readonly weight: bigint

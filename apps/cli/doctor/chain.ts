@@ -1,9 +1,12 @@
 /** Checks the newest block and the protocol version, by a node's certified answers. */
 
-import type { TrustRoot } from '../../../client/index.ts'
-import { durationText, reasonOf } from '../../../core/base/index.ts'
-import { amendedAt, type Genesis, longestRestMs, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { isTooOld, versionIn, withClient } from '../../office/network/index.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { durationText, reasonOf } from '../../../core/base/text.ts'
+import { longestRestMs, NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { amendedAt } from '../../../core/ledger/state/amendments.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { withClient } from '../../office/network/connection.ts'
+import { isTooOld, versionIn } from '../../office/network/require-version.ts'
 import type { CommandContext } from '../context.ts'
 import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
 import { BLOCK_DELAY_MS } from './limits.ts'

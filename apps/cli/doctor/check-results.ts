@@ -1,8 +1,10 @@
 /** Defines the results of `psephos doctor`, and writes them for people. */
 
-import { countWhere, present } from '../../../core/base/index.ts'
-import { shorten } from '../../../node/system/index.ts'
-import { count, FOR_SCRIPTS, oneLine, type Wording } from '../../office/base/index.ts'
+import { countWhere } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { shorten } from '../../../node/system/terminal/wrap.ts'
+import { count, oneLine } from '../../office/base/format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../office/base/format/wording.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'

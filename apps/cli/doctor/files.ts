@@ -2,17 +2,18 @@
 import { mkdtempDisposable, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { durationText, ignoreError, reasonOf, shell } from '../../../core/base/index.ts'
-import { type PublicHome, peerIdPath } from '../../../node/home/index.ts'
-import {
-  type BackupManifest,
-  copyAndVerifyBackup,
-  inspectHomeFiles,
-  loadBackupManifest,
-} from '../../../node/offline/index.ts'
-import { NodeError } from '../../../node/system/index.ts'
-import { AcmeStore, createBroker, hostnameOfUrl, sanitiseAcmeProblem } from '../../../node/web/index.ts'
-import { throttleProgress } from '../../office/base/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { durationText, reasonOf } from '../../../core/base/text.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { type PublicHome, peerIdPath } from '../../../node/home/home.ts'
+import { hostnameOfUrl } from '../../../node/home/pages-settings.ts'
+import { inspectHomeFiles } from '../../../node/offline/check-files.ts'
+import { type BackupManifest, loadBackupManifest } from '../../../node/offline/manifest.ts'
+import { copyAndVerifyBackup } from '../../../node/offline/restore.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { AcmeStore } from '../../../node/web/acme/store.ts'
+import { createBroker, sanitiseAcmeProblem } from '../../../node/web-host/broker.ts'
+import { throttleProgress } from '../../office/base/diagnostics/reporter.ts'
 import type { CommandContext } from '../context.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { BACKUP_AGE_MS } from './limits.ts'

@@ -1,6 +1,6 @@
 /** Limits of `psephos doctor`. */
 
-export { BACKUP_AGE_MS } from '../../../node/monitoring/index.ts'
+export { BACKUP_AGE_MS } from '../../../node/monitoring/health/limits.ts'
 
 /** How long a connection or a TLS handshake may take. */
 export const CONNECT_MS = 10_000

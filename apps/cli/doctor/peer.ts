@@ -1,18 +1,19 @@
 /** Connects to a node as other nodes do, and judges its report, which comes without proofs. */
 
-import type { TrustRoot } from '../../../client/index.ts'
-import { reasonOf } from '../../../core/base/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
-import { listValidatorPageUrls } from '../../../network/index.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { listValidatorPageUrls } from '../../../network/page-addresses.ts'
 import {
   omitWebSocketsIfPossible,
   requirePeerIdInAddress,
   selectDialableAddressesOfOnePeer,
-} from '../../../network/multiaddrs.ts'
-import { MAX_CLOCK_LEAD_MS } from '../../../node/index.ts'
-import { formatShortDuration, HIGH_CLOCK_OFFSET_MS } from '../../../node/monitoring/index.ts'
-import { fetchNtpState, type NtpState } from '../../../node/system/index.ts'
-import { withClient } from '../../office/network/index.ts'
+} from '../../../network/peers/addresses.ts'
+import { MAX_CLOCK_LEAD_MS } from '../../../node/consensus/limits.ts'
+import { formatShortDuration } from '../../../node/monitoring/health/checks.ts'
+import { HIGH_CLOCK_OFFSET_MS } from '../../../node/monitoring/health/limits.ts'
+import { fetchNtpState, type NtpState } from '../../../node/system/time/machine-time.ts'
+import { withClient } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { fetchReport, type StatusReport } from '../operating/report.ts'
 import { type DoctorResult, PORTS, resultMakers } from './check-results.ts'

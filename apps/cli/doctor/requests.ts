@@ -1,18 +1,15 @@
 /** Sends the requests of a voter's page with the page's own transport, to see whether they reach the node. */
 
-import { reasonOf } from '../../../core/base/index.ts'
-import {
-  createHttpTransport,
-  encodeUuid,
-  encodeVoterRequest,
-  type Fetch,
-  loadFailureExplainer,
-  NetworkError,
-  type Protocol,
-} from '../../../network/index.ts'
-import { fetchThroughProxy } from '../../office/network/index.ts'
-import type { DoctorResult } from './check-results.ts'
-import { PAGES } from './check-results.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { loadFailureExplainer } from '../../../network/hosts/libp2p-transport.ts'
+import type { Fetch } from '../../../network/http/requests.ts'
+import { createHttpTransport } from '../../../network/http/transport.ts'
+import { encodeUuid } from '../../../network/messages/queries.ts'
+import { encodeVoterRequest } from '../../../network/messages/voting.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { Protocol } from '../../../network/types.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
+import { type DoctorResult, PAGES } from './check-results.ts'
 import { LARGE_BALLOT_BYTES, SMALL_BALLOT_BYTES } from './limits.ts'
 
 const NO_ELECTION = '11111111111111'

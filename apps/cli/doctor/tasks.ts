@@ -1,12 +1,8 @@
 /** Shows the operator's tasks as results. */
-import {
-  adviseOnConfinement,
-  describeConfinement,
-  type OperatorTask,
-  type OperatorTaskCode,
-} from '../../../node/monitoring/index.ts'
-import type { Confinement } from '../../../node/system/index.ts'
-import { oneLine } from '../../office/base/index.ts'
+import { adviseOnConfinement, describeConfinement } from '../../../node/monitoring/health/confinement.ts'
+import type { OperatorTask, OperatorTaskCode } from '../../../node/monitoring/health/operator-tasks.ts'
+import type { Confinement } from '../../../node/system/sandbox/confinement.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 
 /** The tasks that the command sees in the home's files. It has only the node's word for the others. */

@@ -2,41 +2,29 @@
 
 import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
-import { withdrawnName } from '../../../client/changes/index.ts'
-import { type ElectionGroup, readDescription } from '../../../client/index.ts'
-import { compact, jsonFileText, shell } from '../../../core/base/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isRoster,
-  provisionsOf,
-  shownDraft,
-  votersOnPaper,
-  withdrawalsOf,
-} from '../../../core/ledger/index.ts'
-import {
-  checkedReason,
-  electionName,
-  planDraftWithdrawal,
-  REQUEST_ACT,
-  selectedRecords,
-} from '../../office/acts/index.ts'
-import {
-  joinLines,
-  OfficeError,
-  oneLine,
-  requireFree,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import {
-  copyOf,
-  copyWithFiles,
-  originalOf,
-  pollCopyOf,
-  whyUncorrectable,
-} from '../../office/importing/index.ts'
-import { type ConnectionOptions, recordsIn, requireCurrent, uuidsOf } from '../../office/network/index.ts'
+import { withdrawnName } from '../../../client/changes/lines.ts'
+import type { ElectionGroup } from '../../../client/queries/group.ts'
+import { readDescription } from '../../../client/queries/translations.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { jsonFileText } from '../../../core/base/text.ts'
+import { companionOf, shownDraft } from '../../../core/ledger/record/companion.ts'
+import { provisionsOf, votersOnPaper, withdrawalsOf } from '../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { REQUEST_ACT } from '../../office/acts/requests/act.ts'
+import { planDraftWithdrawal } from '../../office/acts/requests/plan.ts'
+import { checkedReason, electionName } from '../../office/acts/requests/requests.ts'
+import { selectedRecords } from '../../office/acts/requests/subjects.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { joinLines } from '../../office/base/lists.ts'
+import { copyWithFiles } from '../../office/importing/drafts/appearance/copy.ts'
+import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/importing/drafts/copy.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { recordsIn, uuidsOf } from '../../office/network/queries/records.ts'
+import { requireCurrent } from '../../office/network/require-version.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

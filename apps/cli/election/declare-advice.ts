@@ -1,7 +1,9 @@
 /** Says what the registrars must do to make provisional results final. */
 
-import { type DecidedElection, openTies } from '../../../client/verdict/index.ts'
-import { compact, shell } from '../../../core/base/index.ts'
+import { openTies } from '../../../client/verdict/lots.ts'
+import type { DecidedElection } from '../../../client/verdict/types.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
 import type { GivenArgs } from '../advice.ts'
 
 /** Returns the next step for these decisions; no line if none of them can be declared with a verdict. */

@@ -1,19 +1,14 @@
 /** Implements `psephos election dispose` and `election hold`. */
 
-import { shell } from '../../../core/base/index.ts'
-import type { ElectionRecord, HolderOffice } from '../../../core/ledger/index.ts'
-import {
-  disposalFields,
-  englishLines,
-  fetchHeldRecords,
-  HOLD_ACT,
-  planNamedDisposal,
-  planNamedHold,
-  viewDisposalState,
-} from '../../office/acts/index.ts'
-import { usageError } from '../../office/base/index.ts'
-import { verifyKeptPaths } from '../../office/documents/index.ts'
-import type { SigningSession } from '../../office/network/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import type { ElectionRecord, HolderOffice } from '../../../core/ledger/types.ts'
+import { fetchHeldRecords, HOLD_ACT, planNamedHold } from '../../office/acts/disposal/hold.ts'
+import { planNamedDisposal } from '../../office/acts/disposal/plan.ts'
+import { disposalFields, viewDisposalState } from '../../office/acts/disposal/view.ts'
+import { englishLines } from '../../office/acts/view-lines.ts'
+import { usageError } from '../../office/base/error.ts'
+import { verifyKeptPaths } from '../../office/documents/report/kept-dossier.ts'
+import type { SigningSession } from '../../office/network/session.ts'
 import { confirmAndSign } from '../change/signing.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'

@@ -1,18 +1,22 @@
 /** Implements `psephos election release`, `election declare` and `meeting declare`. */
 
-import { reconciliationOf } from '../../../client/index.ts'
-import { isoTime, shell } from '../../../core/base/index.ts'
-import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
+import { reconciliationOf } from '../../../client/result/reconciliation.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import {
-  type DisclosureOptions,
-  type EarlierPaperOptions,
   type NamedDeclaration,
   type NamedRelease,
   planNamedDeclaration,
   planNamedRelease,
-} from '../../office/acts/index.ts'
-import { isFailure, OfficeError, resultFields } from '../../office/base/index.ts'
-import { type SigningSession, uuidsOf } from '../../office/network/index.ts'
+} from '../../office/acts/by-name.ts'
+import type { EarlierPaperOptions } from '../../office/acts/release/release.ts'
+import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { isFailure, OfficeError } from '../../office/base/error.ts'
+import { resultFields } from '../../office/base/terminal/result-text.ts'
+import { uuidsOf } from '../../office/network/queries/records.ts'
+import type { SigningSession } from '../../office/network/session.ts'
 import { confirmAndSign, leftOutJson } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,7 +1,10 @@
 /** Implements `psephos election paper`. */
 
-import { type DisclosureOptions, planCountedTotals, TOTALS, viewerOf } from '../../office/acts/index.ts'
-import { PAPER_COUNT_BYTES_MAX, readInput } from '../../office/base/index.ts'
+import { planCountedTotals, TOTALS } from '../../office/acts/paper/paper-count.ts'
+import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { viewerOf } from '../../office/acts/view-lines.ts'
+import { readInput } from '../../office/base/files/read-write.ts'
+import { PAPER_COUNT_BYTES_MAX } from '../../office/base/limits.ts'
 import { printReport, runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,22 +1,19 @@
 /** Reads a draft file, shows its plan at the terminal, and publishes it. */
 
 import { dirname } from 'node:path'
-import type { CertifiedElection } from '../../../client/index.ts'
-import {
-  englishLines,
-  fetchPlanContext,
-  fetchPublishedRecords,
-  importProjects,
-  PUBLICATION,
-  type PublicationPlan,
-  planDraftOnce,
-  requireUnusedUuid,
-  storeTranslations,
-  viewerOf,
-} from '../../office/acts/index.ts'
-import { ofFile } from '../../office/base/index.ts'
-import { loadDraftFiles, loadStructured, type VoterFileOptions } from '../../office/importing/index.ts'
-import { requireAllotment, type WeightReport, weightReport } from '../../office/register/index.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { fetchPublishedRecords, planDraftOnce } from '../../office/acts/draft/earlier-run.ts'
+import type { PublicationPlan } from '../../office/acts/draft/plan.ts'
+import { importProjects } from '../../office/acts/draft/projects.ts'
+import { fetchPlanContext, requireUnusedUuid, storeTranslations } from '../../office/acts/draft/publish.ts'
+import { PUBLICATION } from '../../office/acts/draft/view.ts'
+import { englishLines, viewerOf } from '../../office/acts/view-lines.ts'
+import { ofFile } from '../../office/base/error.ts'
+import { loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts'
+import { loadStructured } from '../../office/importing/tables/yaml-or-json.ts'
+import type { VoterFileOptions } from '../../office/importing/voters/voters-file.ts'
+import { type WeightReport, weightReport } from '../../office/register/codes/weight-report.ts'
+import { requireAllotment } from '../../office/register/rolls/series/allot.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -3,76 +3,57 @@
  * election, a poll or a series.
  */
 
-import {
-  allRecords,
-  asResult,
-  type CertifiedGenesis,
-  type Client,
-  contestsIn,
-  countGroup,
-  currentRecords,
-  type ElectionFigures,
-  type GroupResult,
-  pollsAmong,
-  recordFigures,
-  seriesAmong,
-} from '../../../client/index.ts'
-import { groupTable } from '../../../client/records/index.ts'
-import { shownCounts } from '../../../client/result/index.ts'
-import { decide } from '../../../client/verdict/index.ts'
-import { shell } from '../../../core/base/index.ts'
-import { addCounts } from '../../../core/election/index.ts'
-import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  hasEnded,
-  hasEndedWithoutResult,
-  isRoster,
-  statusOf,
-} from '../../../core/ledger/index.ts'
-import { readHome } from '../../../node/home/index.ts'
-import {
-  disposalFields,
-  englishLines,
-  paperText,
-  paperView,
-  selectedRecords,
-  viewDisposalState,
-} from '../../office/acts/index.ts'
-import {
-  OfficeError,
-  oneLine,
-  orFail,
-  resultFields,
-  resultText,
-  table,
-  toIntegers,
-  usageError,
-  type Wording,
-} from '../../office/base/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { allRecords, contestsIn, currentRecords } from '../../../client/queries/group.ts'
+import type { GroupResult } from '../../../client/queries/group-result.ts'
+import { pollsAmong, seriesAmong } from '../../../client/queries/listed-groups.ts'
+import { recordFigures } from '../../../client/queries/record-figures.ts'
+import { countGroup } from '../../../client/queries/results.ts'
+import { groupTable } from '../../../client/records/result-rows.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { shownCounts } from '../../../client/result/projects.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { checkedExchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
+import { addCounts } from '../../../core/election/tally/result.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
+import { hasEnded, hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { readHome } from '../../../node/home/home.ts'
+import { disposalFields, viewDisposalState } from '../../office/acts/disposal/view.ts'
+import { paperText, paperView } from '../../office/acts/paper/paper-text.ts'
+import { selectedRecords } from '../../office/acts/requests/subjects.ts'
+import { englishLines } from '../../office/acts/view-lines.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { oneLine, table, toIntegers } from '../../office/base/format/text.ts'
+import type { Wording } from '../../office/base/format/wording.ts'
+import { resultFields, resultText } from '../../office/base/terminal/result-text.ts'
+import { fetchOrganiserField } from '../../office/documents/letters/organiser.ts'
+import type { SaveOptions } from '../../office/documents/results/result-file.ts'
+import { changedFields, changedLines, courseFields } from '../../office/documents/text/course.ts'
 import {
   ballotsText,
-  changedFields,
-  changedLines,
-  courseFields,
   electionJson,
   electionText,
-  fetchOrganiserField,
+  whyNoResult,
+} from '../../office/documents/text/election-text.ts'
+import {
   pollJson,
   pollResultJson,
   pollResultText,
   pollText,
-  type SaveOptions,
   seriesText,
   talliedFigures,
-  whyNoResult,
-} from '../../office/documents/index.ts'
-import { widgetLines } from '../../office/hosting/index.ts'
-import { type ConnectionOptions, statusText } from '../../office/network/index.ts'
+} from '../../office/documents/text/group-text.ts'
+import { widgetLines } from '../../office/hosting/widget.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { statusText } from '../../office/network/queries/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import type { OutputPassage } from '../layout/layout.ts'
-import { atTerminal } from '../layout/layout.ts'
+import { atTerminal, type OutputPassage } from '../layout/layout.ts'
 import { declareAdvice } from './declare-advice.ts'
 
 /** Number of newest elections that the list has, however long ago they ended. */
@@ -189,7 +170,7 @@ export async function runShow(
       fields = electionJson(read, genesis, exchanges)
     } else {
       const members = group.members.map((member) => electionJson(member.read, genesis))
-      const { papersJson, requirePapers } = await import('../../office/network/index.ts')
+      const { papersJson, requirePapers } = await import('../../office/network/queries/papers.ts')
       fields =
         group.kind === 'papers'
           ? papersJson(requirePapers(group))
@@ -199,7 +180,7 @@ export async function runShow(
 
     // The code for letters is large, and only the JSON has their texts.
     if (context.isJson) {
-      const { sheetsField } = await import('../../office/documents/index.ts')
+      const { sheetsField } = await import('../../office/documents/letters/sheets.ts')
       fields = { ...fields, ...sheetsField(trust.networkId, currentRecords(group)) }
     }
     end({ ...fields, ...(await fetchOrganiserField(client, read.record, context)) })
@@ -222,7 +203,7 @@ interface ShownResult {
 }
 
 export async function runResult(id: string, options: ResultOptions, context: CommandContext): Promise<void> {
-  const { resultFileOf, saveResult } = await import('../../office/documents/index.ts')
+  const { resultFileOf, saveResult } = await import('../../office/documents/results/result-file.ts')
   const file = await resultFileOf(options)
   await withNetwork(options, context, async ({ client }) => {
     if (options.wait) await waitForEnd(client, id, context)

@@ -1,11 +1,13 @@
 /** Implements `psephos enrolment export`, `roll` and `forget`. */
 
-import { compact, listText, shell } from '../../../core/base/index.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { listText } from '../../../core/base/text.ts'
 import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
 import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
-import { table } from '../../office/base/index.ts'
+import { table } from '../../office/base/format/text.ts'
 import { publishCommand } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, type OutputPassage } from '../layout/layout.ts'

@@ -1,6 +1,7 @@
 /** Implements `psephos enrolment run` and `status`. */
 
-import { createLogger, type LogLevel, openDaemonLog } from '../../../node/system/index.ts'
+import type { LogLevel } from '../../../node/system/log/levels.ts'
+import { createLogger, openDaemonLog } from '../../../node/system/log/logger.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'

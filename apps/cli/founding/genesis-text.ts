@@ -3,17 +3,15 @@
  * the validators' decisions.
  */
 
-import { maxFaulty, quorum } from '../../../consensus/index.ts'
-import { isoTime, toHex } from '../../../core/base/index.ts'
-import {
-  type Genesis,
-  longestRestMs,
-  NOTICE_BLOCKS,
-  type Parameters,
-  type Party,
-} from '../../../core/ledger/index.ts'
-import type { Wording } from '../../office/base/index.ts'
-import { idText, indent, joinLines, pairs, table } from '../../office/base/index.ts'
+import { maxFaulty, quorum } from '../../../consensus/quorum.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { NOTICE_BLOCKS } from '../../../core/ledger/limits.ts'
+import { longestRestMs } from '../../../core/ledger/protocol-version.ts'
+import type { Genesis, Parameters, Party } from '../../../core/ledger/types.ts'
+import { idText, indent, pairs, table } from '../../office/base/format/text.ts'
+import type { Wording } from '../../office/base/format/wording.ts'
+import { joinLines } from '../../office/base/lists.ts'
 
 export function genesisText(genesis: Genesis, networkId: Uint8Array, wording: Wording): string {
   return joinLines(

@@ -4,28 +4,22 @@
  */
 
 import { join } from 'node:path'
-import { present, shell } from '../../../core/base/index.ts'
-import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
-import { type Card, decodeCard, MAX_CARD_BYTES, OTHER_LINE_ENDS } from '../../../node/home/index.ts'
-import { NodeError, requireNoEmptyDisk } from '../../../node/system/index.ts'
-import {
-  GENESIS_BYTES_MAX,
-  idText,
-  indent,
-  OfficeError,
-  ofFile,
-  orFail,
-  readInput,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import {
-  createFounderHome,
-  foundNetwork,
-  giveCheckpoint,
-  joinNetwork,
-  presentIdLines,
-} from '../../office/founding/index.ts'
-import { readTrust } from '../../office/network/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { type Card, decodeCard } from '../../../node/home/card.ts'
+import { OTHER_LINE_ENDS } from '../../../node/home/home.ts'
+import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { requireNoEmptyDisk } from '../../../node/system/files/durable-folders.ts'
+import { OfficeError, ofFile, orFail } from '../../office/base/error.ts'
+import { readInput, writeNewFile } from '../../office/base/files/read-write.ts'
+import { idText, indent } from '../../office/base/format/text.ts'
+import { GENESIS_BYTES_MAX } from '../../office/base/limits.ts'
+import { giveCheckpoint, presentIdLines } from '../../office/founding/checkpoint.ts'
+import { createFounderHome, joinNetwork } from '../../office/founding/founder-home.ts'
+import { foundNetwork } from '../../office/founding/founding.ts'
+import { readTrust } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { chooseProtection, type ProtectionOptions } from '../passphrase.ts'

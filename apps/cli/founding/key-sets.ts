@@ -1,38 +1,27 @@
 /** Reads what the network says about a home's key sets, for `psephos keys rotate` and `retire`. */
-import { equalBytes, shell, toHex } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  canOpenOnlineBallots,
-  type ElectionRecord,
-  hasEnded,
-  hasResult,
-  isDraft,
-  membershipOf,
-  type OpenMotion,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
-import {
-  cardPath,
-  deleteTemporaryKeyFiles,
-  judgeKey,
-  type KeyStanding,
-  readHome,
-  withKeyFilesLock,
-} from '../../../node/home/index.ts'
-import {
-  deriveTrusteePublicKey,
-  type Home,
-  handOverKeySets,
-  type KeySet,
-  loadHomeWithKeys,
-  memoizePassphraseProvider,
-  type PassphraseProvider,
-} from '../../../node/keys/index.ts'
-import { openDecryptionRecords } from '../../../node/safety/index.ts'
-import { OfficeError, oneLine } from '../../office/base/index.ts'
-import type { NetworkConnection } from '../../office/network/index.ts'
-import { fetchChainView } from '../../office/trustee/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { canOpenOnlineBallots } from '../../../core/ledger/record/secrecy.ts'
+import { membershipOf } from '../../../core/ledger/record/series.ts'
+import { hasEnded, hasResult, isDraft } from '../../../core/ledger/record/status.ts'
+import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import type { OpenMotion } from '../../../core/ledger/state/governance-ssz.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { cardPath, readHome } from '../../../node/home/home.ts'
+import { deleteTemporaryKeyFiles, withKeyFilesLock } from '../../../node/home/key-lock.ts'
+import { judgeKey, type KeyStanding } from '../../../node/home/key-standing.ts'
+import { type Home, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
+import { memoizePassphraseProvider, type PassphraseProvider } from '../../../node/keys/files/key-files.ts'
+import { handOverKeySets } from '../../../node/keys/hand-over.ts'
+import type { KeySet } from '../../../node/keys/key-set.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
+import { fetchChainView } from '../../office/trustee/chain-view.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { type GovernanceState, readGovernanceState } from '../governance/decisions.ts'

@@ -4,19 +4,23 @@
  */
 
 import { readFile } from 'node:fs/promises'
-import { ignoreError, toHex } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { type Card, type OfficeCard, readPartialHome } from '../../../node/home/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import type { Card, OfficeCard } from '../../../node/home/card.ts'
+import { readPartialHome } from '../../../node/home/home.ts'
+import { loadKey } from '../../../node/keys/files/key-files.ts'
+import { isKeystore, type KeyProtection } from '../../../node/keys/files/keystore.ts'
 import {
-  isKeystore,
-  type KeyProtection,
-  loadKey,
   type ProtectedKeys,
   setHomeKeysPassphrase,
   setKeyFilePassphrase,
-} from '../../../node/keys/index.ts'
-import { indent, requireFree, usageError } from '../../office/base/index.ts'
-import { cardFileOf, createOfficeKey, fingerprintOfCards } from '../../office/founding/index.ts'
+} from '../../../node/keys/files/protect-keys.ts'
+import { usageError } from '../../office/base/error.ts'
+import { requireFree } from '../../office/base/files/read-write.ts'
+import { indent } from '../../office/base/format/text.ts'
+import { cardFileOf, createOfficeKey } from '../../office/founding/officer-keys.ts'
+import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import {

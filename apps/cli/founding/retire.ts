@@ -7,9 +7,11 @@
  * were never used.
  */
 
-import { shell, toHex, without } from '../../../core/base/index.ts'
-import { destroyKeySets } from '../../../node/keys/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { without } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { destroyKeySets } from '../../../node/keys/files/key-sets.ts'
+import { OfficeError } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
 import { sayDeclined } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'

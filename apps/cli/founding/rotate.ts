@@ -9,42 +9,36 @@
  */
 
 import { dirname, join, relative } from 'node:path'
-import { isSameChange, scheduleMeasure } from '../../../client/index.ts'
-import { compact, isoTime, shell, toHex } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import {
-  applies,
-  canTakeEffectEarly,
-  type GenesisValidator,
-  type Measure,
-  noticeBlocks,
-  type OfficeChange,
-  type Party,
-} from '../../../core/ledger/index.ts'
-import {
-  cardPath,
-  homeKeyFiles,
-  loadBackupFolder,
-  loadHomeNote,
-  type ValidatorCard,
-} from '../../../node/home/index.ts'
-import {
-  addKeySet,
-  createFirstMonthKey,
-  decodeKeystore,
-  deriveTrusteePublicKey,
-  deriveTrusteeSigningKey,
-  generateNodeKeys,
-  type KeySet,
-  MAX_KEY_SETS,
-  readKeyFile,
-  signCard,
-} from '../../../node/keys/index.ts'
-import { backupHome, formatDatedBackupName, isInLastBackup } from '../../../node/offline/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'
-import { fingerprintOfCards } from '../../office/founding/index.ts'
-import { requireCurrentNetwork } from '../../office/network/index.ts'
+import { isSameChange, scheduleMeasure } from '../../../client/governance/intent.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { canTakeEffectEarly, type Measure, type OfficeChange } from '../../../core/ledger/state/measure.ts'
+import type { GenesisValidator, Party } from '../../../core/ledger/types.ts'
+import type { ValidatorCard } from '../../../node/home/card.ts'
+import { cardPath, homeKeyFiles } from '../../../node/home/home.ts'
+import { loadBackupFolder, loadHomeNote } from '../../../node/home/notes.ts'
+import { signCard } from '../../../node/keys/files/cards.ts'
+import { generateNodeKeys } from '../../../node/keys/files/key-files.ts'
+import { addKeySet } from '../../../node/keys/files/key-sets.ts'
+import { decodeKeystore } from '../../../node/keys/files/keystore.ts'
+import type { KeySet } from '../../../node/keys/key-set.ts'
+import { MAX_KEY_SETS } from '../../../node/keys/limits.ts'
+import { readKeyFile } from '../../../node/keys/private-file.ts'
+import { createFirstMonthKey } from '../../../node/keys/trustee-months.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
+import { backupHome } from '../../../node/offline/backup.ts'
+import { isInLastBackup } from '../../../node/offline/compare-backup.ts'
+import { formatDatedBackupName } from '../../../node/offline/rotation.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { fingerprintOfCards } from '../../office/founding/reply.ts'
+import { requireCurrentNetwork } from '../../office/network/require-version.ts'
 import type { CommandContext } from '../context.ts'
 import {
   blocksText,

@@ -7,11 +7,13 @@
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { letterLink } from '../../../client/index.ts'
-import { shell } from '../../../core/base/index.ts'
-import { type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
-import { usageError, writeNewFile } from '../../office/base/index.ts'
+import { letterLink } from '../../../client/voting/letter-link.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { isUpcoming, takesBallots } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { pathExists } from '../../../node/home/home.ts'
+import { usageError } from '../../office/base/error.ts'
+import { writeNewFile } from '../../office/base/files/read-write.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import type { Testnet } from './testnet.ts'
 

@@ -4,34 +4,22 @@
  */
 
 import { basename, join, resolve } from 'node:path'
-import { TESTNET_NOTICE_BLOCKS } from '../../../client/index.ts'
-import { compact, countFrom, equalBytes } from '../../../core/base/index.ts'
-import {
-  DEFAULT_PARAMETERS,
-  type Genesis,
-  genesisFile,
-  NEWEST_VERSION,
-  networkIdOf,
-} from '../../../core/ledger/index.ts'
-import {
-  type Card,
-  genesisPath,
-  type NodeSettings,
-  type OfficeCard,
-  pathExists,
-  readHome,
-} from '../../../node/home/index.ts'
-import type { KeyProtection } from '../../../node/keys/index.ts'
-import type { LogLevel } from '../../../node/system/index.ts'
-import {
-  makePrivateDirectory,
-  OfficeError,
-  orFail,
-  requireFree,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import { createFounderHome, createOfficeKey, foundNetwork, joinNetwork } from '../../office/founding/index.ts'
+import { TESTNET_NOTICE_BLOCKS } from '../../../client/governance/intent.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { compact, countFrom } from '../../../core/base/lists.ts'
+import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import type { Card, OfficeCard } from '../../../node/home/card.ts'
+import { genesisPath, pathExists, readHome } from '../../../node/home/home.ts'
+import type { NodeSettings } from '../../../node/home/settings.ts'
+import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
+import type { LogLevel } from '../../../node/system/log/levels.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { makePrivateDirectory, requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { createFounderHome, joinNetwork } from '../../office/founding/founder-home.ts'
+import { foundNetwork } from '../../office/founding/founding.ts'
+import { createOfficeKey } from '../../office/founding/officer-keys.ts'
 import { findFreePorts } from '../ports.ts'
 
 export interface TestnetOptions {

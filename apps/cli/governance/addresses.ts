@@ -4,11 +4,13 @@
  * that the address is usable.
  */
 
-import { collect, equalBytes } from '../../../core/base/index.ts'
-import type { Genesis, Measure } from '../../../core/ledger/index.ts'
-import { multiaddrToPageUrl } from '../../../network/index.ts'
-import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { collect } from '../../../core/base/lists.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { multiaddrToPageUrl } from '../../../network/page-addresses.ts'
+import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/peers/addresses.ts'
+import { OfficeError } from '../../office/base/error.ts'
 
 /** Returns one line for each address in a measure. */
 export function addressLines(measure: Measure): readonly string[] {

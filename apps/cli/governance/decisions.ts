@@ -3,50 +3,47 @@
  * deadlines as block heights.
  */
 
+import { heightText } from '../../../client/governance/intent.ts'
+import { lastHeightOfMotion } from '../../../client/governance/measure-summary.ts'
+import { isVacancy } from '../../../client/governance/vacancy.ts'
+import { certifiedGenesis } from '../../../client/queries/offices.ts'
+import type { CertifiedGenesis, CertifiedGovernance } from '../../../client/types.ts'
+import { unreachable } from '../../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { groupBy } from '../../../core/base/collections.ts'
+import { maxFaulty, quorum } from '../../../core/base/quorum.ts'
+import { lastArgument, shell } from '../../../core/base/shell.ts'
+import { durationText, listText } from '../../../core/base/text.ts'
 import {
-  type CertifiedGenesis,
-  type CertifiedGovernance,
-  certifiedGenesis,
-  heightText,
-  isVacancy,
-  lastHeightOfMotion,
-} from '../../../client/index.ts'
-import {
-  durationText,
-  equalBytes,
-  groupBy,
-  lastArgument,
-  listText,
-  maxFaulty,
-  quorum,
-  shell,
-  toHex,
-  unreachable,
-} from '../../../core/base/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
+  findOvertakenAmendments,
+  isSame,
+  noticeBlocks,
+} from '../../../core/ledger/governance/measure-rules.ts'
+import { RELEASE } from '../../../core/ledger/kinds/release.ts'
+import { APPROVAL_NOTICES } from '../../../core/ledger/limits.ts'
+import { newestOf } from '../../../core/ledger/protocol-version.ts'
 import {
   type Amended,
   type Amendment,
-  APPROVAL_NOTICES,
   amendedAt,
-  type Conviction,
-  canTakeEffectEarly,
-  findOvertakenAmendments,
   holdersOf,
-  isSame,
+  SETTLED_AHEAD,
+} from '../../../core/ledger/state/amendments.ts'
+import type { Conviction } from '../../../core/ledger/state/evidence-ssz.ts'
+import type { OpenMotion } from '../../../core/ledger/state/governance-ssz.ts'
+import {
+  canTakeEffectEarly,
   type Measure,
-  newestOf,
-  noticeBlocks,
   OFFICES,
   type OfficeChange,
-  type OpenMotion,
-  type Parameters,
-  RELEASE,
-  SETTLED_AHEAD,
-} from '../../../core/ledger/index.ts'
-import type { Card } from '../../../node/home/index.ts'
-import { includesBytes, indent, joinLines, localTime, oneLine } from '../../office/base/index.ts'
-import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
+} from '../../../core/ledger/state/measure.ts'
+import type { Genesis, Parameters } from '../../../core/ledger/types.ts'
+import type { Card } from '../../../node/home/card.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { indent, oneLine } from '../../office/base/format/text.ts'
+import { includesBytes, joinLines } from '../../office/base/lists.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
+import { nameOf } from '../../office/network/party-names.ts'
 import { headed } from '../wording.ts'
 import { addressLines } from './addresses.ts'
 

@@ -1,16 +1,19 @@
 /** Implements `psephos governance hold`, `governance propose lift-hold` and `remove-file`. */
 
-import { equalBytes, fromHex, ok, toHex, without } from '../../../core/base/index.ts'
-import {
-  countHoldsOf,
-  findStandingHold,
-  type HoldLifting,
-  MAX_REMOVED_PIECES,
-  removalsAt,
-} from '../../../core/ledger/index.ts'
-import { checkedReason, fetchHeldRecords, listHolds, requireDisposals } from '../../office/acts/index.ts'
-import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
-import { nameOf } from '../../office/network/index.ts'
+import { equalBytes, fromHex, toHex } from '../../../core/base/bytes.ts'
+import { without } from '../../../core/base/lists.ts'
+import { ok } from '../../../core/base/result.ts'
+import { MAX_REMOVED_PIECES } from '../../../core/ledger/limits.ts'
+import { countHoldsOf, findStandingHold } from '../../../core/ledger/record/disposal.ts'
+import { removalsAt } from '../../../core/ledger/record/removals.ts'
+import type { HoldLifting } from '../../../core/ledger/state/measure.ts'
+import { requireDisposals } from '../../office/acts/disposal/group.ts'
+import { fetchHeldRecords } from '../../office/acts/disposal/hold.ts'
+import { listHolds } from '../../office/acts/disposal/view.ts'
+import { checkedReason } from '../../office/acts/requests/requests.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { nameOf } from '../../office/network/party-names.ts'
 import type { CommandContext } from '../context.ts'
 import { type HoldOptions, signHold } from '../election/disposal.ts'
 import type { GovernanceState } from './decisions.ts'

@@ -1,16 +1,13 @@
 /** Checks what a measure does to other decisions and to elections, before a validator signs it. */
 
-import { shell } from '../../../core/base/index.ts'
-import { checkOfficeLead, type Measure } from '../../../core/ledger/index.ts'
-import type { Home } from '../../../node/keys/index.ts'
-import { OfficeError, orFail } from '../../office/base/index.ts'
-import {
-  type ConnectionOptions,
-  isTooOld,
-  type NetworkConnection,
-  type SigningKey,
-  versionIn,
-} from '../../office/network/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { checkOfficeLead } from '../../../core/ledger/governance/measure-rules.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import type { Home } from '../../../node/keys/files/home-keys.ts'
+import { OfficeError, orFail } from '../../office/base/error.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
+import { isTooOld, versionIn } from '../../office/network/require-version.ts'
+import type { SigningKey } from '../../office/network/session.ts'
 import type { CommandContext } from '../context.ts'
 import { requireYes, yesAdvice } from '../prompter.ts'
 import { type GovernanceState, measureText, noticeLines, overtakenLines } from './decisions.ts'

@@ -1,8 +1,9 @@
 /** A thief of a validator's key can propose new keys for its node, too. So the others call before they approve. */
-import { concat, equalBytes, toHex, utf8 } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { encodeMeasure, type Genesis, type Measure, type OfficeChange } from '../../../core/ledger/index.ts'
-import { oneLine } from '../../office/base/index.ts'
+import { concat, equalBytes, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { encodeMeasure, type Measure, type OfficeChange } from '../../../core/ledger/state/measure.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { requireDictated } from '../setup/prompts.ts'
 

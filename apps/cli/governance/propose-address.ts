@@ -1,17 +1,16 @@
 /** Implements `psephos governance propose address`, with which a validator publishes where its node is. */
 
-import { equalBytes } from '../../../core/base/index.ts'
-import {
-  encodeMeasure,
-  type GenesisValidator,
-  isBeforeCount,
-  MAX_MEASURE_BYTES,
-} from '../../../core/ledger/index.ts'
-import { listValidatorPageUrls, multiaddrToPageUrl } from '../../../network/index.ts'
-import type { Home } from '../../../node/keys/index.ts'
-import { usageError } from '../../office/base/index.ts'
-import { withPeerId } from '../../office/founding/index.ts'
-import { type NetworkConnection, requireCurrentNetwork } from '../../office/network/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { MAX_MEASURE_BYTES } from '../../../core/ledger/limits.ts'
+import { isBeforeCount } from '../../../core/ledger/record/status.ts'
+import { encodeMeasure } from '../../../core/ledger/state/measure.ts'
+import type { GenesisValidator } from '../../../core/ledger/types.ts'
+import { listValidatorPageUrls, multiaddrToPageUrl } from '../../../network/page-addresses.ts'
+import type { Home } from '../../../node/keys/files/home-keys.ts'
+import { usageError } from '../../office/base/error.ts'
+import { withPeerId } from '../../office/founding/founder-home.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
+import { requireCurrentNetwork } from '../../office/network/require-version.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/prompts.ts'

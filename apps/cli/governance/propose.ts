@@ -7,36 +7,33 @@ import {
   buildJoining,
   buildLeaving,
   buildParameterChange,
-  type CertifiedGovernance,
   defaultHeight,
   heightText,
   type IntentRejection,
   isSameChange,
   type MeasureIntent,
   scheduleMeasure,
-} from '../../../client/index.ts'
-import { countWhere, ok, type Result, shell, toHex } from '../../../core/base/index.ts'
-import {
-  amendedAt,
-  type Genesis,
-  holdersOf,
-  type Measure,
-  newestOf,
-  OFFICES,
-  type Office,
-  PARAMETER_NAMES,
-  RELEASE,
-} from '../../../core/ledger/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/base/index.ts'
-import { checkAge } from '../../office/founding/index.ts'
-import { requireCurrentNetwork } from '../../office/network/index.ts'
+} from '../../../client/governance/intent.ts'
+import type { CertifiedGovernance } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { countWhere } from '../../../core/base/lists.ts'
+import { ok, type Result } from '../../../core/base/result.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { RELEASE } from '../../../core/ledger/kinds/release.ts'
+import { PARAMETER_NAMES } from '../../../core/ledger/parameters.ts'
+import { newestOf } from '../../../core/ledger/protocol-version.ts'
+import { amendedAt, holdersOf } from '../../../core/ledger/state/amendments.ts'
+import { type Measure, OFFICES, type Office } from '../../../core/ledger/state/measure.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { checkAge } from '../../office/founding/founding.ts'
+import { requireCurrentNetwork } from '../../office/network/require-version.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { requireUsableAddresses } from './addresses.ts'
 import { type GovernanceState, governanceJson, governanceText, hasJoined } from './decisions.ts'
-import type { DecideOptions, ValidatorSession } from './effects.ts'
-import { confirmEffects } from './effects.ts'
+import { confirmEffects, type DecideOptions, type ValidatorSession } from './effects.ts'
 import { sendMotion, withValidator } from './governance.ts'
 import { findLeader } from './pursue.ts'
 

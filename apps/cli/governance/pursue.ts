@@ -8,22 +8,22 @@
  * All motions name the number of decisions that the operator has seen. So a wish is never decided twice.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { isSameChange } from '../../../client/index.ts'
-import { equalBytes, quorum } from '../../../core/base/index.ts'
-import {
-  atStep,
-  canTakeEffectEarly,
-  findOvertakenAmendments,
-  isSame,
-  type Measure,
-  motionStep,
-  type OpenMotion,
-  signTransaction,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
-import { isFailure, OfficeError, POLL_INTERVAL_MS } from '../../office/base/index.ts'
-import { type NetworkConnection, pollUntil, type SigningKey, send } from '../../office/network/index.ts'
+import { isSameChange } from '../../../client/governance/intent.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { quorum } from '../../../core/base/quorum.ts'
+import { motionStep } from '../../../core/ledger/governance/governance.ts'
+import { findOvertakenAmendments, isSame } from '../../../core/ledger/governance/measure-rules.ts'
+import type { OpenMotion } from '../../../core/ledger/state/governance-ssz.ts'
+import { canTakeEffectEarly, type Measure } from '../../../core/ledger/state/measure.ts'
+import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
+import { atStep } from '../../../core/ledger/transactions/steps.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { isFailure, OfficeError } from '../../office/base/error.ts'
+import { POLL_INTERVAL_MS } from '../../office/base/limits.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
+import type { SigningKey } from '../../office/network/session.ts'
+import { pollUntil, send } from '../../office/network/transactions.ts'
 import { type GovernanceState, readGovernanceState } from './decisions.ts'
 
 export interface Wish {

@@ -1,9 +1,11 @@
 /** Names the validators that an upgrade of the protocol would stop, before a validator signs for it. */
 
-import { compact, listText, quorum, reasonOf } from '../../../core/base/index.ts'
-import type { Measure } from '../../../core/ledger/index.ts'
-import { oneLine } from '../../office/base/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { quorum } from '../../../core/base/quorum.ts'
+import { listText, reasonOf } from '../../../core/base/text.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from '../operating/ask-node.ts'
 import type { StatusReport } from '../operating/report.ts'

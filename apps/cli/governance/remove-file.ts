@@ -1,18 +1,19 @@
 /** Finds the file that a validator wants removed, and shows each approver all that the removal deletes. */
 
-import type { Client, RemovableFile } from '../../../client/index.ts'
-import { compact, includesAny, toHex } from '../../../core/base/index.ts'
-import { type FileReference, filesOf } from '../../../core/election/rules/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  type FileRemoval,
-  isDisposed,
-  shownDraft,
-} from '../../../core/ledger/index.ts'
-import { electionName, fetchRecords, requireDisposals } from '../../office/acts/index.ts'
-import { OfficeError, oneLine } from '../../office/base/index.ts'
-import { nameKey } from '../../office/importing/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import type { RemovableFile } from '../../../client/queries/removable-files.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { compact, includesAny } from '../../../core/base/lists.ts'
+import { type FileReference, filesOf } from '../../../core/election/rules/appearance.ts'
+import { companionOf, shownDraft } from '../../../core/ledger/record/companion.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
+import type { FileRemoval } from '../../../core/ledger/state/measure.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { fetchRecords, requireDisposals } from '../../office/acts/disposal/group.ts'
+import { electionName } from '../../office/acts/requests/requests.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { nameKey } from '../../office/importing/voters/names.ts'
 
 /** Names a part as an operator types it, such as `logo`, `document 2` or `picture 1.3`. */
 function labelOf({ kind, question, answer }: RemovableFile): string {

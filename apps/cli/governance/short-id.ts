@@ -7,10 +7,10 @@
  * them. It also asks the operator to confirm the measure.
  */
 
-import type { Client } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import type { OpenMotion } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { OpenMotion } from '../../../core/ledger/state/governance-ssz.ts'
+import { OfficeError } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
 import { type GovernanceState, proposalLines } from './decisions.ts'
 

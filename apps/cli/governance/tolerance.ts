@@ -1,17 +1,25 @@
 /** Shows what a change of members leaves of the network's failure tolerance, before a validator signs it. */
 
-import { quorum, reasonOf } from '../../../core/base/index.ts'
-import { amendedAt, type Genesis, hasEnded, type Measure, trusteePlace } from '../../../core/ledger/index.ts'
+import { quorum } from '../../../core/base/quorum.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { hasEnded } from '../../../core/ledger/record/status.ts'
+import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import { amendedAt } from '../../../core/ledger/state/amendments.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
 import {
   computeTolerance,
-  describeUnknowns,
-  describeWeakPoints,
   reseatServers,
   type SurveyedServer,
+} from '../../../node/monitoring/tolerance/tolerance.ts'
+import {
+  describeUnknowns,
+  describeWeakPoints,
   summariseTolerance,
-} from '../../../node/monitoring/index.ts'
-import { oneLine } from '../../office/base/index.ts'
-import { type ConnectionOptions, type NetworkConnection, nameOf } from '../../office/network/index.ts'
+} from '../../../node/monitoring/tolerance/words.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
+import { nameOf } from '../../office/network/party-names.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from '../operating/ask-node.ts'
 import { fetchCheckedReport } from '../operating/report.ts'

@@ -4,8 +4,9 @@
  */
 
 import { Help, type Option } from 'commander'
-import { intersect, sortBy, unique, without } from '../../../core/base/index.ts'
-import { COLUMNS_USUAL, fill, wordsIn } from '../../../node/system/index.ts'
+import { intersect, sortBy, unique, without } from '../../../core/base/lists.ts'
+import { COLUMNS_USUAL } from '../../../node/system/terminal/text.ts'
+import { fill, wordsIn } from '../../../node/system/terminal/wrap.ts'
 import { type Command, fullName } from '../command.ts'
 import { readsHomeVariable } from '../home-variable.ts'
 

@@ -1,6 +1,7 @@
 /** Lays out help texts. Unlike other output, they are wrapped in pipes, too, and quote no other party. */
 
-import { COLUMNS_USUAL, type WrapOptions, wordsIn, wrapLine } from '../../../node/system/index.ts'
+import { COLUMNS_USUAL } from '../../../node/system/terminal/text.ts'
+import { type WrapOptions, wordsIn, wrapLine } from '../../../node/system/terminal/wrap.ts'
 
 /** Maximum width of help texts. Longer lines are hard to read. */
 const COLUMNS_MAX = 100

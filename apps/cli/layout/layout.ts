@@ -3,9 +3,11 @@
  * from a {@link MarkedText}, so no string of another party can cause it.
  */
 
-import { compact } from '../../../core/base/index.ts'
-import { blanksBefore, type ColouredState, colourWords, wrapLine } from '../../../node/system/index.ts'
-import { type Optional, oneLine, printable, table } from '../../office/base/index.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { type ColouredState, colourWords } from '../../../node/system/terminal/text.ts'
+import { blanksBefore, wrapLine } from '../../../node/system/terminal/wrap.ts'
+import { oneLine, printable, table } from '../../office/base/format/text.ts'
+import type { Optional } from '../../office/base/lists.ts'
 import { drawTable, findTable } from './tables.ts'
 
 /** Words of psephos that name a state. */

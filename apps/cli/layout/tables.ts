@@ -4,8 +4,10 @@
  */
 
 import widthOf from 'fast-string-width'
-import { maxOf, tabulate } from '../../../core/base/index.ts'
-import { blanksBefore, fill, wordsOf, wrapLine } from '../../../node/system/index.ts'
+import { maxOf } from '../../../core/base/collections.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { wordsOf } from '../../../node/system/terminal/line-breaks.ts'
+import { blanksBefore, fill, wrapLine } from '../../../node/system/terminal/wrap.ts'
 
 /** A column's cells, of which the first is its heading. */
 export interface TerminalColumn {

@@ -5,53 +5,39 @@
 
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
+import type { EventOptions } from '../../../client/api/events.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { encodeForkFile, verifyForkFile } from '../../../client/light/fork-file.ts'
+import type { TrustedHead } from '../../../client/light/light-block.ts'
+import type { LightSyncResult } from '../../../client/light/sync.ts'
 import {
-  asResult,
-  type CertifiedGenesis,
-  type Client,
-  encodeForkFile,
-  FORK_CHARACTERS_MAX,
   type ForkEvidence,
   type LightStore,
-  type LightSyncResult,
   memoryLightStore,
   openLightStore,
-  STALE_AFTER_MS,
-  type TrustedHead,
-  type TrustRoot,
-  verifyForkFile,
-} from '../../../client/index.ts'
-import type { EventOptions } from '../../../client/records/index.ts'
-import { durationText, fromHex, isoTime, present, shell, toHex } from '../../../core/base/index.ts'
-import { isUuid } from '../../../core/election/index.ts'
-import { longestRestMs } from '../../../core/ledger/index.ts'
-import { peerName } from '../../../node/index.ts'
-import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
-import { openLevelDatabase, StorageError } from '../../../storage/index.ts'
-import {
-  clockTime,
-  FOR_PERSON,
-  FOR_SCRIPTS,
-  ignoring,
-  interrupted,
-  makePrivateDirectory,
-  OfficeError,
-  ofFile,
-  orFail,
-  pairs,
-  readText,
-  table,
-  usageError,
-  type Wording,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import {
-  type ConnectionOptions,
-  foundersOf,
-  namesOf,
-  trustOf,
-  withClient,
-} from '../../office/network/index.ts'
+} from '../../../client/light/trusted-store.ts'
+import { FORK_CHARACTERS_MAX, STALE_AFTER_MS } from '../../../client/limits.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../client/types.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { present } from '../../../core/base/present.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { durationText } from '../../../core/base/text.ts'
+import { isUuid } from '../../../core/election/setup/election.ts'
+import { longestRestMs } from '../../../core/ledger/protocol-version.ts'
+import { peerName } from '../../../node/chain/validators/validator-peers.ts'
+import { buildBlockJson } from '../../../node/web/api/chain.ts'
+import type { BlockDetails } from '../../../node/web/api/chain-types.ts'
+import { StorageError } from '../../../storage/errors.ts'
+import { openLevelDatabase } from '../../../storage/level-database.ts'
+import { ignoring, interrupted, OfficeError, ofFile, orFail, usageError } from '../../office/base/error.ts'
+import { makePrivateDirectory, readText, writeNewFile } from '../../office/base/files/read-write.ts'
+import { clockTime } from '../../office/base/format/local-time.ts'
+import { pairs, table } from '../../office/base/format/text.ts'
+import { FOR_PERSON, FOR_SCRIPTS, type Wording } from '../../office/base/format/wording.ts'
+import { type ConnectionOptions, trustOf, withClient } from '../../office/network/connection.ts'
+import { foundersOf, namesOf } from '../../office/network/party-names.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'

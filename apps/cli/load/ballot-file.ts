@@ -9,21 +9,14 @@
  * Numbers are little-endian. Anybody who has the file can cast the ballots in it. The decoder checks
  * everything except the ballots' proofs, which the network verifies.
  */
-import {
-  assert,
-  type CodedError,
-  concat,
-  concatAll,
-  equalBytes,
-  fromUtf8,
-  ok,
-  type Result,
-  refuse,
-  utf8,
-} from '../../../core/base/index.ts'
-import { isUuid } from '../../../core/election/index.ts'
-import { decodeTransaction, MAX_TRANSACTION_BYTES } from '../../../core/ledger/index.ts'
-import { MAX_ACCELERATOR_BYTES, type OfferedTransaction } from '../../../network/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { concat, concatAll, equalBytes, fromUtf8, utf8 } from '../../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { isUuid } from '../../../core/election/setup/election.ts'
+import { MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { MAX_ACCELERATOR_BYTES } from '../../../network/limits.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
 import { MAX_PREPARED_BALLOTS, PREPARED_UUID_BYTES_MAX } from '../limits.ts'
 
 export interface BallotTarget {

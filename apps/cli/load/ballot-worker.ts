@@ -3,12 +3,16 @@
  * ballots as encoded transactions.
  */
 import { parentPort, workerData } from 'node:worker_threads'
-import { assert, present, unwrap } from '../../../core/base/index.ts'
-import { credentialSecret } from '../../../core/election/index.ts'
-import { decodeRecord, electionOf, encodeTransaction } from '../../../core/ledger/index.ts'
-import type { OfferedTransaction } from '../../../network/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { makeRandomBallot } from '../../office/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { present } from '../../../core/base/present.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { decodeRecord } from '../../../core/ledger/record/record.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { makeRandomBallot } from '../../office/base/random-ballot.ts'
 
 export type CredentialBatch = readonly string[]
 /**

@@ -1,16 +1,18 @@
 /** Runs a load test of separate voters, who come at a fixed rate however slowly the network answers. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { addTo, assert, rotate, unwrap } from '../../../core/base/index.ts'
-import type { AnyElection } from '../../../core/election/index.ts'
-import { attachId, decodeLazily, findWrappedBallotId } from '../../../core/ledger/index.ts'
-import type { OfferedTransaction } from '../../../network/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { addTo } from '../../../core/base/collections.ts'
+import { rotate } from '../../../core/base/lists.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { attachId, decodeLazily, findWrappedBallotId } from '../../../core/ledger/transactions/decoded.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
 import { CROWD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import { type DeviceOptions, SimulatedBrowser } from './device.ts'
 import type { LoadSite, ReadyBallot } from './page-session.ts'
 import { computePercentiles, type Percentiles } from './recorder.ts'
-import type { LoadSettings } from './run.ts'
-import { scheduleLoad } from './run.ts'
+import { type LoadSettings, scheduleLoad } from './run.ts'
 
 export interface CrowdOptions extends Omit<LoadSettings, 'ballots'>, LoadSite {
   readonly ballots: readonly ReadyBallot[]

@@ -1,9 +1,12 @@
 /** Reads the blocks of a chain as they become final. */
-import { asResult, type Client, type FinalisedBlock } from '../../../client/index.ts'
-import type { PeerName } from '../../../network/index.ts'
-import { computeBlockIntervalMs } from '../../../node/index.ts'
-import { type Clock, sleep } from '../../../node/system/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import type { FinalisedBlock } from '../../../client/types.ts'
+import type { PeerName } from '../../../network/types.ts'
+import { computeBlockIntervalMs } from '../../../node/consensus/block-pacing.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
+import { OfficeError } from '../../office/base/error.ts'
 import { LOAD_QUIET_MS, LOAD_RESPONSE_MS } from '../limits.ts'
 
 export interface FollowOptions {

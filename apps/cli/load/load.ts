@@ -1,16 +1,23 @@
 /** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
 
 import { setFlagsFromString } from 'node:v8'
-import { equalBytes, sumOf, toHex } from '../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
-import { type Clock, systemClock, tryEnableNativeHasher } from '../../../node/system/index.ts'
-import { localTime, OfficeError, ofFile, pairs, readInput, table } from '../../office/base/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { statusOf, takesBallots } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
+import { type Clock, systemClock } from '../../../node/system/time/clock.ts'
+import { OfficeError, ofFile } from '../../office/base/error.ts'
+import { readInput } from '../../office/base/files/read-write.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { pairs, table } from '../../office/base/format/text.ts'
 import {
   type ConnectionOptions,
   genesisPeers,
   type NetworkConnection,
   withClient,
-} from '../../office/network/index.ts'
+} from '../../office/network/connection.ts'
 import { loadLibp2pNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'

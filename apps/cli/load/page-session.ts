@@ -3,27 +3,22 @@
  * imitate a crowd. `test/browser/vote/requests.test.ts` compares these requests with those of a real browser.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { type AttemptEnd, backOffMs, CastSchedule } from '../../../client/index.ts'
-import { sortDescending, unwrap } from '../../../core/base/index.ts'
-import {
-  type BlockHeader,
-  DEFAULT_PARAMETERS,
-  decodeHeader,
-  maxAwakeGapMs,
-} from '../../../core/ledger/index.ts'
-import {
-  buildProtocolUrlPath,
-  type CastRequest,
-  decodeOutcomes,
-  encodeCastRequest,
-  encodeForm,
-  encodeLightRequest,
-  encodeUuid,
-  encodeVoterRequest,
-  FORM_TYPE,
-  isBusyStatus,
-  type Protocol,
-} from '../../../network/index.ts'
+import { backOffMs } from '../../../client/queries/back-off.ts'
+import { type AttemptEnd, CastSchedule } from '../../../client/queries/schedule.ts'
+import { sortDescending } from '../../../core/base/lists.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodeHeader } from '../../../core/ledger/blocks/block.ts'
+import { DEFAULT_PARAMETERS } from '../../../core/ledger/genesis.ts'
+import { maxAwakeGapMs } from '../../../core/ledger/protocol-version.ts'
+import type { BlockHeader } from '../../../core/ledger/types.ts'
+import { encodeForm, FORM_TYPE } from '../../../network/http/form.ts'
+import { isBusyStatus } from '../../../network/http/transport.ts'
+import { encodeLightRequest } from '../../../network/messages/blocks.ts'
+import { encodeUuid } from '../../../network/messages/queries.ts'
+import { decodeOutcomes } from '../../../network/messages/transactions.ts'
+import { type CastRequest, encodeCastRequest, encodeVoterRequest } from '../../../network/messages/voting.ts'
+import { buildProtocolUrlPath } from '../../../network/protocol-ids.ts'
+import type { Protocol } from '../../../network/types.ts'
 import type { SimulatedBrowser } from './device.ts'
 import type { DeviceResponse } from './http.ts'
 

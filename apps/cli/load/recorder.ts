@@ -6,9 +6,11 @@
  * encoding.
  */
 
-import type { FinalisedBlock } from '../../../client/index.ts'
-import { addTo, assert, clamp, sha256Hex, sumOf } from '../../../core/base/index.ts'
-import type { SubmitOutcome } from '../../../network/index.ts'
+import type { FinalisedBlock } from '../../../client/types.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { addTo, clamp, sumOf } from '../../../core/base/collections.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
+import type { SubmitOutcome } from '../../../network/messages/transactions.ts'
 import type { BallotList } from './ballot-file.ts'
 
 export interface NoticedBlock {

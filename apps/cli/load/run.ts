@@ -3,15 +3,15 @@
  * measurements.
  */
 
-import type { Client } from '../../../client/index.ts'
-import { type Clock, sleep } from '../../../node/system/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { LOAD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import type { BallotList } from './ballot-file.ts'
 import { followBlocks } from './follow.ts'
-import type { LoadSchedule } from './recorder.ts'
 import {
   createLoadRecorder,
   type LoadRecorder,
+  type LoadSchedule,
   type OutcomeCounts,
   scheduleEvenly,
   type WindowFigures,

@@ -1,9 +1,13 @@
 /** `psephos load crowd UUID`: lets separate voters cast the ballots, and reports what they met. */
 
-import { addTo, shell, tabulate } from '../../../core/base/index.ts'
-import { electionOf } from '../../../core/ledger/index.ts'
-import { encodeVoterRequest, normaliseWebAddress } from '../../../network/index.ts'
-import { count, OfficeError, pairs } from '../../office/base/index.ts'
+import { addTo } from '../../../core/base/collections.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { normaliseWebAddress } from '../../../network/http/requests.ts'
+import { encodeVoterRequest } from '../../../network/messages/voting.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { count, pairs } from '../../office/base/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { LOAD_RESPONSE_MS } from '../limits.ts'

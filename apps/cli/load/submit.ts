@@ -4,16 +4,18 @@
  * answer, its ballots go to another peer.
  */
 
-import { clamp, mapAsync, reasonOf, unique } from '../../../core/base/index.ts'
+import { clamp } from '../../../core/base/collections.ts'
+import { mapAsync, unique } from '../../../core/base/lists.ts'
+import { reasonOf } from '../../../core/base/text.ts'
 import {
   decodeOutcomes,
   encodeTransactionBatch,
   type OfferedTransaction,
   type SubmitOutcome,
-  type Transport,
-} from '../../../network/index.ts'
-import { type Clock, sleep } from '../../../node/system/index.ts'
-import { OfficeError, orFail } from '../../office/base/index.ts'
+} from '../../../network/messages/transactions.ts'
+import type { Transport } from '../../../network/types.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
+import { OfficeError, orFail } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
 import {
   LOAD_BATCH_BALLOTS,

@@ -1,25 +1,18 @@
 /** Implements `psephos mail`. */
 
 import { dirname, resolve } from 'node:path'
-import { present } from '../../../core/base/index.ts'
-import { viewLines } from '../../office/acts/index.ts'
-import {
-  DRAFT_BYTES_MAX,
-  describeIssue,
-  OfficeError,
-  oneLine,
-  readText,
-  usageError,
-} from '../../office/base/index.ts'
-import { loadStructured } from '../../office/importing/index.ts'
-import {
-  loadSecretFile,
-  MAILING_SERVER,
-  type MailingInput,
-  type MailServer,
-  planMailing,
-} from '../../office/mail/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { viewLines } from '../../office/acts/view-lines.ts'
+import { describeIssue } from '../../office/base/diagnostics/issue.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { readText } from '../../office/base/files/read-write.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { DRAFT_BYTES_MAX } from '../../office/base/limits.ts'
+import { loadStructured } from '../../office/importing/tables/yaml-or-json.ts'
+import { type MailingInput, planMailing } from '../../office/mail/mailing.ts'
+import type { MailServer } from '../../office/mail/server.ts'
+import { loadSecretFile, MAILING_SERVER } from '../../office/mail/settings.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { warnOfProblems } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,36 +1,31 @@
 /** Implements the commands that word, sign, open, close, cancel and show the motions of a meeting. */
 
+import { asResult } from '../../../client/error.ts'
 import {
-  asResult,
-  type CertifiedGenesis,
   currentMotion,
   followMeeting,
   type MeetingMotion,
   type MeetingProceedings,
   type MotionStage,
-  recordFigures,
-  turnoutOf,
-} from '../../../client/index.ts'
-import { decide } from '../../../client/verdict/index.ts'
-import { shell } from '../../../core/base/index.ts'
-import { hasEndedWithoutResult, hasResult } from '../../../core/ledger/index.ts'
-import {
-  acceptDisclosure,
-  completeWording,
-  type DisclosureOptions,
-  englishLines,
-  MOTION,
-  type MotionAct,
-  type MotionWording,
-  planNamedMotion,
-  planWording,
-  sayTurnout,
-  viewMotionRequests,
-  WORDING,
-  withConsequences,
-} from '../../office/acts/index.ts'
-import { oneLine, resultFields, resultText, table, type Wording } from '../../office/base/index.ts'
-import type { ConnectionOptions, SigningSession } from '../../office/network/index.ts'
+} from '../../../client/queries/motions.ts'
+import { recordFigures } from '../../../client/queries/record-figures.ts'
+import { turnoutOf } from '../../../client/result/model.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { hasEndedWithoutResult, hasResult } from '../../../core/ledger/record/status.ts'
+import { withConsequences } from '../../office/acts/consequences/consequences.ts'
+import { type MotionAct, planWording } from '../../office/acts/meeting/acts.ts'
+import type { MotionWording } from '../../office/acts/meeting/drafts.ts'
+import { completeWording, planNamedMotion } from '../../office/acts/meeting/named.ts'
+import { MOTION, sayTurnout, viewMotionRequests, WORDING } from '../../office/acts/meeting/view.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { englishLines } from '../../office/acts/view-lines.ts'
+import { oneLine, table } from '../../office/base/format/text.ts'
+import type { Wording } from '../../office/base/format/wording.ts'
+import { resultFields, resultText } from '../../office/base/terminal/result-text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import type { SigningSession } from '../../office/network/session.ts'
 import { requireUnchanged, runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -4,19 +4,21 @@
  */
 
 import { join, resolve } from 'node:path'
-import { megabytes, shell, sumOf } from '../../../core/base/index.ts'
-import { type NodeSettings, pathExists } from '../../../node/home/index.ts'
-import type { PassphraseProvider } from '../../../node/keys/index.ts'
-import {
-  type Backup,
-  backupHome,
-  formatDatedBackupName,
-  listFilesInSettings,
-  restoreHome,
-  STOP_THE_OLD,
-} from '../../../node/offline/index.ts'
-import { systemClock } from '../../../node/system/index.ts'
-import { count, throttleProgress, usageError } from '../../office/base/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { megabytes } from '../../../core/base/text.ts'
+import { pathExists } from '../../../node/home/home.ts'
+import type { NodeSettings } from '../../../node/home/settings.ts'
+import type { PassphraseProvider } from '../../../node/keys/files/key-files.ts'
+import { STOP_THE_OLD } from '../../../node/offline/advice.ts'
+import { type Backup, backupHome } from '../../../node/offline/backup.ts'
+import { listFilesInSettings } from '../../../node/offline/inventory.ts'
+import { restoreHome } from '../../../node/offline/restore.ts'
+import { formatDatedBackupName } from '../../../node/offline/rotation.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
+import { throttleProgress } from '../../office/base/diagnostics/reporter.ts'
+import { usageError } from '../../office/base/error.ts'
+import { count } from '../../office/base/format/text.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { BACKUP_RETRY_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'

@@ -1,7 +1,8 @@
 /** `psephos status --can-stop`: succeeds only if the node says that nothing needs it now. */
-import { readHome } from '../../../node/home/index.ts'
-import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+import { readHome } from '../../../node/home/home.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from './ask-node.ts'
 import { fetchCheckedReport } from './report.ts'

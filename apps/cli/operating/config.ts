@@ -1,21 +1,24 @@
 /** `psephos config check` and `psephos config show`: check and show a node's settings. */
 
-import { isObject, present } from '../../../core/base/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { isObject } from '../../../core/base/unknown.ts'
+import { settingsPath } from '../../../node/home/home.ts'
+import { MAX_SETTINGS_CHARACTERS } from '../../../node/home/limits.ts'
 import {
   applyDefaultSettings,
   type CheckedSettings,
   checkSettings,
   describeSetting,
   formatSettingError,
-  MAX_SETTINGS_CHARACTERS,
   SETTING_NAMES,
   type SettingError,
-  settingsPath,
-} from '../../../node/home/index.ts'
-import { readHttpToken } from '../../../node/keys/index.ts'
-import { NodeError } from '../../../node/system/index.ts'
-import { loadAcmeRootCertificates, readTlsCertificate } from '../../../node/web/index.ts'
-import { indent, OfficeError, oneLine, readInput, usageError } from '../../office/base/index.ts'
+} from '../../../node/home/settings.ts'
+import { readHttpToken } from '../../../node/keys/private-file.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { loadAcmeRootCertificates, readTlsCertificate } from '../../../node/web-host/tls-certificate.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { readInput } from '../../office/base/files/read-write.ts'
+import { indent, oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { countInWords } from '../wording.ts'
 

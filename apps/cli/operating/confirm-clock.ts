@@ -1,7 +1,8 @@
 /** `psephos confirm-clock --home DIR`: tells the running node that this machine's clock is right. */
 
-import { readHome, saveHomeNote } from '../../../node/home/index.ts'
-import { clockTime, machineTimeZone } from '../../office/base/index.ts'
+import { readHome } from '../../../node/home/home.ts'
+import { saveHomeNote } from '../../../node/home/notes.ts'
+import { clockTime, machineTimeZone } from '../../office/base/format/local-time.ts'
 import type { CommandContext } from '../context.ts'
 import { sayDeclined } from '../prompter.ts'
 

@@ -1,19 +1,20 @@
 /** `psephos db check`, `db stat` and `db compact` work on a node's database while the daemon is stopped. */
-import { megabytes, shell } from '../../../core/base/index.ts'
-import { dataPaths, readHome } from '../../../node/home/index.ts'
+
+import { shell } from '../../../core/base/shell.ts'
+import { megabytes } from '../../../core/base/text.ts'
+import { dataPaths, readHome } from '../../../node/home/home.ts'
+import type { OnHeight } from '../../../node/offline/check-chain.ts'
+import { type CheckedHome, checkHome } from '../../../node/offline/check-home.ts'
 import {
-  areSigningGuardsSound,
-  type CheckedHome,
-  checkHome,
   compactDatabase,
   type DatabaseFigures,
-  inferGuardedHeight,
-  isNewHome,
   loadDatabaseStats,
-  type OnHeight,
-} from '../../../node/offline/index.ts'
-import { rethrowAsNodeError } from '../../../node/system/index.ts'
-import { OfficeError, pairs, throttleProgress } from '../../office/base/index.ts'
+} from '../../../node/offline/database-maintenance.ts'
+import { areSigningGuardsSound, inferGuardedHeight, isNewHome } from '../../../node/offline/plan.ts'
+import { rethrowAsNodeError } from '../../../node/system/process/lifetime.ts'
+import { throttleProgress } from '../../office/base/diagnostics/reporter.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { pairs } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 export interface DbOptions {

@@ -2,19 +2,19 @@
  * `psephos start --observe`: runs a full node that does not vote on blocks. It needs a genesis file and the
  * address of any node.
  */
-import { toHex } from '../../../core/base/index.ts'
-import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
-import { genesisPath, MAX_PEER_ADDRESSES, pathExists, settingsPath } from '../../../node/home/index.ts'
-import {
-  createObserverHome,
-  type Home,
-  loadHomeWithKeys,
-  type PassphraseProvider,
-} from '../../../node/keys/index.ts'
-import { NodeError, systemRandom } from '../../../node/system/index.ts'
-import { GENESIS_BYTES_MAX, OfficeError, ofFile, readInput, usageError } from '../../office/base/index.ts'
-import { giveCheckpoint } from '../../office/founding/index.ts'
-import { trustOf } from '../../office/network/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
+import { genesisPath, pathExists, settingsPath } from '../../../node/home/home.ts'
+import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
+import { createObserverHome, type Home, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
+import type { PassphraseProvider } from '../../../node/keys/files/key-files.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { OfficeError, ofFile, usageError } from '../../office/base/error.ts'
+import { readInput } from '../../office/base/files/read-write.ts'
+import { GENESIS_BYTES_MAX } from '../../office/base/limits.ts'
+import { giveCheckpoint } from '../../office/founding/checkpoint.ts'
+import { trustOf } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { findFreePorts, wildcardAddresses } from '../ports.ts'
 

@@ -4,16 +4,12 @@ import { lchown, lstat, mkdir, mkdtemp, readFile, rmdir, stat } from 'node:fs/pr
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { ignoreError, mapAsync } from '../../../core/base/index.ts'
-import {
-  type HomeOwner,
-  isPathInFolder,
-  isSystemdHome,
-  runAsHomeOwner,
-  SERVICE_HOMES,
-  settingsPath,
-} from '../../../node/home/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { settingsPath } from '../../../node/home/home.ts'
+import { type HomeOwner, isPathInFolder, runAsHomeOwner } from '../../../node/home/owner.ts'
+import { isSystemdHome, SERVICE_HOMES } from '../../../node/home/service.ts'
+import { OfficeError } from '../../office/base/error.ts'
 import { passphraseFiles } from '../setup/stored-passphrase.ts'
 
 /** The options with which root names its own files. */

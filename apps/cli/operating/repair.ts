@@ -4,27 +4,30 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
-import { MAX_PEER_ADDRESSES } from '../../../node/home/index.ts'
-import { memoizePassphraseProvider } from '../../../node/keys/index.ts'
+import { selectDialableAddressesOfOnePeer } from '../../../network/peers/addresses.ts'
+import { type ConsentWait, OperatorConsent } from '../../../node/home/consent.ts'
+import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
+import { memoizePassphraseProvider } from '../../../node/keys/files/key-files.ts'
 import {
-  CONSENT_EFFECT_MS,
-  describeDataConditions,
   describeRepairSteps,
   describeSoundHome,
   formatConsentWarning,
+  type RepairAdvice,
+} from '../../../node/offline/advice.ts'
+import { describeDataConditions } from '../../../node/offline/check-data.ts'
+import { CONSENT_EFFECT_MS } from '../../../node/offline/limits.ts'
+import { restoreBlocksFromBackup } from '../../../node/offline/lost-blocks.ts'
+import type { RepairChoices } from '../../../node/offline/plan.ts'
+import {
   loadPendingConsentRequest,
   prepareRepair,
   type Repair,
-  type RepairAdvice,
-  type RepairChoices,
   type RepairOptions,
   requireNamedLastBlock,
-  restoreBlocksFromBackup,
-} from '../../../node/offline/index.ts'
-import { type ConsentWait, OperatorConsent } from '../../../node/safety/index.ts'
-import { systemClock } from '../../../node/system/index.ts'
-import { count, indent, OfficeError, usageError } from '../../office/base/index.ts'
+} from '../../../node/offline/repair.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { count, indent } from '../../office/base/format/text.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { sayDeclined } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'

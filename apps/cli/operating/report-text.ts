@@ -3,27 +3,18 @@
  * goes on with the operator's tasks, and ends with tables.
  */
 
-import { proposerOf } from '../../../consensus/index.ts'
-import { durationText, listText, without } from '../../../core/base/index.ts'
-import {
-  describeConfinement,
-  formatShortDuration,
-  type OperatorTask,
-  type PeerRelease,
-  type Story,
-  tellStory,
-  URGENCIES,
-} from '../../../node/monitoring/index.ts'
-import type { Confinement } from '../../../node/system/index.ts'
-import {
-  count,
-  FOR_SCRIPTS,
-  joinLines,
-  oneLine,
-  pairs,
-  table,
-  type Wording,
-} from '../../office/base/index.ts'
+import { proposerOf } from '../../../consensus/quorum.ts'
+import { without } from '../../../core/base/lists.ts'
+import { durationText, listText } from '../../../core/base/text.ts'
+import { formatShortDuration } from '../../../node/monitoring/health/checks.ts'
+import { describeConfinement } from '../../../node/monitoring/health/confinement.ts'
+import { type OperatorTask, URGENCIES } from '../../../node/monitoring/health/operator-tasks.ts'
+import type { PeerRelease } from '../../../node/monitoring/health/peer-releases.ts'
+import { type Story, tellStory } from '../../../node/monitoring/health/story.ts'
+import type { Confinement } from '../../../node/system/sandbox/confinement.ts'
+import { count, oneLine, pairs, table } from '../../office/base/format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../office/base/format/wording.ts'
+import { joinLines } from '../../office/base/lists.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { headed } from '../wording.ts'
 import type { StatusReport } from './report.ts'

@@ -1,8 +1,10 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 
-import { type OperatorTask, type Story, tellStory } from '../../../node/monitoring/index.ts'
-import type { Confinement } from '../../../node/system/index.ts'
-import { FOR_PERSON, oneLine, pairs } from '../../office/base/index.ts'
+import type { OperatorTask } from '../../../node/monitoring/health/operator-tasks.ts'
+import { type Story, tellStory } from '../../../node/monitoring/health/story.ts'
+import type { Confinement } from '../../../node/system/sandbox/confinement.ts'
+import { oneLine, pairs } from '../../office/base/format/text.ts'
+import { FOR_PERSON } from '../../office/base/format/wording.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { headed } from '../wording.ts'

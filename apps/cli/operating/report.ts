@@ -3,11 +3,14 @@
  * proof.
  */
 import * as z from 'zod'
-import type { HeightReport } from '../../../consensus/index.ts'
-import { fromJson, objectFrom } from '../../../core/base/index.ts'
-import { encodeLinksRequest, type Transport } from '../../../network/index.ts'
-import type { Diagnostics } from '../../../node/monitoring/index.ts'
-import { listOf, readAtMost, recordOf } from '../../office/base/index.ts'
+import type { HeightReport } from '../../../consensus/types.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
+import { objectFrom } from '../../../core/base/collections.ts'
+import { encodeLinksRequest } from '../../../network/messages/links.ts'
+import type { Transport } from '../../../network/types.ts'
+import type { Diagnostics } from '../../../node/monitoring/health/diagnostics.ts'
+import { listOf, recordOf } from '../../office/base/files/list-schemas.ts'
+import { readAtMost } from '../../office/base/files/read-write.ts'
 
 export type StatusReport = Diagnostics
 

@@ -5,7 +5,7 @@
 
 import type { ReadStream, WriteStream } from 'node:tty'
 import widthOf from 'fast-string-width'
-import { COLUMNS_USUAL } from '../../../node/system/index.ts'
+import { COLUMNS_USUAL } from '../../../node/system/terminal/text.ts'
 
 export interface FrameSize {
   readonly columns: number

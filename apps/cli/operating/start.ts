@@ -6,16 +6,15 @@
 import { close } from 'node:fs'
 import { resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { ignoreError } from '../../../core/base/index.ts'
-import { dropRootPermanently } from '../../../node/home/index.ts'
-import {
-  encodeUnlockedKeys,
-  type Home,
-  loadHomeWithKeys,
-  type PassphraseProvider,
-} from '../../../node/keys/index.ts'
-import { forkValidator, listReadyLines, toReadyJson } from '../../../node/launch/index.ts'
-import { type LogLevel, listenForEnd } from '../../../node/system/index.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { dropRootPermanently } from '../../../node/home/owner.ts'
+import { type Home, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
+import type { PassphraseProvider } from '../../../node/keys/files/key-files.ts'
+import { encodeUnlockedKeys } from '../../../node/keys/unlocked-keys.ts'
+import { forkValidator } from '../../../node/launch/launch.ts'
+import { listReadyLines, toReadyJson } from '../../../node/launch/request.ts'
+import type { LogLevel } from '../../../node/system/log/levels.ts'
+import { listenForEnd } from '../../../node/system/process/own-process.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
 import { findReadableFiles, withHomePassphrase } from '../setup/stored-passphrase.ts'

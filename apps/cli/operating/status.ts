@@ -7,18 +7,21 @@
  */
 
 import { get, type IncomingMessage } from 'node:http'
-import { ignoreError, toHex } from '../../../core/base/index.ts'
-import { loadCheckpointRoot, type PublicHome, readHome } from '../../../node/home/index.ts'
-import { peerName } from '../../../node/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { peerName } from '../../../node/chain/validators/validator-peers.ts'
+import { loadCheckpointRoot } from '../../../node/home/checkpoint.ts'
+import { type PublicHome, readHome } from '../../../node/home/home.ts'
+import { loadHomeFacts } from '../../../node/monitoring/health/home-facts.ts'
 import {
   isOwnReport,
   listOperatorTasks,
-  loadHomeFacts,
   type OperatorTask,
-  tellStory,
-} from '../../../node/monitoring/index.ts'
-import { type Confinement, parseListenAddress } from '../../../node/system/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+} from '../../../node/monitoring/health/operator-tasks.ts'
+import { tellStory } from '../../../node/monitoring/health/story.ts'
+import { parseListenAddress } from '../../../node/system/listen-address.ts'
+import type { Confinement } from '../../../node/system/sandbox/confinement.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { arePeersNamed } from '../peer-names.ts'
 import { sayAdvice } from '../say-advice.ts'

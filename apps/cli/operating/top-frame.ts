@@ -1,9 +1,10 @@
 /** Formats one update of `psephos top`, for a terminal or for a pipe. */
 
 import widthOf from 'fast-string-width'
-import { sumOf } from '../../../core/base/index.ts'
-import { type OperatorTask, tellStory } from '../../../node/monitoring/index.ts'
-import { count, printable, table } from '../../office/base/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import type { OperatorTask } from '../../../node/monitoring/health/operator-tasks.ts'
+import { tellStory } from '../../../node/monitoring/health/story.ts'
+import { count, printable, table } from '../../office/base/format/text.ts'
 import { type DisplayOptions, layOut, type OutputPassage } from '../layout/layout.ts'
 import { TOP_COLUMNS } from '../limits.ts'
 import { headed } from '../wording.ts'

@@ -4,8 +4,8 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
-import { reasonOf } from '../../../core/base/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { unlessAborted } from '../abort.ts'
 import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'

@@ -1,17 +1,20 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
-import { compact, fromHex, mapAsync, unique } from '../../../core/base/index.ts'
-import { shorten } from '../../../node/system/index.ts'
-import type { Wording } from '../../office/base/index.ts'
-import { count, idText, indent, OfficeError, throttleProgress } from '../../office/base/index.ts'
+import { fromHex } from '../../../core/base/bytes.ts'
+import { compact, mapAsync, unique } from '../../../core/base/lists.ts'
+import { shorten } from '../../../node/system/terminal/wrap.ts'
+import { throttleProgress } from '../../office/base/diagnostics/reporter.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { count, idText, indent } from '../../office/base/format/text.ts'
+import type { Wording } from '../../office/base/format/wording.ts'
 import {
   checkServer,
-  compareCheckpoints,
   findContradictions,
-  loadOwnRelease,
   type ServerReport,
   serverAddress,
-} from '../../office/hosting/index.ts'
+} from '../../office/hosting/check.ts'
+import { compareCheckpoints } from '../../office/hosting/checkpoints.ts'
+import { loadOwnRelease } from '../../office/hosting/release.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Maximum length of an HTTP header's value in the output. */

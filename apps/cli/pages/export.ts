@@ -1,9 +1,10 @@
 /** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
 
 import { resolve } from 'node:path'
-import { shell } from '../../../core/base/index.ts'
-import { count, joinLines } from '../../office/base/index.ts'
-import { exportPages, type PagesExportOptions, planExport } from '../../office/hosting/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { count } from '../../office/base/format/text.ts'
+import { joinLines } from '../../office/base/lists.ts'
+import { exportPages, type PagesExportOptions, planExport } from '../../office/hosting/export.ts'
 import type { CommandContext } from '../context.ts'
 import { sayDeclined } from '../prompter.ts'
 

@@ -1,4 +1,5 @@
-import { CARRY, type CarryFiles, noteCarried, planCarry } from '../../office/acts/index.ts'
+import { noteCarried } from '../../office/acts/release/carried-notes.ts'
+import { CARRY, type CarryFiles, planCarry } from '../../office/acts/strike/carried-strikes.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

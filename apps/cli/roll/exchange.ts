@@ -2,15 +2,13 @@
  * `psephos roll exchange`: builds an election's roll from the results of its exchanges, and writes it to
  * `roll.json`.
  */
-import { shell, toHex } from '../../../core/base/index.ts'
-import { table } from '../../office/base/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
-import {
-  type ExchangeRollOptions,
-  sizesText,
-  sizesView,
-  writeExchangedRoll,
-} from '../../office/register/index.ts'
+
+import { toHex } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { table } from '../../office/base/format/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { sizesText, sizesView } from '../../office/register/rolls/exchange/credentials.ts'
+import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/register/rolls/exchange/roll.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'

@@ -1,22 +1,26 @@
 /** Settles which rows of a polling station's list are meant, before any voter is struck off. */
 
-import { ok } from '../../../core/base/index.ts'
-import { type MarkedList, requireNoOpenMarks, unclearRowsError } from '../../office/acts/index.ts'
-import { oneLine, table, textOf } from '../../office/base/index.ts'
+import { ok } from '../../../core/base/result.ts'
 import {
-  columnsText,
-  type MappingOptions,
-  mapVoters,
+  type MarkedList,
+  requireNoOpenMarks,
+  unclearRowsError,
+} from '../../office/acts/strike/marked-list.ts'
+import { textOf } from '../../office/base/diagnostics/message.ts'
+import { oneLine, table } from '../../office/base/format/text.ts'
+import type { VoterListLayout } from '../../office/importing/voters/layout.ts'
+import type { MappingOptions } from '../../office/importing/voters/mapping.ts'
+import {
   openColumns,
   openColumnWarning,
   toRowSelection,
   type ValueColumn,
-  type VoterList,
-  type VoterListLayout,
-  type VotersFile,
-  valueKey,
-} from '../../office/importing/index.ts'
-import { readForRegisters } from '../../office/register/index.ts'
+} from '../../office/importing/voters/open-columns.ts'
+import { columnsText } from '../../office/importing/voters/proposal/mapping-warning.ts'
+import { valueKey } from '../../office/importing/voters/values.ts'
+import { mapVoters, type VoterList } from '../../office/importing/voters/voter-list.ts'
+import type { VotersFile } from '../../office/importing/voters/voters-file.ts'
+import { readForRegisters } from '../../office/register/turnout/registered-list.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmReading, type ListPrompter, type ListSource, type VoterListOption } from '../voters.ts'
 

@@ -1,36 +1,35 @@
 /** Implements `psephos roll check`, `publish` and `sign`. */
 
-import type { Client } from '../../../client/index.ts'
-import { shell, toHex } from '../../../core/base/index.ts'
-import { filesOf } from '../../../core/election/rules/index.ts'
-import { companionOf, openingOf, provisionsOf } from '../../../core/ledger/index.ts'
-import { keepHeapSmall } from '../../../node/system/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { filesOf } from '../../../core/election/rules/appearance.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { openingOf, provisionsOf } from '../../../core/ledger/record/course.ts'
+import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
+import { custodyText } from '../../office/acts/draft/custody.ts'
+import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { planSettledRolls, type SettledRollPlan } from '../../office/acts/roll/earlier-paper.ts'
+import { awaitsReturnKey } from '../../office/acts/roll/return-key.ts'
 import {
-  awaitsReturnKey,
   type CheckedRoll,
   checkRoll,
-  custodyText,
-  type DisclosureOptions,
-  englishLines,
   planRolls,
-  planSettledRolls,
-  ROLL,
   type RollInput,
   type RollPlan,
-  rollStatusOf,
-  type SettledRollPlan,
-  subjectOf,
-  viewSubject,
-} from '../../office/acts/index.ts'
-import { count, FOR_PERSON, OfficeError, problemLine, usageError } from '../../office/base/index.ts'
-import {
-  type ConnectionOptions,
-  fetchCodeGroup,
-  isPaperGroup,
-  mayNamePapers,
-  namesOf,
-} from '../../office/network/index.ts'
-import { isReserveWithPaper, readRoll, rollOfPeople } from '../../office/register/index.ts'
+} from '../../office/acts/roll/roll-signing.ts'
+import { rollStatusOf } from '../../office/acts/roll/roll-transactions.ts'
+import { ROLL, subjectOf, viewSubject } from '../../office/acts/roll/view.ts'
+import { englishLines } from '../../office/acts/view-lines.ts'
+import { problemLine } from '../../office/base/diagnostics/problem.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { count } from '../../office/base/format/text.ts'
+import { FOR_PERSON } from '../../office/base/format/wording.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { namesOf } from '../../office/network/party-names.ts'
+import { fetchCodeGroup, isPaperGroup, mayNamePapers } from '../../office/network/queries/papers.ts'
+import { readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
+import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

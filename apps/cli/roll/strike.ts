@@ -1,27 +1,26 @@
 /** Implements `psephos roll strike` and `unstrike`. */
 
+import { requireNameless } from '../../office/acts/code-change/named-voter.ts'
 import {
   findListedVoters,
   type PaperFile,
   planListStrikes,
-  planStrikeRetraction,
-  planUnstrike,
   type RegisterOptions,
-  requireNameless,
-  STRIKE,
-  STRIKE_RETRACTION,
   withDoubts,
-} from '../../office/acts/index.ts'
-import { isFailure, ofFile } from '../../office/base/index.ts'
-import { mapVoters, type VoterFileOptions } from '../../office/importing/index.ts'
+} from '../../office/acts/strike/list-strikes.ts'
+import { planStrikeRetraction, STRIKE, STRIKE_RETRACTION } from '../../office/acts/strike/strike.ts'
+import { planUnstrike } from '../../office/acts/strike/unstrike.ts'
+import { isFailure, ofFile } from '../../office/base/error.ts'
+import { mapVoters } from '../../office/importing/voters/voter-list.ts'
+import type { VoterFileOptions } from '../../office/importing/voters/voters-file.ts'
+import { matchColumns } from '../../office/register/turnout/matched-columns.ts'
 import {
   findPaperVoters,
   loadKnownVoters,
-  matchColumns,
   type PaperOptions,
-  readScans,
   scannedVoters,
-} from '../../office/register/index.ts'
+} from '../../office/register/turnout/paper-voters.ts'
+import { readScans } from '../../office/register/turnout/scans.ts'
 import { confirmAndSign } from '../change/signing.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'

@@ -1,9 +1,9 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
-import { checkRegisters } from '../../office/acts/index.ts'
-import { writeCastList } from '../../office/mail/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
-import { type AttendanceOptions, writeAttendance } from '../../office/register/index.ts'
+import { checkRegisters } from '../../office/acts/strike/registers.ts'
+import { writeCastList } from '../../office/mail/cast.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { type AttendanceOptions, writeAttendance } from '../../office/register/turnout/attendance.ts'
 import { withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -1,9 +1,11 @@
 /** Reports the ballot papers that `psephos election draft` has drafted. */
 
-import { isoTime, shell } from '../../../core/base/index.ts'
-import { localTime, table } from '../../office/base/index.ts'
-import type { PlannedPapers } from '../../office/importing/index.ts'
-import { codesFolder } from '../../office/register/index.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { table } from '../../office/base/format/text.ts'
+import type { PlannedPapers } from '../../office/importing/drafts/papers-file.ts'
+import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { printerAdvice } from '../roll/return-key.ts'

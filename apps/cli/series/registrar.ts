@@ -1,18 +1,21 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
 
-import { minOf, shell, toHex } from '../../../core/base/index.ts'
-import type { CheckedRoll } from '../../office/acts/index.ts'
-import {
-  awaitsReturnKey,
-  describeRoll,
-  englishLines,
-  type RollPlan,
-  rollStatusOf,
-  viewComparison,
-} from '../../office/acts/index.ts'
-import { joinLines, say, table, usageError } from '../../office/base/index.ts'
-import { loadPapers } from '../../office/network/index.ts'
-import { type CredentialsOptions, generatePapers, rollOfPeople } from '../../office/register/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { minOf } from '../../../core/base/collections.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { awaitsReturnKey } from '../../office/acts/roll/return-key.ts'
+import type { CheckedRoll, RollPlan } from '../../office/acts/roll/roll-signing.ts'
+import { rollStatusOf } from '../../office/acts/roll/roll-transactions.ts'
+import { describeRoll, viewComparison } from '../../office/acts/roll/view.ts'
+import { englishLines } from '../../office/acts/view-lines.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { usageError } from '../../office/base/error.ts'
+import { table } from '../../office/base/format/text.ts'
+import { joinLines } from '../../office/base/lists.ts'
+import { loadPapers } from '../../office/network/queries/papers.ts'
+import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
+import { rollOfPeople } from '../../office/register/codes/roll.ts'
+import { generatePapers } from '../../office/register/rolls/series/codes.ts'
 import type { CommandContext } from '../context.ts'
 import { describeSecret } from '../credentials/printers-key.ts'
 import { withRemedy } from '../remedies.ts'

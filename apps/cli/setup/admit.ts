@@ -3,22 +3,25 @@
  * `psephos governance`.
  */
 
-import { buildJoining, isSameChange, isVacancy, scheduleMeasure, vacancy } from '../../../client/index.ts'
-import { quorum } from '../../../consensus/index.ts'
-import { equalBytes, flatMapAsync, optionArgs, shell, toHex } from '../../../core/base/index.ts'
-import {
-  canTakeEffectEarly,
-  findBlockingAmendmentHeight,
-  type Genesis,
-  holdersOf,
-  type Measure,
-  noticeBlocks,
-  type OfficeChange,
-} from '../../../core/ledger/index.ts'
-import type { Card } from '../../../node/home/index.ts'
-import { OfficeError, orFail, REPLY_BYTES_MAX, readBytesAs, usageError } from '../../office/base/index.ts'
-import { checkAge, decodeReply, fingerprintOfCards, mismatchOf } from '../../office/founding/index.ts'
-import { requireCurrentNetwork } from '../../office/network/index.ts'
+import { buildJoining, isSameChange, scheduleMeasure } from '../../../client/governance/intent.ts'
+import { isVacancy, vacancy } from '../../../client/governance/vacancy.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { flatMapAsync } from '../../../core/base/lists.ts'
+import { optionArgs, shell } from '../../../core/base/shell.ts'
+import { findBlockingAmendmentHeight } from '../../../core/ledger/governance/acceptance.ts'
+import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
+import { holdersOf } from '../../../core/ledger/state/amendments.ts'
+import { canTakeEffectEarly, type Measure, type OfficeChange } from '../../../core/ledger/state/measure.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import type { Card } from '../../../node/home/card.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { readBytesAs } from '../../office/base/files/read-write.ts'
+import { REPLY_BYTES_MAX } from '../../office/base/limits.ts'
+import { mismatchOf } from '../../office/founding/dictation.ts'
+import { checkAge } from '../../office/founding/founding.ts'
+import { decodeReply, fingerprintOfCards } from '../../office/founding/reply.ts'
+import { requireCurrentNetwork } from '../../office/network/require-version.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
 import { blocksText, changesIn, type GovernanceState, hasJoined } from '../governance/decisions.ts'

@@ -2,8 +2,9 @@
 
 import { spawn } from 'node:child_process'
 import { open, readFile } from 'node:fs/promises'
-import { logPath, pidPath } from '../../../node/home/index.ts'
-import { OfficeError, replaceFile } from '../../office/base/index.ts'
+import { logPath, pidPath } from '../../../node/home/service.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { replaceFile } from '../../office/base/files/read-write.ts'
 import { detachChild } from '../detached.ts'
 import { asHomeOwner, findOtherOwner } from '../operating/owner.ts'
 

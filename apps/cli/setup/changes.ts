@@ -1,8 +1,9 @@
 /** Compares what setup's plan wants with what the machine has and runs. It changes nothing. */
 import { isDeepStrictEqual } from 'node:util'
-import { present } from '../../../core/base/index.ts'
-import { formatSettingsYaml, listOutdatedSettings } from '../../../node/home/index.ts'
-import { withClient } from '../../office/network/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { listOutdatedSettings } from '../../../node/home/running-settings.ts'
+import { formatSettingsYaml } from '../../../node/home/settings.ts'
+import { withClient } from '../../office/network/connection.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { SETUP_WAIT_MS } from '../limits.ts'

@@ -1,20 +1,19 @@
 /** Implements `psephos invite`. */
 
-import { lastCheckpointChangeOf, presentId, type TrustRoot } from '../../../client/index.ts'
-import { compact, shell, toHex } from '../../../core/base/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
-import { genesisPath, readSettings } from '../../../node/home/index.ts'
-import {
-  GENESIS_BYTES_MAX,
-  INVITATION_PEERS_MAX,
-  idText,
-  indent,
-  localTime,
-  readInput,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import { encodeInvitation } from '../../office/founding/index.ts'
-import { genesisPeers } from '../../office/network/index.ts'
+import { lastCheckpointChangeOf } from '../../../client/light/checkpoint.ts'
+import { presentId } from '../../../client/light/present-id.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { genesisPath, readSettings } from '../../../node/home/home.ts'
+import { readInput, writeNewFile } from '../../office/base/files/read-write.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { idText, indent } from '../../office/base/format/text.ts'
+import { GENESIS_BYTES_MAX, INVITATION_PEERS_MAX } from '../../office/base/limits.ts'
+import { encodeInvitation } from '../../office/founding/invitation.ts'
+import { genesisPeers } from '../../office/network/connection.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'

@@ -1,18 +1,20 @@
 /** The texts with which `psephos setup` ends. Each says what the operator does next. */
 
-import { type CertifiedGovernance, hasVacancy, heightText, type TrustRoot } from '../../../client/index.ts'
-import { maxFaulty } from '../../../consensus/index.ts'
-import { compact, shell, toHex } from '../../../core/base/index.ts'
-import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
-import {
-  type Card,
-  cardPath,
-  detectStartStopCommands,
-  logPath,
-  systemdUnitNameOf,
-} from '../../../node/home/index.ts'
-import { hostnameOfUrl } from '../../../node/web/index.ts'
-import { fingerprintOfCards } from '../../office/founding/index.ts'
+import { heightText } from '../../../client/governance/intent.ts'
+import { hasVacancy } from '../../../client/governance/vacancy.ts'
+import type { CertifiedGovernance, TrustRoot } from '../../../client/types.ts'
+import { maxFaulty } from '../../../consensus/quorum.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
+import { NOTICE_BLOCKS } from '../../../core/ledger/limits.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import type { Card } from '../../../node/home/card.ts'
+import { cardPath } from '../../../node/home/home.ts'
+import { hostnameOfUrl } from '../../../node/home/pages-settings.ts'
+import { detectStartStopCommands, logPath, systemdUnitNameOf } from '../../../node/home/service.ts'
+import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { changesIn } from '../governance/decisions.ts'
 import { isListedAt } from '../peer-names.ts'
 import { keepersLine } from '../watching.ts'

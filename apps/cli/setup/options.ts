@@ -1,8 +1,11 @@
 /** The options of `psephos setup`, and the answers that it keeps in the home for its next run. */
 import * as z from 'zod'
-import { jsonFileText, unicodeJson } from '../../../core/base/index.ts'
-import { pathExists, setupChoicesPath } from '../../../node/home/index.ts'
-import { OfficeError, readInput, replaceFile } from '../../office/base/index.ts'
+import { jsonFileText } from '../../../core/base/text.ts'
+import { unicodeJson } from '../../../core/base/unicode.ts'
+import { pathExists } from '../../../node/home/home.ts'
+import { setupChoicesPath } from '../../../node/home/service.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { readInput, replaceFile } from '../../office/base/files/read-write.ts'
 import type { PromptOptions } from '../context.ts'
 import { SETUP_BYTES_MAX } from '../limits.ts'
 

@@ -2,43 +2,40 @@
 
 import { readdir } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { presentIds, type TrustRoot } from '../../../client/index.ts'
-import { compact, ignoreError, shell, toHex, unique, without } from '../../../core/base/index.ts'
-import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
-import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
+import { presentIds } from '../../../client/light/present-id.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { compact, unique, without } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { DEFAULT_PARAMETERS, networkIdOf, parametersFault } from '../../../core/ledger/genesis.ts'
+import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
+import { selectDialableAddressesOfOnePeer } from '../../../network/peers/addresses.ts'
 import {
   homeKeyFiles,
   isHomeWithoutGenesis,
-  type NodeSettings,
   type PublicHome,
   parseGenesisOrThrow,
   pathExists,
   readHome,
   readPartialHome,
-  SERVICE_HOMES,
   settingsPath,
-  systemdUnitNameOf,
-} from '../../../node/home/index.ts'
-import { readHttpToken, requireHttpToken } from '../../../node/keys/index.ts'
-import { hasSystemd, requireNoEmptyDisk } from '../../../node/system/index.ts'
-import { acmeListenAddressOf, type PagesSettings, readTlsCertificate } from '../../../node/web/index.ts'
-import {
-  INVITATION_BYTES_MAX,
-  indent,
-  OfficeError,
-  orFail,
-  pairs,
-  readBytesAs,
-  usageError,
-} from '../../office/base/index.ts'
-import {
-  decodeInvitation,
-  digitsOf,
-  fetchDictatedTrust,
-  type Invitation,
-  invitationPeers,
-} from '../../office/founding/index.ts'
-import { trustOf } from '../../office/network/index.ts'
+} from '../../../node/home/home.ts'
+import { acmeListenAddressOf, type PagesSettings } from '../../../node/home/pages-settings.ts'
+import { SERVICE_HOMES, systemdUnitNameOf } from '../../../node/home/service.ts'
+import type { NodeSettings } from '../../../node/home/settings.ts'
+import { readHttpToken, requireHttpToken } from '../../../node/keys/private-file.ts'
+import { requireNoEmptyDisk } from '../../../node/system/files/durable-folders.ts'
+import { hasSystemd } from '../../../node/system/time/machine-time.ts'
+import { readTlsCertificate } from '../../../node/web-host/tls-certificate.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { readBytesAs } from '../../office/base/files/read-write.ts'
+import { indent, pairs } from '../../office/base/format/text.ts'
+import { INVITATION_BYTES_MAX } from '../../office/base/limits.ts'
+import { fetchDictatedTrust } from '../../office/founding/checkpoint.ts'
+import { digitsOf } from '../../office/founding/dictation.ts'
+import { decodeInvitation, type Invitation, invitationPeers } from '../../office/founding/invitation.ts'
+import { trustOf } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { asHomeOwner } from '../operating/owner.ts'
 import { readSecret, requireOneStdin } from '../passphrase.ts'

@@ -1,6 +1,8 @@
 /** Asks for a missing option at the terminal. Without a terminal, the error names the option. */
-import { indent, OfficeError, pairs, usageError } from '../../office/base/index.ts'
-import { type DictationMismatch, mismatchOf } from '../../office/founding/index.ts'
+
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { indent, pairs } from '../../office/base/format/text.ts'
+import { type DictationMismatch, mismatchOf } from '../../office/founding/dictation.ts'
 import type { CommandContext } from '../context.ts'
 
 export interface SetupPrompt {

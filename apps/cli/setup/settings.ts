@@ -2,21 +2,19 @@
 
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
-import { present, shell, unique } from '../../../core/base/index.ts'
-import {
-  checkSettings,
-  formatSettingsYaml,
-  isValidPartyName,
-  MAX_NAME_LENGTH,
-  type NodeSettings,
-} from '../../../node/home/index.ts'
+import { unique } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { isValidPartyName } from '../../../node/home/card.ts'
+import { MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
 import {
   type AcmeSettings,
   hostnameOfUrl,
   LETS_ENCRYPT,
   type PagesSettings,
-} from '../../../node/web/index.ts'
-import { OfficeError, usageError } from '../../office/base/index.ts'
+} from '../../../node/home/pages-settings.ts'
+import { checkSettings, formatSettingsYaml, type NodeSettings } from '../../../node/home/settings.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
 import { wildcardAddresses } from '../ports.ts'
 import { flag } from '../remedies.ts'

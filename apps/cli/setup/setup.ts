@@ -4,32 +4,30 @@
  */
 
 import { join } from 'node:path'
-import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
-import { ignoreError, mapAsync, present, toHex, unique } from '../../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
-import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
-import type { NodeSettings } from '../../../node/home/index.ts'
-import {
-  type Card,
-  cardPath,
-  formatSettingsYaml,
-  isHomeWithoutGenesis,
-  readHome,
-  settingsPath,
-  type ValidatorCard,
-} from '../../../node/home/index.ts'
-import { createHome, type KeyProtection } from '../../../node/keys/index.ts'
-import { createDirectoryAtomically, systemRandom } from '../../../node/system/index.ts'
-import { OfficeError, orFail, replaceFile, usageError } from '../../office/base/index.ts'
-import {
-  createFounderHome,
-  fingerprintOfCards,
-  foundNetwork,
-  giveCheckpoint,
-  joinNetwork,
-  loadOwnCard,
-} from '../../office/founding/index.ts'
-import { pollUntil, trustOf } from '../../office/network/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { certifiedGenesis } from '../../../client/queries/offices.ts'
+import type { CertifiedGovernance } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { mapAsync, unique } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { PRIVATE_KEY_BYTES } from '../../../core/crypto/signatures.ts'
+import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import type { Card, ValidatorCard } from '../../../node/home/card.ts'
+import { cardPath, isHomeWithoutGenesis, readHome, settingsPath } from '../../../node/home/home.ts'
+import { formatSettingsYaml, type NodeSettings } from '../../../node/home/settings.ts'
+import { createHome } from '../../../node/keys/files/home-keys.ts'
+import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
+import { createDirectoryAtomically } from '../../../node/system/files/durable-folders.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { replaceFile } from '../../office/base/files/read-write.ts'
+import { giveCheckpoint } from '../../office/founding/checkpoint.ts'
+import { createFounderHome, joinNetwork, loadOwnCard } from '../../office/founding/founder-home.ts'
+import { foundNetwork } from '../../office/founding/founding.ts'
+import { fingerprintOfCards } from '../../office/founding/reply.ts'
+import { trustOf } from '../../office/network/connection.ts'
+import { pollUntil } from '../../office/network/transactions.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'

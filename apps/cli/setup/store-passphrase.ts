@@ -10,17 +10,14 @@ import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { chown, lstat, open, readFile, realpath, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { reasonOf, shell } from '../../../core/base/index.ts'
-import { homeKeyFiles, pathExists } from '../../../node/home/index.ts'
-import { isKeystore, loadKey, normalisePassphrase } from '../../../node/keys/index.ts'
-import { syncDirectory } from '../../../node/system/index.ts'
-import {
-  makePrivateDirectory,
-  OfficeError,
-  replaceFile,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { homeKeyFiles, pathExists } from '../../../node/home/home.ts'
+import { loadKey } from '../../../node/keys/files/key-files.ts'
+import { isKeystore, normalisePassphrase } from '../../../node/keys/files/keystore.ts'
+import { syncDirectory } from '../../../node/system/files/durable-writes.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/base/files/read-write.ts'
 import type { CommandContext } from '../context.ts'
 import { findOtherOwner } from '../operating/owner.ts'
 import { loadNewPassphrase, loadPresentPassphrase } from '../passphrase.ts'

@@ -4,15 +4,11 @@ import { readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { gunzipSync } from 'node:zlib'
-import { ignoreError } from '../../../core/base/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
-import {
-  BLOCKED_PROFILE_SECONDS,
-  MAIN_THREAD_TIMEOUT_MS,
-  type RecorderAnswer,
-  recorderPaths,
-} from '../../../node/monitoring/index.ts'
-import { readInput } from '../../office/base/index.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { pathExists } from '../../../node/home/home.ts'
+import { type RecorderAnswer, recorderPaths } from '../../../node/monitoring/recorder/files.ts'
+import { BLOCKED_PROFILE_SECONDS, MAIN_THREAD_TIMEOUT_MS } from '../../../node/monitoring/recorder/limits.ts'
+import { readInput } from '../../office/base/files/read-write.ts'
 import { ANSWER_POLL_MS, MAX_SUPPORT_BYTES, PART_TIMEOUT_MS, UNSEEN_NODE_TIMEOUT_MS } from './limits.ts'
 import { readProcessState } from './machine.ts'
 import type { NodeState } from './support-file.ts'

@@ -4,18 +4,17 @@
  */
 import type { Profiler } from 'node:inspector'
 import { basename, resolve } from 'node:path'
-import { compact, hasErrorCode, ignoreError, mapValues, reasonOf, utf8 } from '../../../core/base/index.ts'
-import {
-  applyDefaultSettings,
-  dataPaths,
-  isSystemdHome,
-  logPath,
-  type PublicHome,
-  readHome,
-  readSettings,
-} from '../../../node/home/index.ts'
-import { recorderPaths, type SavedViews } from '../../../node/monitoring/index.ts'
-import { readLastSigned, readWal } from '../../../storage/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { mapValues } from '../../../core/base/collections.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { hasErrorCode, ignoreError } from '../../../core/base/unknown.ts'
+import { dataPaths, type PublicHome, readHome, readSettings } from '../../../node/home/home.ts'
+import { isSystemdHome, logPath } from '../../../node/home/service.ts'
+import { applyDefaultSettings } from '../../../node/home/settings.ts'
+import { recorderPaths, type SavedViews } from '../../../node/monitoring/recorder/files.ts'
+import { readLastSigned } from '../../../storage/last-signed.ts'
+import { readWal } from '../../../storage/wal.ts'
 import { asHomeOwner } from '../operating/owner.ts'
 import { readReport, type StatusReport } from '../operating/report.ts'
 import { reportText } from '../operating/report-text.ts'

@@ -1,5 +1,5 @@
 /** Defines the command `support`. */
-import { MAX_PROFILE_SECONDS } from '../../../node/monitoring/index.ts'
+import { MAX_PROFILE_SECONDS } from '../../../node/monitoring/recorder/limits.ts'
 import type { Command } from '../command.ts'
 
 export function defineSupport(program: Command): void {

@@ -1,7 +1,10 @@
 /** Finds where the views of several nodes differ. It is a pure function of their support files. */
-import { compact, durationText, groupBy, listText, maxOf, minOf } from '../../../core/base/index.ts'
-import { shorten } from '../../../node/system/index.ts'
-import { oneLine } from '../../office/base/index.ts'
+
+import { groupBy, maxOf, minOf } from '../../../core/base/collections.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { durationText, listText } from '../../../core/base/text.ts'
+import { shorten } from '../../../node/system/terminal/wrap.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import type { StatusReport } from '../operating/report.ts'
 import { MAX_COMPARED_ROWS, MAX_TEXT_LENGTH, MAX_USUAL_HEIGHT_GAP, SAME_MOMENT_MS } from './limits.ts'
 import { NODE_STATES, type SupportView } from './support-file.ts'

@@ -2,8 +2,9 @@
 import { execFile } from 'node:child_process'
 import { open } from 'node:fs/promises'
 import { promisify } from 'node:util'
-import { hasErrorCode, mapAsync } from '../../../core/base/index.ts'
-import { systemdUnitNameOf } from '../../../node/home/index.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
+import { systemdUnitNameOf } from '../../../node/home/service.ts'
 import { MAX_JOURNAL_LINES, MAX_LOG_BYTES, PART_TIMEOUT_MS } from './limits.ts'
 
 /** Joins the ends of the files that exist. */

@@ -1,9 +1,11 @@
 /** Reads facts about this machine and a node's process. It reads no environment, arguments or memory into them. */
 import { readdir, readFile, statfs } from 'node:fs/promises'
 import os from 'node:os'
-import { ignoreError, mapAsync, objectFrom } from '../../../core/base/index.ts'
-import { dataPaths } from '../../../node/home/index.ts'
-import { fetchNtpState } from '../../../node/system/index.ts'
+import { objectFrom } from '../../../core/base/collections.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { dataPaths } from '../../../node/home/home.ts'
+import { fetchNtpState } from '../../../node/system/time/machine-time.ts'
 
 const RESOURCES = ['cpu', 'io', 'memory']
 

@@ -1,8 +1,9 @@
 /** Summarises a processor profile, so that its reader needs no tool to see where a node spends its time. */
 import type { Profiler } from 'node:inspector'
 import { basename } from 'node:path'
-import { addTo, indexBy, sortDescending } from '../../../core/base/index.ts'
-import type { CodePlace } from '../../../node/monitoring/index.ts'
+import { addTo, indexBy } from '../../../core/base/collections.ts'
+import { sortDescending } from '../../../core/base/lists.ts'
+import type { CodePlace } from '../../../node/monitoring/recorder/files.ts'
 import { MAX_HOT_FUNCTIONS } from './limits.ts'
 
 /** Lists the functions with the most samples, each with its share and its caller. */

@@ -3,9 +3,12 @@
  * anything new stays out. A node logs no client's address (T38), but its report lists observers, and the text of
  * an error can come from a library.
  */
-import { compact, isObject, jsonOf } from '../../../core/base/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
-import type { NodeSettings } from '../../../node/home/index.ts'
+
+import { jsonOf } from '../../../core/base/bytes.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { isObject } from '../../../core/base/unknown.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import type { NodeSettings } from '../../../node/home/settings.ts'
 import type { StatusReport } from '../operating/report.ts'
 import { MIN_HIDDEN_LENGTH } from './limits.ts'
 

@@ -2,8 +2,9 @@
  * Joins the nodes' verdicts on slow ballots. A node sees that another validator is late, but only that validator sees
  * its own disk and verifiers. So a verdict of a node about itself comes first, then one that names a validator.
  */
-import { groupBy, sortDescending } from '../../../core/base/index.ts'
-import type { WaitCause } from '../../../node/monitoring/index.ts'
+import { groupBy } from '../../../core/base/collections.ts'
+import { sortDescending } from '../../../core/base/lists.ts'
+import type { WaitCause } from '../../../node/monitoring/health/wait-cause.ts'
 import { isRunning, type ReportingView } from './differences.ts'
 
 export interface JointCause extends WaitCause {

@@ -2,16 +2,12 @@
 import { constants } from 'node:fs'
 import { access } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { durationText, shell } from '../../../core/base/index.ts'
-import { dataPaths, pathExists, readPartialHome, settingsPath } from '../../../node/home/index.ts'
-import {
-  fileName,
-  oneLine,
-  requireFree,
-  unwritable,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { durationText } from '../../../core/base/text.ts'
+import { dataPaths, pathExists, readPartialHome, settingsPath } from '../../../node/home/home.ts'
+import { usageError } from '../../office/base/error.ts'
+import { fileName, requireFree, unwritable, writeNewFile } from '../../office/base/files/read-write.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import { type Collected, collectParts } from './collect.ts'

@@ -1,10 +1,11 @@
 /** The texts of `psephos trustee forget`. */
 
-import { shell } from '../../../core/base/index.ts'
-import { type ForgettingRecord, formatMonth } from '../../../node/keys/index.ts'
-import type { Wording } from '../../office/base/index.ts'
-import { oneLine } from '../../office/base/index.ts'
-import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/trustee/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import type { ForgettingRecord } from '../../../node/keys/files/trustee-forgotten.ts'
+import { formatMonth } from '../../../node/keys/trustee-months.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import type { Wording } from '../../office/base/format/wording.ts'
+import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/trustee/forget-plan.ts'
 import { headed } from '../wording.ts'
 
 const HEADINGS: Readonly<Record<ShareOutcome, string>> = {

@@ -1,33 +1,27 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
 
-import { shell, toHex } from '../../../core/base/index.ts'
-import { dataPaths, detectStartStopCommands, pathExists } from '../../../node/home/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { dataPaths, pathExists } from '../../../node/home/home.ts'
+import { detectStartStopCommands } from '../../../node/home/service.ts'
+import { type Home, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import {
-  deriveTrusteePublicKey,
   type ForgettingRecord,
-  formatMonth,
-  type Home,
   keyForgettingRecordPath,
-  loadHomeWithKeys,
   loadKeyForgettingRecord,
-  type MonthKey,
-  parseMonth,
-} from '../../../node/keys/index.ts'
-import { openDecryptionRecords } from '../../../node/safety/index.ts'
-import { systemClock, toAdvisedError } from '../../../node/system/index.ts'
-import { type ChainDatabase, previewChainDatabase } from '../../../storage/index.ts'
-import { OfficeError, usageError } from '../../office/base/index.ts'
-import {
-  type BackupTarget,
-  beginMonthKeys,
-  type ForgetPlan,
-  fetchChainView,
-  forget,
-  loadChainView,
-  planForgetting,
-  requireSeed,
-  withStoppedHome,
-} from '../../office/trustee/index.ts'
+} from '../../../node/keys/files/trustee-forgotten.ts'
+import { formatMonth, type MonthKey, parseMonth } from '../../../node/keys/trustee-months.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
+import { toAdvisedError } from '../../../node/system/process/lifetime.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
+import { previewChainDatabase } from '../../../storage/level-preview.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { fetchChainView, loadChainView } from '../../office/trustee/chain-view.ts'
+import { type BackupTarget, beginMonthKeys, forget, withStoppedHome } from '../../office/trustee/forget.ts'
+import { type ForgetPlan, planForgetting } from '../../office/trustee/forget-plan.ts'
+import { requireSeed } from '../../office/trustee/trustee-home.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'

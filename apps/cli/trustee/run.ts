@@ -3,22 +3,27 @@
  * permission to decrypt.
  */
 
-import { shell, toHex } from '../../../core/base/index.ts'
-import { applyDefaultSettings, createSettingsReloader, readPartialHome } from '../../../node/home/index.ts'
-import { peerName } from '../../../node/index.ts'
-import { hideKeys } from '../../../node/keys/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { peerName } from '../../../node/chain/validators/validator-peers.ts'
+import { readPartialHome } from '../../../node/home/home.ts'
+import { createSettingsReloader } from '../../../node/home/reload.ts'
+import { applyDefaultSettings } from '../../../node/home/settings.ts'
+import { hideKeys } from '../../../node/keys/unlocked-keys.ts'
 import {
   DISCLOSURE_WARNING,
   describeCountPatience,
   describeRestoreMarkCause,
-  openDecryptionRecords,
   SECOND_COUNT_WARNING,
-  type WaitingDecryption,
-} from '../../../node/safety/index.ts'
-import { createLogger, openDaemonLog, systemClock } from '../../../node/system/index.ts'
-import { joinLines, OfficeError, oneLine } from '../../office/base/index.ts'
-import { knownPeers, trustOf } from '../../office/network/index.ts'
-import { startTrustee } from '../../office/trustee/index.ts'
+} from '../../../node/safety/trustee-advice.ts'
+import { openDecryptionRecords, type WaitingDecryption } from '../../../node/safety/trustee-decryptions.ts'
+import { createLogger, openDaemonLog } from '../../../node/system/log/logger.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { joinLines } from '../../office/base/lists.ts'
+import { knownPeers, trustOf } from '../../office/network/connection.ts'
+import { startTrustee } from '../../office/trustee/start.ts'
 import type { CommandContext } from '../context.ts'
 import { type DaemonOptions, unlockHome } from '../operating/start.ts'
 import { sayDeclined } from '../prompter.ts'

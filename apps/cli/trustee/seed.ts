@@ -1,27 +1,23 @@
 /** `psephos trustee init`, `backup` and `restore`: create, back up and restore a trustee's keys. */
 
-import { present, shell, toHex } from '../../../core/base/index.ts'
-import type { TrusteeCard } from '../../../node/home/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import { shell } from '../../../core/base/shell.ts'
+import type { TrusteeCard } from '../../../node/home/card.ts'
+import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
+import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
 import {
   decodeTrusteeBackup,
-  decodeTrusteeRoots,
   decryptTrusteeBackup,
-  formatMonth,
-  type KeyProtection,
-  loadHomeWithKeys,
-  MAX_KEY_FILE_BYTES,
   type TrusteeBackup,
-} from '../../../node/keys/index.ts'
-import {
-  GENESIS_BYTES_MAX,
-  OfficeError,
-  ofFile,
-  readInput,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import { giveCheckpoint, presentIdLines } from '../../office/founding/index.ts'
-import { readTrust } from '../../office/network/index.ts'
+} from '../../../node/keys/files/trustee-backup.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
+import { decodeTrusteeRoots, formatMonth } from '../../../node/keys/trustee-months.ts'
+import { OfficeError, ofFile, usageError } from '../../office/base/error.ts'
+import { readInput, writeNewFile } from '../../office/base/files/read-write.ts'
+import { GENESIS_BYTES_MAX } from '../../office/base/limits.ts'
+import { giveCheckpoint, presentIdLines } from '../../office/founding/checkpoint.ts'
+import { readTrust } from '../../office/network/connection.ts'
 import {
   backupTrustee,
   createTrusteeHome,
@@ -29,7 +25,7 @@ import {
   type RestoreTarget,
   requirePassphraseOf,
   restoreTrustee,
-} from '../../office/trustee/index.ts'
+} from '../../office/trustee/trustee-home.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import {

@@ -7,8 +7,9 @@
 import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import type { BallotStore } from '../../../client/index.ts'
-import { makePrivateDirectory, OfficeError, replaceFile } from '../../office/base/index.ts'
+import type { BallotStore } from '../../../client/voting/ballot-store.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/base/files/read-write.ts'
 
 /**
  * The extension of a complete ballot file. If a command is killed, {@link replaceFile} may leave a temporary

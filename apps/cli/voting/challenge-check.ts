@@ -7,18 +7,20 @@
  * ballot is not on the bulletin board.
  */
 
-import {
-  type ChallengeContent,
-  checkpointHeadOrGenesis,
-  type TrustRoot,
-  verifyChallenge,
-} from '../../../client/index.ts'
-import { mapAsync, minOf, present } from '../../../core/base/index.ts'
-import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
-import { electionOf } from '../../../core/ledger/index.ts'
-import type { Wording } from '../../office/base/index.ts'
-import { indent, OfficeError, ofFile, oneLine, readText, usageError } from '../../office/base/index.ts'
-import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/index.ts'
+import { checkpointHeadOrGenesis } from '../../../client/light/checkpoint.ts'
+import type { ChallengeContent, TrustRoot } from '../../../client/types.ts'
+import { verifyChallenge } from '../../../client/voting/challenge.ts'
+import { minOf } from '../../../core/base/collections.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { shareRandomness } from '../../../core/election/ballots/verify-opening.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { OfficeError, ofFile, usageError } from '../../office/base/error.ts'
+import { readText } from '../../office/base/files/read-write.ts'
+import { indent, oneLine } from '../../office/base/format/text.ts'
+import type { Wording } from '../../office/base/format/wording.ts'
+import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'

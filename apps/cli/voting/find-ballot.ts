@@ -1,17 +1,14 @@
 /** Finds the ballot that a voter names without a receipt: by its tracker, or by the text of its QR code. */
-import {
-  allRecords,
-  type BallotName,
-  ballotIdOf,
-  type Client,
-  isBallotName,
-  parseBallotName,
-  type TrustRoot,
-} from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
-import { OfficeError, orFail, usageError } from '../../office/base/index.ts'
-import type { NetworkConnection } from '../../office/network/index.ts'
+
+import type { Client } from '../../../client/connection/client.ts'
+import { type BallotName, isBallotName, parseBallotName } from '../../../client/queries/ballot-name.ts'
+import { ballotIdOf } from '../../../client/queries/ballots.ts'
+import { allRecords } from '../../../client/queries/group.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { pathExists } from '../../../node/home/home.ts'
+import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
 
 export type FoundBallot = Pick<BallotName, 'uuid' | 'ballotId'>
 

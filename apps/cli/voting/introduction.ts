@@ -1,23 +1,21 @@
 /** Shows a voter the election's name, its special terms, and the parties that the voter must trust. */
 
-import { countingLine, courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
-import {
-  asResult,
-  type CertifiedElection,
-  type Client,
-  type ClientError,
-  type Custody,
-} from '../../../client/index.ts'
-import { compact, ok, type Result } from '../../../core/base/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  provisionsOf,
-  takesBallots,
-  withdrawalsOf,
-} from '../../../core/ledger/index.ts'
-import { custodyText, unusualFacts } from '../../office/acts/index.ts'
-import { briefTime, ENGLISH_CHANGES, machineTimeZone, oneLine } from '../../office/base/index.ts'
+import type { Custody } from '../../../client/api/custody.ts'
+import { courseLines, withdrawalLines } from '../../../client/changes/lines.ts'
+import { countingLine, originLines } from '../../../client/changes/provisions.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult, type ClientError } from '../../../client/error.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { ok, type Result } from '../../../core/base/result.ts'
+import { closingOf, provisionsOf, withdrawalsOf } from '../../../core/ledger/record/course.ts'
+import { takesBallots } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { unusualFacts } from '../../office/acts/draft/card.ts'
+import { custodyText } from '../../office/acts/draft/custody.ts'
+import { ENGLISH_CHANGES } from '../../office/base/format/english.ts'
+import { briefTime, machineTimeZone } from '../../office/base/format/local-time.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type TextSpan } from '../layout/layout.ts'
 

@@ -1,5 +1,7 @@
 /** Shows the times in a voter's errors on the voter's clock. The client knows no time zone, and writes UTC. */
-import { briefTime, isFailure, machineTimeZone } from '../../office/base/index.ts'
+
+import { isFailure } from '../../office/base/error.ts'
+import { briefTime, machineTimeZone } from '../../office/base/format/local-time.ts'
 import type { CommandContext } from '../context.ts'
 
 const ISO_TIME = /\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{3})?Z/g

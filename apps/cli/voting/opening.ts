@@ -1,7 +1,10 @@
 /** Lets a voter at a terminal wait for an election that is about to open. */
-import type { CertifiedElection, Client } from '../../../client/index.ts'
-import { isUpcoming, openingOf } from '../../../core/ledger/index.ts'
-import { count } from '../../office/base/index.ts'
+
+import type { Client } from '../../../client/connection/client.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { openingOf } from '../../../core/ledger/record/course.ts'
+import { isUpcoming } from '../../../core/ledger/record/status.ts'
+import { count } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { FINALITY_TIMEOUT_S, OPENING_WAIT_MS } from '../limits.ts'
 

@@ -1,34 +1,28 @@
 /** Asks the voter an election's questions at the terminal, and repeats the chosen answers in words. */
 
-import {
-  chosenIn,
-  findBudgetFault,
-  hasUnknownMethod,
-  methodOf,
-  nameMarks,
-  type QuestionMethod,
-  toApiQuestion,
-} from '../../../client/index.ts'
-import { amountText, categoriesOf, ENGLISH_RULES } from '../../../client/rules/index.ts'
-import type { BudgetQuestion } from '../../../core/election/budgets/index.ts'
+import { toApiQuestion } from '../../../client/queries/api-question.ts'
+import { chosenIn } from '../../../client/queries/chosen-answers.ts'
+import { hasUnknownMethod, methodOf, type QuestionMethod } from '../../../client/queries/counting-method.ts'
+import { categoriesOf } from '../../../client/rules/budget.ts'
+import { amountText } from '../../../client/rules/money.ts'
+import { ENGLISH_RULES } from '../../../client/rules/texts.ts'
+import { findBudgetFault } from '../../../client/voting/budget-answers.ts'
+import { nameMarks } from '../../../client/voting/challenge.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
 import {
   type AnyQuestion,
   isLists,
   isNumbers,
   type NumbersQuestion,
-  type Question,
-} from '../../../core/election/index.ts'
-import {
-  type BudgetRule,
-  costOf,
-  type ElectionRules,
-  hasPublicBallots,
-  type QuestionRule,
-  shownAnswers,
-} from '../../../core/election/rules/index.ts'
-import { rulePreview, ruleText, tieLines, withCosts } from '../../office/acts/index.ts'
-import { OfficeError, oneLine } from '../../office/base/index.ts'
-import { profileLines } from '../../office/importing/index.ts'
+} from '../../../core/election/question-types.ts'
+import { hasPublicBallots, shownAnswers } from '../../../core/election/rules/budget-question.ts'
+import { costOf } from '../../../core/election/rules/money.ts'
+import type { BudgetRule, ElectionRules, QuestionRule } from '../../../core/election/rules/types.ts'
+import type { Question } from '../../../core/election/types.ts'
+import { rulePreview, ruleText, tieLines, withCosts } from '../../office/acts/draft/preview.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { profileLines } from '../../office/importing/drafts/appearance/text.ts'
 import type { CommandContext, PromptTerminal } from '../context.ts'
 import {
   answerLabels,

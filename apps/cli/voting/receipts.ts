@@ -3,38 +3,27 @@
  * offline. Both also take a file with the receipts of several ballot papers.
  */
 
-import { courseLines } from '../../../client/changes/index.ts'
-import {
-  asResult,
-  invalidText,
-  isOfFormerValidators,
-  notOpenText,
-  type ReceiptContent,
-  type Standing,
-  splitReceipts,
-  type TrustRoot,
-  verifyReceipt,
-} from '../../../client/index.ts'
-import { compact, isoTime, shell } from '../../../core/base/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  type ElectionStatus,
-  hasEndedWithoutResult,
-  provisionsOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
-import {
-  ENGLISH_CHANGES,
-  isFailure,
-  localTime,
-  OfficeError,
-  ofFile,
-  oneLine,
-  orFail,
-  readText,
-} from '../../office/base/index.ts'
-import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/index.ts'
+import type { ReceiptContent, Standing } from '../../../client/api.ts'
+import { courseLines } from '../../../client/changes/lines.ts'
+import { asResult } from '../../../client/error.ts'
+import { invalidText } from '../../../client/queries/status.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { verifyReceipt } from '../../../client/voting/receipt.ts'
+import { splitReceipts } from '../../../client/voting/receipt-file.ts'
+import { isOfFormerValidators } from '../../../client/voting/receipt-status.ts'
+import { notOpenText } from '../../../client/voting/rejections.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { closingOf, provisionsOf } from '../../../core/ledger/record/course.ts'
+import { type ElectionStatus, hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { isFailure, OfficeError, ofFile, orFail } from '../../office/base/error.ts'
+import { readText } from '../../office/base/files/read-write.ts'
+import { ENGLISH_CHANGES } from '../../office/base/format/english.ts'
+import { localTime } from '../../office/base/format/local-time.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'

@@ -1,7 +1,9 @@
 /** Handles `--replaces`, with which a voter names the ballot that a new one replaces. */
-import { type CastOptions, PsephosError } from '../../../client/index.ts'
-import { fromBase64, shell } from '../../../core/base/index.ts'
-import { usageError } from '../../office/base/index.ts'
+import type { CastOptions } from '../../../client/api.ts'
+import { PsephosError } from '../../../client/error.ts'
+import { fromBase64 } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { usageError } from '../../office/base/error.ts'
 
 export interface ReplacesOption {
   /** A tracker, or `none`. */

@@ -5,16 +5,17 @@
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
 import { setMaxListeners } from 'node:events'
-import {
-  asResult,
-  type BallotStore,
-  type Client,
-  type TrustRoot,
-  verifyReceipt,
-} from '../../../client/index.ts'
-import { fromBase64, reasonOf } from '../../../core/base/index.ts'
-import { parseCredential } from '../../../core/election/index.ts'
-import { isFailure, OfficeError, oneLine, orFail, readText, writeNewFile } from '../../office/base/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import type { BallotStore } from '../../../client/voting/ballot-store.ts'
+import { verifyReceipt } from '../../../client/voting/receipt.ts'
+import { fromBase64 } from '../../../core/base/bytes.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { parseCredential } from '../../../core/election/voters/credentials.ts'
+import { isFailure, OfficeError, orFail } from '../../office/base/error.ts'
+import { readText, writeNewFile } from '../../office/base/files/read-write.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
 import { type SavedReceipt, saySaved } from './save-receipt.ts'

@@ -2,8 +2,9 @@
  * Saves the receipts of `psephos vote`. A receipt holds no answers, but with it anybody can find out whether
  * the voter votes again. So only the voter's account can read the file, and the command always names it.
  */
-import { shell } from '../../../core/base/index.ts'
-import { isFailure, OfficeError, writeNewFile } from '../../office/base/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { isFailure, OfficeError } from '../../office/base/error.ts'
+import { writeNewFile } from '../../office/base/files/read-write.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 

@@ -1,7 +1,11 @@
 /** `psephos vote SERIES`: lists a voter's ballot papers or motions, and leads through the open ones. */
-import { type Client, invalidText, type OwnPaper } from '../../../client/index.ts'
-import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
-import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
+
+import type { OwnPaper } from '../../../client/api.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { invalidText } from '../../../client/queries/status.ts'
+import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../core/ledger/record/status.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { askYesOrNo } from '../prompter.ts'
 

@@ -2,11 +2,13 @@
  * Parses the answers that a voter types at a terminal. Each parser returns either numbers, in the format that
  * `psephos/client` expects in `TypedChoice.answers`, or an error message.
  */
-import { arePositions, gradeLabels, labelled, letterAt } from '../../../client/counting/index.ts'
-import type { QuestionMethod } from '../../../client/index.ts'
-import type { ListsQuestion, Question } from '../../../core/election/index.ts'
-import { ruleText } from '../../office/acts/index.ts'
-import { nameKey, namesOn } from '../../office/importing/index.ts'
+import { arePositions, gradeLabels, labelled, letterAt } from '../../../client/counting/grade-labels.ts'
+import type { QuestionMethod } from '../../../client/queries/counting-method.ts'
+import type { ListsQuestion } from '../../../core/election/question-types.ts'
+import type { Question } from '../../../core/election/types.ts'
+import { ruleText } from '../../office/acts/draft/preview.ts'
+import { namesOn } from '../../office/importing/drafts/labels.ts'
+import { nameKey } from '../../office/importing/voters/names.ts'
 
 export type TypedChoice = readonly number[]
 

@@ -7,47 +7,34 @@
  */
 
 import { encodeQR } from 'qr'
-import { shownOrder } from '../../../client/drawing/index.ts'
-import {
-  asResult,
-  ballotName,
-  ballotRuleOf,
-  type CastBallot,
-  type CastOptions,
-  type CastProgress,
-  type Client,
-  credentialOf,
-  joinReceipts,
-  notOnRoll,
-  notOpenText,
-  noVoteText,
-  type PreparedBallot,
-  readOriginals,
-  toApiQuestion,
-} from '../../../client/index.ts'
-import { fromBase64, jsonOf, shell } from '../../../core/base/index.ts'
-import { shownAnswers } from '../../../core/election/rules/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isSeriesId,
-  isUpcoming,
-  provisionsOf,
-} from '../../../core/ledger/index.ts'
-import { peerName } from '../../../node/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { quorumPreview } from '../../office/acts/index.ts'
-import {
-  isFailure,
-  OfficeError,
-  oneLine,
-  orFail,
-  requireFree,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
-import { questionNotes } from '../../office/importing/index.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/index.ts'
+import type { CastBallot, CastOptions, CastProgress, PreparedBallot } from '../../../client/api.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { shownOrder } from '../../../client/drawing/order.ts'
+import { asResult } from '../../../client/error.ts'
+import { toApiQuestion } from '../../../client/queries/api-question.ts'
+import { ballotName } from '../../../client/queries/ballot-name.ts'
+import { noVoteText } from '../../../client/queries/exchanges.ts'
+import { readOriginals } from '../../../client/queries/group.ts'
+import { credentialOf, notOnRoll } from '../../../client/voting/prepare.ts'
+import { joinReceipts } from '../../../client/voting/receipt-file.ts'
+import { notOpenText } from '../../../client/voting/rejections.ts'
+import { ballotRuleOf } from '../../../client/voting/replacement.ts'
+import { fromBase64, jsonOf } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { shownAnswers } from '../../../core/election/rules/budget-question.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { isSeriesId } from '../../../core/ledger/record/series.ts'
+import { isUpcoming } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { peerName } from '../../../node/chain/validators/validator-peers.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { quorumPreview } from '../../office/acts/draft/preview.ts'
+import { isFailure, OfficeError, orFail, usageError } from '../../office/base/error.ts'
+import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { questionNotes } from '../../office/importing/drafts/appearance/text.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'

@@ -4,15 +4,14 @@
  * the next owner of a domain would get voters' codes.
  */
 
-import {
-  type CertifiedGenesis,
-  checkpointOrGenesisValidators,
-  type TrustRoot,
-} from '../../../client/index.ts'
-import { includesAll, intersect, unique, without } from '../../../core/base/index.ts'
-import type { GenesisValidator } from '../../../core/ledger/index.ts'
-import { isWebAddress, listValidatorPageUrls } from '../../../network/index.ts'
-import { type AddressedValidators, addWebAddresses, genesisPeers } from '../../office/network/index.ts'
+import { checkpointOrGenesisValidators } from '../../../client/rpc/validator-addresses.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../client/types.ts'
+import { includesAll, intersect, unique, without } from '../../../core/base/lists.ts'
+import type { GenesisValidator } from '../../../core/ledger/types.ts'
+import { isWebAddress } from '../../../network/http/requests.ts'
+import { listValidatorPageUrls } from '../../../network/page-addresses.ts'
+import { genesisPeers } from '../../office/network/connection.ts'
+import { type AddressedValidators, addWebAddresses } from '../../office/network/validator-routes.ts'
 import type { DeskSettings } from '../store/folder.ts'
 
 export type StoredAddresses = Pick<DeskSettings, 'peers'> &

@@ -3,7 +3,8 @@
  * on the chain, so it can be run again after an interruption.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Reporter, TranslatableMessage } from '../../office/base/index.ts'
+import type { TranslatableMessage } from '../../office/base/diagnostics/message.ts'
+import type { Reporter } from '../../office/base/diagnostics/reporter.ts'
 import { QUICK_WORK_MS } from '../limits.ts'
 
 /** A warning for the clerk: a translatable message, or a string that exists only in English. */

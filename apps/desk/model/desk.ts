@@ -1,13 +1,12 @@
 /** Defines what the desk's model works with. */
 
-import type { Reporter } from '../../office/base/index.ts'
-import type { NetworkConnection, SigningKey, SigningSession } from '../../office/network/index.ts'
-import { openSession } from '../../office/network/index.ts'
+import type { Reporter } from '../../office/base/diagnostics/reporter.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
+import { openSession, type SigningKey, type SigningSession } from '../../office/network/session.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder, DeskSettings } from '../store/folder.ts'
-import type { DeskOffice } from '../store/keys.ts'
-import { keyPath } from '../store/keys.ts'
+import { type DeskOffice, keyPath } from '../store/keys.ts'
 import type { BackgroundWork } from './background-work.ts'
 import type { Keyring } from './keyring.ts'
 import type { NetworkCache } from './network-cache.ts'

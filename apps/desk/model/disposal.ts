@@ -2,8 +2,9 @@
 
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { memoize, unique } from '../../../core/base/index.ts'
-import type { VerifiedDossier } from '../../office/acts/index.ts'
+import { unique } from '../../../core/base/lists.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import type { VerifiedDossier } from '../../office/acts/disposal/evidence.ts'
 import { DOSSIER_FRESH_MS } from '../limits.ts'
 import { fileIn } from '../store/files.ts'
 import { type Desk, folderOf } from './desk.ts'

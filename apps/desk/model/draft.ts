@@ -3,32 +3,26 @@
  * desk's format has, and refuses options that would have no effect.
  */
 
-import { isVacancy } from '../../../client/index.ts'
-import { dependsOnEligible } from '../../../client/rules/index.ts'
-import { countWhere, unique, without } from '../../../core/base/index.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
-import {
-  CHOOSERS,
-  isPlainLine,
-  MAX_LABEL_LENGTH,
-  MAX_SERIES,
-  MAX_STATEMENT_LENGTH,
-} from '../../../core/election/rules/index.ts'
-import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
-import { CONTACT_LENGTH_MAX, type Problem } from '../../office/base/index.ts'
-import {
-  checkContent,
-  checkWithoutLetters,
-  collectProblems,
-  DEFAULT_TERMS,
-  type DraftField,
-  findLookalike,
-  hasCodes,
-  nameKey,
-  questionsError,
-  readTrustees,
-  trusteesError,
-} from '../../office/importing/index.ts'
+import { isVacancy } from '../../../client/governance/vacancy.ts'
+import { dependsOnEligible } from '../../../client/rules/lines.ts'
+import { countWhere, unique, without } from '../../../core/base/lists.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { CHOOSERS } from '../../../core/election/rules/choice.ts'
+import { MAX_LABEL_LENGTH, MAX_SERIES, MAX_STATEMENT_LENGTH } from '../../../core/election/rules/limits.ts'
+import { isPlainLine } from '../../../core/election/rules/provisions.ts'
+import { MAX_ELECTORATES } from '../../../core/ledger/limits.ts'
+import { pollFault } from '../../../core/ledger/record/verify-poll.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import type { Problem } from '../../office/base/diagnostics/problem.ts'
+import { CONTACT_LENGTH_MAX } from '../../office/base/limits.ts'
+import { DEFAULT_TERMS, hasCodes } from '../../office/importing/drafts/default-terms.ts'
+import { collectProblems, type DraftField } from '../../office/importing/drafts/draft-field.ts'
+import { checkContent } from '../../office/importing/drafts/draft-file.ts'
+import { readTrustees } from '../../office/importing/drafts/draft-trustees.ts'
+import { findLookalike } from '../../office/importing/drafts/labels.ts'
+import { checkWithoutLetters } from '../../office/importing/drafts/provisions.ts'
+import { questionsError, trusteesError } from '../../office/importing/drafts/return-codes.ts'
+import { nameKey } from '../../office/importing/voters/names.ts'
 import {
   accessOf,
   answersOf,

@@ -1,17 +1,15 @@
 /** Reads what the last tasks of an election depend on: its group, its ties, and the seats that lack a holder. */
 
-import { currentRecords, type ElectionGroup, haveSameQuestions } from '../../../client/index.ts'
-import { maxOf } from '../../../core/base/index.ts'
-import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
-import {
-  contestsOf,
-  isDeclarable,
-  narrowGroup,
-  readGroupForActs,
-  type ValidatorDecisions,
-} from '../../office/acts/index.ts'
-import type { ClosingSteps } from '../store/afterwards.ts'
-import { afterwardsFile } from '../store/afterwards.ts'
+import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { haveSameQuestions } from '../../../client/queries/same-questions.ts'
+import { maxOf } from '../../../core/base/collections.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { contestsOf } from '../../office/acts/declaration/contests.ts'
+import { isDeclarable } from '../../office/acts/declaration/declaration.ts'
+import { narrowGroup, readGroupForActs } from '../../office/acts/requests/subjects.ts'
+import type { ValidatorDecisions } from '../../office/acts/succession.ts'
+import { afterwardsFile, type ClosingSteps } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
 import { type PublishedElection, uuidsOf } from './members.ts'

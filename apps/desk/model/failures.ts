@@ -1,5 +1,5 @@
 /** Treats an expected failure as a missing value. */
-import { ignoring } from '../../office/base/index.ts'
+import { ignoring } from '../../office/base/error.ts'
 
 /** Returns undefined if the work fails with one of these codes, or with any code if none is given. A bug still throws. */
 export function unlessFailed<T>(work: Promise<T>, ...codes: readonly string[]): Promise<T | undefined> {

@@ -1,9 +1,11 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
 
-import { mapAsync, setOf } from '../../../core/base/index.ts'
-import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.ts'
-import { lastSpareLetters, requestsOf } from '../../office/network/index.ts'
-import { keepsCodes } from '../../office/register/index.ts'
+import { setOf } from '../../../core/base/collections.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { isBeforeCount } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { lastSpareLetters, requestsOf } from '../../office/network/queries/requests.ts'
+import { keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile, markFollowUp } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'

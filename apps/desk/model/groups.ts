@@ -4,7 +4,7 @@
  * on, each group has its own folder next to the draft's folder, and `groups.json` lists the ids.
  */
 
-import type { PublicationPlan } from '../../office/acts/index.ts'
+import type { PublicationPlan } from '../../office/acts/draft/plan.ts'
 import { loadProofreader, saveProofreader } from '../store/checks.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'

@@ -3,10 +3,12 @@
  * The registers and lists of names stay open until the clerk locks, because a polling desk needs them all day.
  */
 
-import { collect, ignoreError, without } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { clearReadCaches, deriveFileKey, officeOf, type SecretKind } from '../../office/base/index.ts'
-import type { SigningKey } from '../../office/network/index.ts'
+import { collect, without } from '../../../core/base/lists.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { deriveFileKey, officeOf, type SecretKind } from '../../office/base/files/encryption.ts'
+import { clearReadCaches } from '../../office/base/files/read-cache.ts'
+import type { SigningKey } from '../../office/network/session.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, OFFICES, openKey } from '../store/keys.ts'

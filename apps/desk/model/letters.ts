@@ -3,16 +3,17 @@
  * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
  */
 import { join } from 'node:path'
-import { madeChanges, statusOf } from '../../../core/ledger/index.ts'
-import { beginsCorrection } from '../../office/acts/index.ts'
-import { createReadCache } from '../../office/base/index.ts'
+import { madeChanges } from '../../../core/ledger/record/course.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { beginsCorrection } from '../../office/acts/requests/announcement.ts'
+import { createReadCache } from '../../office/base/files/read-cache.ts'
 import {
   type LettersOptions,
-  type NamedPaper,
   type ReadyLetters,
   readLetters,
-} from '../../office/documents/index.ts'
-import { credentialsIn } from '../../office/register/index.ts'
+} from '../../office/documents/letters/letters.ts'
+import type { NamedPaper } from '../../office/documents/letters/voters-papers.ts'
+import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 import { type PublishedElection, recordsOf } from './members.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */

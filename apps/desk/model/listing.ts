@@ -1,15 +1,18 @@
 /** Gives each complete poll, series and meeting one entry in the network's list of elections. */
 
-import { type ElectionGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
-import { groupBy, memoize, sortBy } from '../../../core/base/index.ts'
+import type { ElectionGroup } from '../../../client/queries/group.ts'
+import { pollsAmong, seriesAmong } from '../../../client/queries/listed-groups.ts'
+import { groupBy } from '../../../core/base/collections.ts'
+import { sortBy } from '../../../core/base/lists.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
 import {
-  type ElectionRecord,
   type ElectionStatus,
-  type ElectionSummary,
   hasEndedWithoutResult,
   isUpcoming,
   statusOf,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { firstRecordOf, PROGRESS } from './members.ts'
 import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
 

@@ -3,21 +3,21 @@
  * registrar).
  */
 
-import type { CertifiedElection } from '../../../client/index.ts'
-import { type CodedError, intersect, toHex } from '../../../core/base/index.ts'
-import { isUuid } from '../../../core/election/index.ts'
-import { choicesIn } from '../../../core/election/rules/index.ts'
-import {
-  administratorOf,
-  companionOf,
-  hasResult,
-  isDisposed,
-  type WithCompanion,
-} from '../../../core/ledger/index.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { intersect } from '../../../core/base/lists.ts'
+import type { CodedError } from '../../../core/base/result.ts'
+import { choicesIn } from '../../../core/election/rules/choice.ts'
+import { isUuid } from '../../../core/election/setup/election.ts'
+import { companionOf, type WithCompanion } from '../../../core/ledger/record/companion.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
+import { administratorOf } from '../../../core/ledger/record/registrars.ts'
+import { hasResult } from '../../../core/ledger/record/status.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { vacanciesOf } from '../../office/acts/index.ts'
-import { canShowTimesIn, LETTERS_IN_FILE_MAX, machineTimeZone } from '../../office/base/index.ts'
-import { readTime } from '../../office/importing/index.ts'
+import { vacanciesOf } from '../../office/acts/succession.ts'
+import { canShowTimesIn, machineTimeZone } from '../../office/base/format/local-time.ts'
+import { LETTERS_IN_FILE_MAX } from '../../office/base/limits.ts'
+import { readTime } from '../../office/importing/tables/times.ts'
 import { isArchived, isRecounted, loadAfterwards, printedAt } from '../store/afterwards.ts'
 import { loadDeletionDay } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
@@ -29,8 +29,7 @@ import { findPaperPlace } from '../store/letters.ts'
 import { summariseMails } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import { afterCorrections } from './changes/after-correction.ts'
-import type { Desk } from './desk.ts'
-import { folderOf } from './desk.ts'
+import { type Desk, folderOf } from './desk.ts'
 import type { DeskElection } from './desk-election.ts'
 import { draftProblems } from './draft.ts'
 import { fetchDecisions, hasOpenTie } from './ending.ts'

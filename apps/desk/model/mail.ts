@@ -1,20 +1,14 @@
 /** Loads an election's recipients, their e-mails and the mail server, and says which mailing can be sent. */
 
-import { splitTelephone } from '../../../client/index.ts'
-import { isUpcoming } from '../../../core/ledger/index.ts'
-import { oneLine, type Problem } from '../../office/base/index.ts'
-import {
-  COMPLAINT_DAYS,
-  indexChanged,
-  isMailingInTime,
-  loadRecipients,
-  MAILINGS,
-  type Mailing,
-  type MailRecipient,
-  type MailRecord,
-  type RiskyMailing,
-  readRecipients,
-} from '../../office/mail/index.ts'
+import { splitTelephone } from '../../../client/queries/telephone.ts'
+import { isUpcoming } from '../../../core/ledger/record/status.ts'
+import type { Problem } from '../../office/base/diagnostics/problem.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { indexChanged, isMailingInTime } from '../../office/mail/audience.ts'
+import { COMPLAINT_DAYS } from '../../office/mail/limits.ts'
+import { loadRecipients, type MailRecipient, readRecipients } from '../../office/mail/recipients.ts'
+import type { MailRecord } from '../../office/mail/record.ts'
+import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/mail/text.ts'
 import { findContact } from '../store/letters.ts'
 import { oneOf } from '../store/lists.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'

@@ -4,21 +4,24 @@
  */
 
 import { existsSync } from 'node:fs'
-import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts'
-import { memoize, toHex } from '../../../core/base/index.ts'
-import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
-import type { MotionWording } from '../../office/acts/index.ts'
-import { includesBytes, MOTIONS_BYTES_MAX, readText } from '../../office/base/index.ts'
-import type { SigningKey } from '../../office/network/index.ts'
+import type { MeetingMotion, MeetingProceedings } from '../../../client/queries/motions.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { administratorOf, registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import type { MotionWording } from '../../office/acts/meeting/drafts.ts'
+import { readText } from '../../office/base/files/read-write.ts'
+import { MOTIONS_BYTES_MAX } from '../../office/base/limits.ts'
+import { includesBytes } from '../../office/base/lists.ts'
+import type { SigningKey } from '../../office/network/session.ts'
+import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 import {
   acceptedRoll,
-  credentialsIn,
   type MotionRolls,
   motionRoll,
   motionRollsIn,
   motionsText,
-  type RollFile,
-} from '../../office/register/index.ts'
+} from '../../office/register/codes/motion-rolls.ts'
+import type { RollFile } from '../../office/register/codes/roll.ts'
 import { UNLOCKED_MS } from '../limits.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'

@@ -1,34 +1,39 @@
 /** Selects the members of an election group that a folder of the desk is about, and joins their rolls. */
 
 import * as z from 'zod'
-import type { GroupMember } from '../../../client/index.ts'
+import { type CertifiedMember, type Member, memberOf } from '../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import {
   allRecords,
-  type CertifiedElection,
   type ElectionGroup,
   followCopies,
+  type GroupMember,
   readOriginals,
-} from '../../../client/index.ts'
-import { collect, concatAll, equalBytes, indexBy, present, toHex } from '../../../core/base/index.ts'
-import { sha256Hex } from '../../../core/crypto/index.ts'
+} from '../../../client/queries/group.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { concatAll, equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { indexBy } from '../../../core/base/collections.ts'
+import { collect } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { sha256Hex } from '../../../core/crypto/hash.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { closingOf, provisionsOf, votersOnPaper } from '../../../core/ledger/record/course.ts'
+import { listOriginals } from '../../../core/ledger/record/group.ts'
+import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
 import {
-  agreedTotals,
-  closingOf,
-  type ElectionRecord,
   type ElectionStatus,
-  type ElectionWithCeremony,
   hasEnded,
   hasEndedWithoutResult,
-  isRoster,
-  listOriginals,
-  provisionsOf,
-  registrarsOf,
   statusOf,
-  votersOnPaper,
-} from '../../../core/ledger/index.ts'
-import { hexSchema } from '../../../node/system/index.ts'
-import { includesBytes, OfficeError } from '../../office/base/index.ts'
-import { isPaperGroup, isTooOld, type PaperGroup, recordsIn } from '../../office/network/index.ts'
+} from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../core/ledger/types.ts'
+import { hexSchema } from '../../../node/system/files/json-files.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { includesBytes } from '../../office/base/lists.ts'
+import { isPaperGroup, type PaperGroup } from '../../office/network/queries/papers.ts'
+import { recordsIn } from '../../office/network/queries/records.ts'
+import { isTooOld } from '../../office/network/require-version.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { electionFile, fileSchema, STRINGS_BY_NAME } from '../store/json-file.ts'
 import type { CachedRead, NetworkCache } from './network-cache.ts'
@@ -43,7 +48,7 @@ export interface SignedRoll {
 }
 
 /** The members that share one folder: all ballot papers, or one election. A meeting goes by its roster. */
-export interface GroupSelection<E = ElectionWithCeremony> {
+export interface GroupSelection<E = Member & ElectionWithCeremony> {
   readonly kind: 'election' | 'papers' | 'meeting'
   /** The ballot papers, or a list of the one election. Empty until the network shows them. */
   readonly members: readonly E[]
@@ -56,15 +61,15 @@ export interface GroupSelection<E = ElectionWithCeremony> {
 }
 
 /** An election on the network, with its folder at this desk. */
-export interface PublishedElection extends GroupSelection<CertifiedElection> {
+export interface PublishedElection extends GroupSelection<CertifiedMember> {
   /** The first id of the vote to which this election belongs: that of its series, or of its first original. */
   readonly voteId: string
   /** The id of the copy that holds this election's place, or else its own id. */
   readonly holderId: string
   /** The whole group to which the election belongs. */
-  readonly group?: ElectionGroup | undefined
+  readonly group?: GroupModel | undefined
   /** The elections that are released and declared with this id: the whole group, or a group of one. */
-  readonly joint?: ElectionGroup | undefined
+  readonly joint?: GroupModel | undefined
   /** The members with their originals and their copies. An original comes before its copy. */
   readonly lineage: readonly ElectionRecord[]
   readonly folder: ElectionFolder
@@ -87,7 +92,7 @@ export async function resolveElection(
   const { read, ...known } = position
   const { group } = position
   if (read !== undefined)
-    return { ...known, ...singleMember(read), joint: jointGroup(group, read), folder, reading }
+    return { ...known, ...singleMember(read), joint: modelOf(jointGroup(group, read)), folder, reading }
 
   const papers = isPaperGroup(group) ? group : undefined
   const { sets } = await rollSetsFile(folder).read()
@@ -96,14 +101,15 @@ export async function resolveElection(
 
 /** Where an id stands in its group. */
 interface GroupPosition extends Pick<PublishedElection, 'voteId' | 'holderId' | 'lineage'> {
-  readonly group: ElectionGroup
+  readonly group: GroupModel
   /** The election with this id; undefined if the id is that of all ballot papers. */
   readonly read?: CertifiedElection
 }
 
 /** Reads the place of an election or of complete ballot papers. The reading has no value for other ids. */
 export async function readPlace(network: NetworkCache, id: string): Promise<CachedRead<GroupPosition>> {
-  const { value: group, ...reading } = await network.wholeGroup(id)
+  const { value: whole, ...reading } = await network.wholeGroup(id)
+  const group = whole && modelOf(whole)
   if (group?.id === id && group.kind === 'papers' && group.missing.length === 0)
     return { ...reading, value: { group, voteId: id, holderId: id, lineage: allRecords(group) } }
   const read = group?.selected.find(({ record }) => record.draft.uuid === id)
@@ -164,7 +170,8 @@ export function originalsIn(
   return listOriginals(copy, (uuid) => lineage.find(hasUuid(uuid)))
 }
 
-export function singleMember<E extends ElectionWithCeremony>(election?: E): GroupSelection<E> {
+export function singleMember<E extends ElectionWithCeremony>(read?: E): GroupSelection<E & Member> {
+  const election = read && memberOf(read)
   const { roll, rolls = [] } = election?.record ?? {}
   return {
     kind: election && isRoster(election.record) ? 'meeting' : 'election',
@@ -180,7 +187,7 @@ export function ownRecord({ kind, slowest }: GroupSelection): ElectionRecord | u
   return kind === 'papers' ? undefined : slowest?.record
 }
 
-export { recordsIn, uuidsOf } from '../../office/network/index.ts'
+export { recordsIn, uuidsOf } from '../../office/network/queries/records.ts'
 
 export function recordsOf({ members }: GroupSelection): readonly ElectionRecord[] {
   return recordsIn(members)
@@ -245,8 +252,8 @@ export const PROGRESS: Readonly<Record<ElectionStatus, number>> = {
   failed: 8,
 }
 
-export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelection<CertifiedElection> {
-  const papers = group.members.map(({ read }) => read)
+export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelection<CertifiedMember> {
+  const papers = group.members.map(({ read }) => memberOf(read))
   const rank = ({ record, ceremony }: CertifiedElection): number =>
     2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
   const [slowest] = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))

@@ -4,47 +4,43 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult, PsephosError, unlessUnknown } from '../../../client/error.ts'
+import { ReachedHeights } from '../../../client/light/reached-heights.ts'
+import type { CertifiedExchange } from '../../../client/queries/exchanges.ts'
 import {
-  asResult,
-  type CertifiedElection,
-  type CertifiedExchange,
-  type CertifiedGenesis,
-  type CertifiedGovernance,
-  type CertifiedVoter,
-  type Checkpoint,
-  type Client,
   type ElectionGroup,
-  followMeeting,
   type GroupSource,
-  type MeetingProceedings,
-  PsephosError,
-  ReachedHeights,
   readGroup,
   readWholeGroup,
-  type TrustRoot,
-  unlessUnknown,
-} from '../../../client/index.ts'
+} from '../../../client/queries/group.ts'
+import { followMeeting, type MeetingProceedings } from '../../../client/queries/motions.ts'
+import type {
+  CertifiedElection,
+  CertifiedGenesis,
+  CertifiedGovernance,
+  CertifiedVoter,
+  Checkpoint,
+  TrustRoot,
+} from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { compact, mapAsync } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import type { CodedError } from '../../../core/base/result.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
+import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
+import type { Reporter } from '../../office/base/diagnostics/reporter.ts'
+import { hasOtherValidators, newerCheckpoint } from '../../office/founding/checkpoint.ts'
 import {
-  type CodedError,
-  compact,
-  ignoreError,
-  mapAsync,
-  present,
-  reasonOf,
-  toHex,
-} from '../../../core/base/index.ts'
-import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
-import type { Reporter } from '../../office/base/index.ts'
-import { hasOtherValidators, newerCheckpoint } from '../../office/founding/index.ts'
-import {
-  foundersOf,
-  isTooOld,
   type MoreOptions,
   type NetworkConnection,
   openClient,
-  versionIn,
   withClient,
-} from '../../office/network/index.ts'
+} from '../../office/network/connection.ts'
+import { foundersOf } from '../../office/network/party-names.ts'
+import { isTooOld, versionIn } from '../../office/network/require-version.ts'
 import {
   MEETING_FRESH_MS,
   PEERS_RETAINED_MS,

@@ -1,8 +1,10 @@
 /** Finds the desk's folders of votes that ended too long ago to be in the network's first list. */
 
-import { allRecords } from '../../../client/index.ts'
-import { compact, ignoreError, mapAsync, memoize } from '../../../core/base/index.ts'
-import { hasEnded } from '../../../core/ledger/index.ts'
+import { allRecords } from '../../../client/queries/group.ts'
+import { compact, mapAsync } from '../../../core/base/lists.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { hasEnded } from '../../../core/ledger/record/status.ts'
 import { findFileGroups, loadAfterwards } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'

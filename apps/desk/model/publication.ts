@@ -3,32 +3,26 @@
  * After a crash, the desk therefore knows that the draft might already have been published.
  */
 
-import { asResult } from '../../../client/index.ts'
-import { itemsAt, toHex, utf8 } from '../../../core/base/index.ts'
-import { CHOOSERS } from '../../../core/election/rules/index.ts'
-import {
-  type ApprovedPlan,
-  type PublicationPlan,
-  planPublication,
-  signPublication,
-  storeTranslations,
-} from '../../office/acts/index.ts'
-import { isFailure } from '../../office/base/index.ts'
-import {
-  eligibleOn,
-  findFinerScale,
-  hasUnequalWeights,
-  readStructured,
-  type VoterList,
-  wholeIn,
-} from '../../office/importing/index.ts'
-import type { SigningSession } from '../../office/network/index.ts'
-import { allot } from '../../office/register/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { itemsAt } from '../../../core/base/lists.ts'
+import { CHOOSERS } from '../../../core/election/rules/choice.ts'
+import { type PublicationPlan, planPublication } from '../../office/acts/draft/plan.ts'
+import { signPublication, storeTranslations } from '../../office/acts/draft/publish.ts'
+import type { ApprovedPlan } from '../../office/acts/plan.ts'
+import { isFailure } from '../../office/base/error.ts'
+import { hasUnequalWeights } from '../../office/importing/drafts/default-terms.ts'
+import { eligibleOn } from '../../office/importing/drafts/eligible.ts'
+import { wholeIn } from '../../office/importing/drafts/shares.ts'
+import { readStructured } from '../../office/importing/tables/yaml-or-json.ts'
+import { findFinerScale } from '../../office/importing/voters/scale.ts'
+import type { VoterList } from '../../office/importing/voters/voter-list.ts'
+import type { SigningSession } from '../../office/network/session.ts'
+import { allot } from '../../office/register/rolls/series/allot.ts'
 import { accessOf, type DraftContent, finishedQuestions, paperStarts, papersFile } from '../store/draft.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'
-import type { Desk } from './desk.ts'
-import { folderOf } from './desk.ts'
+import { type Desk, folderOf } from './desk.ts'
 import { lacksEligible } from './draft.ts'
 import { planContext } from './draft-context.ts'
 import { valueIn } from './failures.ts'

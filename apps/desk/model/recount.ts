@@ -1,19 +1,23 @@
 /** Recounts a vote, and stores its archives, reports and declaration. */
 
 import { rm } from 'node:fs/promises'
-import { allRecords, currentRecords, type ElectionGroup, haveSameQuestions } from '../../../client/index.ts'
-import { collect, mapAsync, sumOf } from '../../../core/base/index.ts'
-import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
+import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { haveSameQuestions } from '../../../client/queries/same-questions.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { collect, mapAsync } from '../../../core/base/lists.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { auditFailure } from '../../office/audit/index.ts'
-import { makePrivateDirectory, partOf, type Reporter, replaceFile } from '../../office/base/index.ts'
+import { auditFailure } from '../../office/audit/verify.ts'
+import { partOf, type Reporter } from '../../office/base/diagnostics/reporter.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/base/files/read-write.ts'
 import {
   type CertifiedContent,
-  fetchDeclarationPage,
   groupReport,
   savePublicRecord,
-} from '../../office/documents/index.ts'
-import type { NetworkConnection } from '../../office/network/index.ts'
+} from '../../office/documents/report/certified.ts'
+import { fetchDeclarationPage } from '../../office/documents/report/declaration.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
 import { afterwardsFile, type ClosingSteps, isCurrent, loadAfterwards, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'

@@ -2,32 +2,33 @@
 
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import type { CertifiedElection } from '../../../client/index.ts'
-import { fromHex, mapAsync, toHex } from '../../../core/base/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  isVoterChange,
-  madeChanges,
-  openRequests,
-  statusOf,
-} from '../../../core/ledger/index.ts'
-import { createReadCache, OfficeError } from '../../office/base/index.ts'
-import { changesMaker } from '../../office/importing/index.ts'
-import { cancelledWithSpares, isFirstPaper, requestId } from '../../office/network/index.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { isVoterChange, openRequests } from '../../../core/ledger/changes/allowed.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { madeChanges } from '../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { createReadCache } from '../../office/base/files/read-cache.ts'
+import { changesMaker } from '../../office/importing/drafts/copy.ts'
+import { cancelledWithSpares, isFirstPaper } from '../../office/network/queries/papers.ts'
+import { requestId } from '../../office/network/queries/request-status.ts'
 import {
   ADDED_FILE,
-  type CopyOptions,
-  keepsCodes,
-  labelOf,
-  loadVoterRegister,
   type PaperRegister,
-  registersIn,
   type SharedRegisters,
+} from '../../office/register/codes/changes/added.ts'
+import { type CopyOptions, keepsCodes } from '../../office/register/codes/changes/copy.ts'
+import { labelOf } from '../../office/register/codes/compare.ts'
+import { registersIn } from '../../office/register/codes/forget.ts'
+import {
+  loadVoterRegister,
   type VoterChangeRow,
   type VoterRegister,
-} from '../../office/register/index.ts'
+} from '../../office/register/codes/voter-register.ts'
 import { ElectionFolder, storedRegisterPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import type { DeskFolder } from '../store/folder.ts'

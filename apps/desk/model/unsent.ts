@@ -6,12 +6,12 @@
  * the imported lists. The public key suffices for that, so the clerk needs no passphrase while typing.
  */
 import { randomUUID } from 'node:crypto'
-import { toHex, utf8 } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
-import { claimsOf, encryptHandover, type HandoverStep, openHandover } from '../../office/acts/index.ts'
-import { officeOf } from '../../office/base/index.ts'
-import type { SigningKey } from '../../office/network/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { claimsOf, encryptHandover, type HandoverStep, openHandover } from '../../office/acts/handover.ts'
+import { officeOf } from '../../office/base/files/encryption.ts'
+import type { SigningKey } from '../../office/network/session.ts'
 import { ANSWERS_MAX } from '../limits.ts'
 import { findListKind, heldKey } from '../store/keys.ts'
 import { changeUnsent, loadUnsent } from '../store/unsent.ts'

@@ -1,11 +1,11 @@
 /** Loads a whole vote by any of its ids: that of the series, of a ballot paper, or of a corrected copy. */
 
-import { compact, mapAsync } from '../../../core/base/index.ts'
-import { isUuid } from '../../../core/election/index.ts'
-import { isCorrectedElectionCopy, statusOf } from '../../../core/ledger/index.ts'
+import { compact, mapAsync } from '../../../core/base/lists.ts'
+import { isUuid } from '../../../core/election/setup/election.ts'
+import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
-import type { Desk } from './desk.ts'
-import { folderOf } from './desk.ts'
+import { type Desk, folderOf } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
 import { liveAmong, readPlace, recordsOf, resolveElection, uuidsOf } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'

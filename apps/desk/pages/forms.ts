@@ -1,6 +1,7 @@
 /** Parses the forms that browsers submit, including uploaded files. */
 
-import { mapAsync, objectFrom, unique } from '../../../core/base/index.ts'
+import { objectFrom } from '../../../core/base/collections.ts'
+import { mapAsync, unique } from '../../../core/base/lists.ts'
 import { versionOf } from '../store/json-file.ts'
 
 export interface UploadedFile {

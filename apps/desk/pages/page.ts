@@ -3,8 +3,8 @@
  * wraps their content in an HTML document.
  */
 
-import type { PageNotice } from '../../../client/format/index.ts'
-import { hasFields } from '../../../core/base/index.ts'
+import type { PageNotice } from '../../../client/format/notices.ts'
+import { hasFields } from '../../../core/base/collections.ts'
 import type { Desk } from '../model/desk.ts'
 import type { Practice } from '../model/practice/practice.ts'
 import type { SubmittedForm } from './forms.ts'

@@ -1,15 +1,12 @@
 /** The parts that the pages of several folders draw alike. */
 
 import type { Texts } from '../../locales/compiled/desk.ts'
-import type { Html, HtmlPart } from '../../office/base/index.ts'
-import { say } from '../../office/base/index.ts'
-import type { PageContent } from './frame/components.ts'
-import { details, link, linkButton, list, paragraph } from './frame/components.ts'
-import type { FormField } from './frame/fields.ts'
-import { field, readyText } from './frame/fields.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import type { Html, HtmlPart } from '../../office/base/format/html.ts'
+import { details, link, linkButton, list, type PageContent, paragraph } from './frame/components.ts'
+import { type FormField, field, readyText } from './frame/fields.ts'
 import { translate } from './frame/message.ts'
-import type { FieldErrors } from './page.ts'
-import { linkTo } from './page.ts'
+import { type FieldErrors, linkTo } from './page.ts'
 
 /** Draws a link on a line of its own. */
 export function linkParagraph(...parts: Parameters<typeof link>): Html {

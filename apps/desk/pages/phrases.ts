@@ -1,12 +1,11 @@
 /** The names and phrases that many pages need. */
 
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import type { Html, TranslatableMessage } from '../../office/base/index.ts'
-import { say, userText } from '../../office/base/index.ts'
+import { say, type TranslatableMessage } from '../../office/base/diagnostics/message.ts'
+import { type Html, userText } from '../../office/base/format/html.ts'
 import type { ClerkTask } from '../model/tasks/task.ts'
-import type { LocalTexts } from './frame/format.ts'
-import { formatOf } from './frame/format.ts'
+import { formatOf, type LocalTexts } from './frame/format.ts'
 import { translate } from './frame/message.ts'
 
 /** Names a change of an election. */

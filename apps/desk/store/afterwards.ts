@@ -1,20 +1,20 @@
 /** Uses `afterwards.json` to record which steps the clerk has completed after the election. */
 
 import * as z from 'zod'
-import { type ElectionFigures, recordFigures } from '../../../client/index.ts'
-import { ignoreError, isoTime, mapAsync } from '../../../core/base/index.ts'
-import { sha256Hex } from '../../../core/crypto/index.ts'
-import {
-  agreedTotals,
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  isDisposed,
-  statusOf,
-  votersOnPaper,
-} from '../../../core/ledger/index.ts'
-import { isTooOld } from '../../office/network/index.ts'
-import { deletePrivate } from '../../office/register/index.ts'
+import { recordFigures } from '../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { mapAsync } from '../../../core/base/lists.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { sha256Hex } from '../../../core/crypto/hash.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { closingOf, votersOnPaper } from '../../../core/ledger/record/course.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { isTooOld } from '../../office/network/require-version.ts'
+import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
 import { FILE_GROUP_IDS, FILE_GROUPS } from './file-groups.ts'

@@ -5,8 +5,8 @@
 
 import { existsSync } from 'node:fs'
 import type * as z from 'zod'
-import { changeFile, findClaims } from '../../office/base/index.ts'
-import { deletePrivate } from '../../office/register/index.ts'
+import { changeFile, findClaims } from '../../office/base/files/change-file.ts'
+import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { type ElectionFolder, listFolders } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'

@@ -3,9 +3,11 @@
  * hash, and only the prepared copy of a picture is stored.
  */
 import { extname, join, resolve } from 'node:path'
-import { present, sha256Hex } from '../../../core/base/index.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/base/index.ts'
-import { type DraftFiles, loadDraftFiles, PICTURE_FILE_BYTES_MAX } from '../../office/importing/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/base/files/read-write.ts'
+import { PICTURE_FILE_BYTES_MAX } from '../../office/importing/drafts/appearance/limits.ts'
+import { type DraftFiles, loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts'
 import {
   answersOf,
   type DraftAnswer,

@@ -5,24 +5,23 @@
 
 import { parse } from 'node:path'
 import * as z from 'zod'
-import { indexesWhere } from '../../../core/base/index.ts'
-import type { Question } from '../../../core/election/index.ts'
-import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
-import { machineTimeZone } from '../../office/base/index.ts'
+import { indexesWhere } from '../../../core/base/lists.ts'
+import { APPORTIONMENTS } from '../../../core/election/rules/keywords.ts'
+import type { Question } from '../../../core/election/types.ts'
+import { machineTimeZone } from '../../office/base/format/local-time.ts'
+import { isYes } from '../../office/importing/drafts/provisions.ts'
+import { type RuledQuestions, readRuled } from '../../office/importing/drafts/rules.ts'
 import {
-  DESCRIBED,
   DOCUMENT as DOCUMENT_IN_FILE,
   ELECTION,
-  isYes,
   ORGANISER as ORGANISER_IN_FILE,
   PROFILE as PROFILE_IN_FILE,
   type PROVISIONS,
   RANKED,
   type RULE,
-  type RuledQuestions,
-  readRuled,
-  wholeIn,
-} from '../../office/importing/index.ts'
+} from '../../office/importing/drafts/schema.ts'
+import { wholeIn } from '../../office/importing/drafts/shares.ts'
+import { DESCRIBED } from '../../office/importing/drafts/translations.ts'
 import { BOOLEAN_OR_FALSE, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A question in which voters rank or grade the answers. */

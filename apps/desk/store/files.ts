@@ -6,8 +6,9 @@
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { SecretKind } from '../../office/base/index.ts'
-import { ADDED_FILE, REGISTER_FILES } from '../../office/register/index.ts'
+import type { SecretKind } from '../../office/base/files/encryption.ts'
+import { ADDED_FILE } from '../../office/register/codes/changes/added.ts'
+import { REGISTER_FILES } from '../../office/register/codes/forget.ts'
 
 export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'attendance'
 

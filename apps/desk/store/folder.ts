@@ -16,18 +16,17 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
-import { encodeCheckpointFile, type TrustRoot } from '../../../client/index.ts'
-import { equalBytes } from '../../../core/base/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
-import { checkpointPath, parseGenesisOrThrow, pathExists } from '../../../node/home/index.ts'
-import {
-  changeFile,
-  GENESIS_BYTES_MAX,
-  makePrivateDirectory,
-  OfficeError,
-  replaceFile,
-} from '../../office/base/index.ts'
-import { readTrust } from '../../office/network/index.ts'
+import { encodeCheckpointFile } from '../../../client/light/checkpoint-file.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { checkpointPath } from '../../../node/home/checkpoint.ts'
+import { parseGenesisOrThrow, pathExists } from '../../../node/home/home.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { changeFile } from '../../office/base/files/change-file.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/base/files/read-write.ts'
+import { GENESIS_BYTES_MAX } from '../../office/base/limits.ts'
+import { readTrust } from '../../office/network/connection.ts'
 import {
   fileSchema,
   JsonFile,

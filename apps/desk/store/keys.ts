@@ -4,19 +4,19 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import type { CertifiedGenesis } from '../../../client/index.ts'
-import { equalBytes, flatMapAsync, fromHex } from '../../../core/base/index.ts'
-import { sha256Hex } from '../../../core/crypto/index.ts'
-import { decodeCard, MAX_CARD_BYTES, type OfficeCard } from '../../../node/home/index.ts'
-import {
-  type KeyProtection,
-  loadKey,
-  MAX_KEY_FILE_BYTES,
-  normalisePassphrase,
-} from '../../../node/keys/index.ts'
-import { createDirectoryAtomically } from '../../../node/system/index.ts'
-import { ofFile, type SecretKind } from '../../office/base/index.ts'
-import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/founding/index.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { equalBytes, fromHex } from '../../../core/base/bytes.ts'
+import { flatMapAsync } from '../../../core/base/lists.ts'
+import { sha256Hex } from '../../../core/crypto/hash.ts'
+import { decodeCard, type OfficeCard } from '../../../node/home/card.ts'
+import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
+import { loadKey } from '../../../node/keys/files/key-files.ts'
+import { type KeyProtection, normalisePassphrase } from '../../../node/keys/files/keystore.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
+import { createDirectoryAtomically } from '../../../node/system/files/durable-folders.ts'
+import { ofFile } from '../../office/base/error.ts'
+import type { SecretKind } from '../../office/base/files/encryption.ts'
+import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/founding/officer-keys.ts'
 import type { DeskFolder } from './folder.ts'
 import { readDeskFile } from './small-files.ts'
 

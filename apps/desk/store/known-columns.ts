@@ -1,7 +1,8 @@
 /** Remembers in `columns.json` what the columns of imported lists meant. The file has no text of any list. */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { type RoleColumns, VOTER_ROLES, type VoterRole } from '../../office/importing/index.ts'
+import type { RoleColumns } from '../../office/importing/tables/mapping.ts'
+import { VOTER_ROLES, type VoterRole } from '../../office/importing/voters/mapping.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
 

@@ -3,7 +3,7 @@
  * draft. Only a desk without the draft keeps it with the other settings, which each copy of the election gets.
  */
 import { existsSync } from 'node:fs'
-import { parsePageAddress } from '../../../network/index.ts'
+import { parsePageAddress } from '../../../network/page-addresses.ts'
 import type { DraftContent } from './draft.ts'
 import type { ElectionFolder, ElectionProgress, LetterSettings } from './election.ts'
 import { fileIn } from './files.ts'

@@ -1,7 +1,7 @@
 /** Stores a meeting's `motions.json`. Because of its name, the file is deleted with the registers. */
 
 import { existsSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import { writeOnce } from './small-files.ts'

@@ -8,27 +8,17 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile, rmdir, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import {
-  equalBytes,
-  ignoreError,
-  setOf,
-  sortDescending,
-  toHex,
-  unique,
-  without,
-} from '../../../core/base/index.ts'
-import { moveDurably } from '../../../node/system/index.ts'
-import {
-  loadKind,
-  makePrivateDirectory,
-  officeOf,
-  readInput,
-  reencrypt,
-  replaceFile,
-  VOTERS_BYTES_MAX,
-} from '../../office/base/index.ts'
-import type { SigningKey } from '../../office/network/index.ts'
-import { ADDED_FILE, mergeNotes, reencryptSecrets } from '../../office/register/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { setOf } from '../../../core/base/collections.ts'
+import { sortDescending, unique, without } from '../../../core/base/lists.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { moveDurably } from '../../../node/system/files/create-files.ts'
+import { loadKind, officeOf, reencrypt } from '../../office/base/files/encryption.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../office/base/files/read-write.ts'
+import { VOTERS_BYTES_MAX } from '../../office/base/limits.ts'
+import type { SigningKey } from '../../office/network/session.ts'
+import { ADDED_FILE, mergeNotes } from '../../office/register/codes/changes/added.ts'
+import { reencryptSecrets } from '../../office/register/codes/return-secret.ts'
 import { type ElectionFolder, listFolders } from './election.ts'
 import { fileIn, keyKindOf, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'

@@ -1,7 +1,7 @@
 /** Declares `paper.json`, which lists the people that a registrar has ticked off as having voted on paper. */
 
 import * as z from 'zod'
-import { VOTERS_BYTES_MAX } from '../../office/base/index.ts'
+import { VOTERS_BYTES_MAX } from '../../office/base/limits.ts'
 import { type ElectionFolder, OFFERED_LIST } from './election.ts'
 import {
   electionFile,

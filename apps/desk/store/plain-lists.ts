@@ -4,14 +4,11 @@
  * all forms. So a desk that is killed loses nothing, and goes on at the next unlocking.
  */
 import { join } from 'node:path'
-import {
-  changeFile,
-  HANDOVER_BYTES_MAX,
-  isFailure,
-  LockedError,
-  loadKind,
-  readInput,
-} from '../../office/base/index.ts'
+import { isFailure } from '../../office/base/error.ts'
+import { changeFile } from '../../office/base/files/change-file.ts'
+import { LockedError, loadKind } from '../../office/base/files/encryption.ts'
+import { readInput } from '../../office/base/files/read-write.ts'
+import { HANDOVER_BYTES_MAX } from '../../office/base/limits.ts'
 import { electionsIn } from './election.ts'
 import { isListOfNames, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'

@@ -1,8 +1,9 @@
 /** Hashes the desk's roll files. */
 
 import { statSync } from 'node:fs'
-import { ROLL_BYTES_MAX, readText } from '../../office/base/index.ts'
-import { formHash } from '../../office/register/index.ts'
+import { readText } from '../../office/base/files/read-write.ts'
+import { ROLL_BYTES_MAX } from '../../office/base/limits.ts'
+import { formHash } from '../../office/register/codes/roll-forms.ts'
 
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 

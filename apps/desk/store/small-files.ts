@@ -3,7 +3,9 @@
  * which costs far more than the step itself. So the desk reads small files synchronously, and uses `existsSync`.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
-import { changeFile, decryptStored, readInput } from '../../office/base/index.ts'
+import { changeFile } from '../../office/base/files/change-file.ts'
+import { decryptStored } from '../../office/base/files/encryption.ts'
+import { readInput } from '../../office/base/files/read-write.ts'
 import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
 
 /** Reads a file of the desk's folder like {@link readInput}, but sooner if it is small. */

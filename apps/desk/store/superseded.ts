@@ -4,10 +4,10 @@
  */
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import type { TrustRoot } from '../../../client/index.ts'
-import { ignoreError } from '../../../core/base/index.ts'
-import { replaceFile } from '../../office/base/index.ts'
-import { verifyDeclaration } from '../../office/documents/index.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { replaceFile } from '../../office/base/files/read-write.ts'
+import { verifyDeclaration } from '../../office/documents/report/declaration.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 

@@ -3,7 +3,7 @@
  * claims, because only one desk runs in a folder (`instance-lock.ts`). Work that needs both turns takes the long
  * one first.
  */
-import { inTurn } from '../../office/base/index.ts'
+import { inTurn } from '../../office/base/files/change-file.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 

@@ -19,21 +19,13 @@
  */
 
 import type { JWK } from 'jose'
-import type { Entry, HandedTicket } from '../../../client/index.ts'
-import {
-  compact,
-  concat,
-  fromHex,
-  fromJson,
-  includesAny,
-  present,
-  sumOf,
-  toHex,
-  utf8,
-  without,
-} from '../../../core/base/index.ts'
-import { sha256Hex } from '../../../core/crypto/index.ts'
-import type { BatchOperation, Database } from '../../../storage/index.ts'
+import type { Entry, HandedTicket } from '../../../client/api/enrolment-messages.ts'
+import { concat, fromHex, fromJson, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { compact, includesAny, without } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { sha256Hex } from '../../../core/crypto/hash.ts'
+import type { BatchOperation, Database } from '../../../storage/types.ts'
 import { REPLACED_NONCES_MAX } from '../limits.ts'
 import { keyId } from '../log-in/token.ts'
 

@@ -4,27 +4,19 @@
  * only on the arguments.
  */
 import * as z from 'zod'
-import type { DeskRefusalCode, Entry, HandedTicket } from '../../../client/index.ts'
-import {
-  type CodedError,
-  countDistinct,
-  equalBytes,
-  fromHex,
-  ok,
-  present,
-  type Result,
-  refuse,
-} from '../../../core/base/index.ts'
-import {
-  logInNonce,
-  MAX_TICKETS,
-  parsePublicCredentials,
-  SALT_BYTES,
-  verifyEnrolment,
-} from '../../../core/election/index.ts'
-import { groupOf, listBallotFaults, parseAnyBallot } from '../../../core/election/internal.ts'
-import { choicesIn } from '../../../core/election/rules/index.ts'
-import { enrolledUuids } from '../../../core/ledger/index.ts'
+import type { DeskRefusalCode, Entry, HandedTicket } from '../../../client/api/enrolment-messages.ts'
+import { equalBytes, fromHex } from '../../../core/base/bytes.ts'
+import { countDistinct } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { listBallotFaults } from '../../../core/election/ballots/verify-ballot.ts'
+import { groupOf } from '../../../core/election/exchange/exchange.ts'
+import { parseAnyBallot } from '../../../core/election/formats/ballot-json.ts'
+import { choicesIn } from '../../../core/election/rules/choice.ts'
+import { verifyEnrolment } from '../../../core/election/voters/enrolment.ts'
+import { logInNonce, MAX_TICKETS, SALT_BYTES } from '../../../core/election/voters/log-in.ts'
+import { parsePublicCredentials } from '../../../core/election/voters/roll.ts'
+import { enrolledUuids } from '../../../core/ledger/record/series.ts'
 import { TOKEN_LENGTH_MAX } from '../limits.ts'
 import { type ProviderKeys, unverifiedClaims, verifyToken } from '../log-in/token.ts'
 import type { IdentityClaims, IndexedVoter, VoterIndex } from './people.ts'

@@ -7,8 +7,11 @@
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
 
-import { appendTo, compact, countWhere, sortBy } from '../../../core/base/index.ts'
-import { cleanName, headingKey, type ListedVoter, type VoterList } from '../../office/importing/index.ts'
+import { appendTo } from '../../../core/base/collections.ts'
+import { compact, countWhere, sortBy } from '../../../core/base/lists.ts'
+import { headingKey } from '../../office/importing/tables/headings.ts'
+import { cleanName } from '../../office/importing/voters/names.ts'
+import type { ListedVoter, VoterList } from '../../office/importing/voters/voter-list.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
 
 /** The identity provider's statements about a person, such as `name` and `email`. */

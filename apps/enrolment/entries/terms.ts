@@ -4,17 +4,17 @@
  */
 
 import * as z from 'zod'
-import type { CertifiedExchange } from '../../../client/index.ts'
-import { assert, present, sortByText } from '../../../core/base/index.ts'
-import { checkedJson } from '../../../core/base/json/index.ts'
-import {
-  type AnyElection,
-  type ExchangeTerms,
-  exchangeIn,
-  parseAnyElection,
-} from '../../../core/election/internal.ts'
-import { type PaperSeries, requireSeries } from '../../../core/election/rules/index.ts'
-import { hasEndedWithoutResult, preparedElection } from '../../../core/ledger/index.ts'
+import type { CertifiedExchange } from '../../../client/queries/exchanges.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { checkedJson } from '../../../core/base/json/strict.ts'
+import { sortByText } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { type ExchangeTerms, exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { parseAnyElection } from '../../../core/election/formats/election-json.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { type PaperSeries, requireSeries } from '../../../core/election/rules/provisions.ts'
+import { preparedElection } from '../../../core/ledger/record/exchange.ts'
+import { hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
 import type { TokenRule } from '../log-in/token.ts'
 import type { EnrolmentSettings } from '../settings.ts'
 import type { PersonRule } from './people.ts'

@@ -1,8 +1,10 @@
 /** Finds the enrolment terms and the identity provider's keys on which most evidence files agree. */
 
 import type { JWK } from 'jose'
-import { compact, groupBy, isoTime } from '../../../core/base/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { groupBy } from '../../../core/base/collections.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { OfficeError } from '../../office/base/error.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
 import { keyId, ProviderKeys } from '../log-in/token.ts'

@@ -2,7 +2,10 @@
  * Warns if the evidence files may lack entries. Every file matters, because an entry counts even if only one
  * file has it.
  */
-import { countWhere, isoTime, listText, sortDescending } from '../../../core/base/index.ts'
+
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { countWhere, sortDescending } from '../../../core/base/lists.ts'
+import { listText } from '../../../core/base/text.ts'
 import type { EnrolmentTerms } from '../entries/terms.ts'
 import { LATE_ENTRY_MS } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'

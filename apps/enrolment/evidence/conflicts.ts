@@ -26,15 +26,8 @@
  *   voter. A later log-in that a cheating server obtains can still replace the entry.
  */
 
-import {
-  appendTo,
-  collect,
-  groupBy,
-  setOf,
-  sortBy,
-  sortDescending,
-  without,
-} from '../../../core/base/index.ts'
+import { appendTo, groupBy, setOf } from '../../../core/base/collections.ts'
+import { collect, sortBy, sortDescending, without } from '../../../core/base/lists.ts'
 import type { IdentifiedEntry } from '../entries/entry.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 

@@ -4,7 +4,7 @@
  * enrolment server can sign several different files, and a file can be missing.
  */
 
-import { intersect } from '../../../core/base/index.ts'
+import { intersect } from '../../../core/base/lists.ts'
 import { resolveConflicts, type VerifiedEntry } from './conflicts.ts'
 
 /** A signed evidence file. Other code refers to a file by its index in the list of sources. */

@@ -1,7 +1,7 @@
 /** Verifies the entries in the evidence files. An entry that is in several files is verified once. */
 import { hash } from 'node:crypto'
-import type { Entry } from '../../../client/index.ts'
-import { addTo } from '../../../core/base/index.ts'
+import type { Entry } from '../../../client/api/enrolment-messages.ts'
+import { addTo } from '../../../core/base/collections.ts'
 import { type EntryCheck, findNamedVoter, readEntry } from '../entries/entry.ts'
 import type { StoredEntry } from '../entries/entry-store.ts'
 import type { IndexedVoter } from '../entries/people.ts'

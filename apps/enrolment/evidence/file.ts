@@ -8,19 +8,16 @@ import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import type { JWK } from 'jose'
 import * as z from 'zod'
-import { isSigned, serverKeyBytes } from '../../../client/index.ts'
-import { isObject, reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
-import { sign } from '../../../core/crypto/index.ts'
-import { isSeriesId } from '../../../core/ledger/index.ts'
-import { hexSchema } from '../../../node/system/index.ts'
-import {
-  isFailure,
-  listOf,
-  OfficeError,
-  recordOf,
-  unreadable,
-  writeNewFileOf,
-} from '../../office/base/index.ts'
+import { isSigned, serverKeyBytes } from '../../../client/enrolment/receipts.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { isObject } from '../../../core/base/unknown.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
+import { isSeriesId } from '../../../core/ledger/record/series.ts'
+import { hexSchema } from '../../../node/system/files/json-files.ts'
+import { isFailure, OfficeError } from '../../office/base/error.ts'
+import { listOf, recordOf } from '../../office/base/files/list-schemas.ts'
+import { unreadable, writeNewFileOf } from '../../office/base/files/read-write.ts'
 import { readEntry } from '../entries/entry.ts'
 import type { EntryStore, StoredEntry } from '../entries/entry-store.ts'
 import { type EnrolmentTerms, parseExchange, SERIES } from '../entries/terms.ts'

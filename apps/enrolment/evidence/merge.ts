@@ -20,12 +20,14 @@
  *   this.
  */
 
-import type { HandedTicket } from '../../../client/index.ts'
-import { addTo, fromHex, mapAsync, sortByText, sortDescending } from '../../../core/base/index.ts'
-import { memberUuids } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
-import type { VoterList } from '../../office/importing/index.ts'
-import { requireAllotment } from '../../office/register/index.ts'
+import type { HandedTicket } from '../../../client/api/enrolment-messages.ts'
+import { fromHex } from '../../../core/base/bytes.ts'
+import { addTo } from '../../../core/base/collections.ts'
+import { mapAsync, sortByText, sortDescending } from '../../../core/base/lists.ts'
+import { memberUuids } from '../../../core/ledger/record/series.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import type { VoterList } from '../../office/importing/voters/voter-list.ts'
+import { requireAllotment } from '../../office/register/rolls/series/allot.ts'
 import { EntryCheck, type PaperRule } from '../entries/entry.ts'
 import { findMissingColumn, type IndexedVoter, namesInListOrder, VoterIndex } from '../entries/people.ts'
 import { type EnrolmentTerms, encodeTerms, indexExchanges } from '../entries/terms.ts'

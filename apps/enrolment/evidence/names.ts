@@ -3,8 +3,8 @@
  * trusted: each server writes its own file, and could claim another registrar's name.
  */
 
-import { countWhere } from '../../../core/base/index.ts'
-import { printable } from '../../office/base/index.ts'
+import { countWhere } from '../../../core/base/lists.ts'
+import { printable } from '../../office/base/format/text.ts'
 import { QUOTE_LENGTH_MAX } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'
 

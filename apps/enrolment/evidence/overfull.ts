@@ -7,9 +7,10 @@
  * can use stolen log-ins. Or it can refuse entries for all other groups, which works because older releases
  * of the voters' page choose a new group on each attempt.
  */
-import { groupBy, intersect, minOf, without } from '../../../core/base/index.ts'
-import type { ExchangeTerms } from '../../../core/election/internal.ts'
-import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
+import { groupBy, minOf } from '../../../core/base/collections.ts'
+import { intersect, without } from '../../../core/base/lists.ts'
+import type { ExchangeTerms } from '../../../core/election/exchange/exchange.ts'
+import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/limits.ts'
 import { type EnrolmentTerms, indexExchanges } from '../entries/terms.ts'
 import type { VerifiedEntry } from './conflicts.ts'
 

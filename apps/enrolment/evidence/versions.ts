@@ -7,7 +7,9 @@
  * empty file.
  */
 
-import { mapAsync, maxOf, sha256Hex, unique } from '../../../core/base/index.ts'
+import { maxOf } from '../../../core/base/collections.ts'
+import { mapAsync, unique } from '../../../core/base/lists.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
 import { readEntry } from '../entries/entry.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { finalFrom } from './completeness.ts'

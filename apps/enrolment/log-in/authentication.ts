@@ -3,8 +3,8 @@
 import { createPrivateKey } from 'node:crypto'
 import { importPKCS8 } from 'jose'
 import * as oidc from 'openid-client'
-import { present } from '../../../core/base/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { OfficeError } from '../../office/base/error.ts'
 
 export const AUTHENTICATIONS = ['client_secret_basic', 'client_secret_post', 'private_key_jwt'] as const
 

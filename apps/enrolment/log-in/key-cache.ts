@@ -3,8 +3,8 @@
  * evidence, because a provider stops publishing its old keys.
  */
 
-import { ignoreError } from '../../../core/base/index.ts'
-import type { Logger } from '../../../node/system/index.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import type { Logger } from '../../../node/system/log/logger.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from '../limits.ts'
 import { type OidcProvider, ProviderError } from './provider.ts'

@@ -1,6 +1,6 @@
 /** Says what each identity provider that `provider.kind` can name needs, and which settings cannot work. */
 
-import { includesAny } from '../../../core/base/index.ts'
+import { includesAny } from '../../../core/base/lists.ts'
 import type { AuthenticationSettings } from './authentication.ts'
 
 export const KINDS = [

@@ -8,7 +8,9 @@
  * without its query.
  */
 import { createCipheriv, createDecipheriv, createHmac, hash, randomBytes } from 'node:crypto'
-import { fromJson, indexBy, LruMap } from '../../../core/base/index.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
+import { indexBy } from '../../../core/base/collections.ts'
+import { LruMap } from '../../../core/base/lru-map.ts'
 import { LOG_IN_MS, LONG_RETURNS_MAX } from '../limits.ts'
 
 export interface LogInState {

@@ -2,7 +2,7 @@
  * Names the causes of failed requests to the identity provider, and logs and counts them. A cause never
  * quotes the provider's or a browser's text, which could name a person or contain a secret.
  */
-import type { Logger } from '../../../node/system/index.ts'
+import type { Logger } from '../../../node/system/log/logger.ts'
 import type { EntryCheck } from '../entries/entry.ts'
 import { FAILURE_LOG_MS, TOKEN_LENGTH_MAX } from '../limits.ts'
 import type { DayCount } from '../serving/day-count.ts'

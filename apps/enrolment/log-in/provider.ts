@@ -6,9 +6,11 @@
 import { randomUUID } from 'node:crypto'
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
-import { objectFrom, present, unique } from '../../../core/base/index.ts'
-import { isThisMachine } from '../../office/mail/index.ts'
-import { fetchThroughProxy } from '../../office/network/index.ts'
+import { objectFrom } from '../../../core/base/collections.ts'
+import { unique } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { isThisMachine } from '../../office/mail/server.ts'
+import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
 import {
   PROVIDER_KEYS_BYTES_MAX,
   PROVIDER_KEYS_MAX,

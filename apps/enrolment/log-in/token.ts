@@ -23,16 +23,11 @@
  */
 
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
-import {
-  type CodedError,
-  fromUtf8,
-  isObject,
-  ok,
-  present,
-  type Result,
-  refuse,
-  sha256Hex,
-} from '../../../core/base/index.ts'
+import { fromUtf8 } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
+import { isObject } from '../../../core/base/unknown.ts'
 import type { IdentityClaims } from '../entries/people.ts'
 import { BACKDATED_S, CLOCK_SKEW_S, ENTRY_AGE_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
 

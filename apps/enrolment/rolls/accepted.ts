@@ -7,14 +7,20 @@
  * accepted first.
  */
 
-import { indexBy, setOf, without } from '../../../core/base/index.ts'
-import type { IndexedVoter } from '../entries/people.ts'
-import { namesInListOrder } from '../entries/people.ts'
+import { indexBy, setOf } from '../../../core/base/collections.ts'
+import { without } from '../../../core/base/lists.ts'
+import { type IndexedVoter, namesInListOrder } from '../entries/people.ts'
 import { indexExchanges } from '../entries/terms.ts'
 import { findSharedKeys, type VerifiedEntry } from '../evidence/conflicts.ts'
 import type { SelectionCount } from '../evidence/counts.ts'
-import type { Enrollee, MergedChoices, MergedEvidence, MergeWarning } from '../evidence/merge.ts'
-import { buildRoll, keyIn } from '../evidence/merge.ts'
+import {
+  buildRoll,
+  type Enrollee,
+  keyIn,
+  type MergedChoices,
+  type MergedEvidence,
+  type MergeWarning,
+} from '../evidence/merge.ts'
 
 /** The people on an accepted roll. */
 interface NamedRoll {

@@ -1,10 +1,11 @@
 /** Writes the rolls of several ballot papers in the form that a series with voting codes has. */
 
 import { join } from 'node:path'
-import { countWhere, mapAsync } from '../../../core/base/index.ts'
-import { choicesIn } from '../../../core/election/rules/index.ts'
-import { OfficeError, type Reporter, usageError } from '../../office/base/index.ts'
-import { packRegisters, REGISTERS_FILE } from '../../office/register/index.ts'
+import { countWhere, mapAsync } from '../../../core/base/lists.ts'
+import { choicesIn } from '../../../core/election/rules/choice.ts'
+import type { Reporter } from '../../office/base/diagnostics/reporter.ts'
+import { OfficeError, usageError } from '../../office/base/error.ts'
+import { packRegisters, REGISTERS_FILE } from '../../office/register/rolls/series/registers.ts'
 import type { MergedEvidence } from '../evidence/merge.ts'
 import { isFinal } from '../evidence/versions.ts'
 import { type LetterRoll, readLetters } from './letters.ts'

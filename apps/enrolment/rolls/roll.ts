@@ -4,36 +4,27 @@
  */
 
 import { join } from 'node:path'
-import { votesText } from '../../../client/format/index.ts'
-import {
-  collect,
-  compact,
-  countDistinct,
-  setOf,
-  sortBy,
-  toHex,
-  unique,
-  without,
-} from '../../../core/base/index.ts'
-import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
-import { choicesIn } from '../../../core/election/rules/index.ts'
-import {
-  makePrivateDirectory,
-  OfficeError,
-  type Reporter,
-  requireFree,
-  type TableFormat,
-  throttleProgress,
-  writeTable,
-} from '../../office/base/index.ts'
-import {
-  mappingBeside,
-  nameColumns,
-  saveMapping,
-  scaleOf,
-  type VoterList,
-} from '../../office/importing/index.ts'
-import { formHash, type WeightReport, warnOfWeights, writeRoll } from '../../office/register/index.ts'
+import { votesText } from '../../../client/format/votes.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { setOf } from '../../../core/base/collections.ts'
+import { collect, compact, countDistinct, sortBy, unique, without } from '../../../core/base/lists.ts'
+import { choicesIn } from '../../../core/election/rules/choice.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
+import { type Reporter, throttleProgress } from '../../office/base/diagnostics/reporter.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { makePrivateDirectory, requireFree } from '../../office/base/files/read-write.ts'
+import { writeTable } from '../../office/base/files/spreadsheet.ts'
+import type { TableFormat } from '../../office/base/files/table-format.ts'
+import { nameColumns } from '../../office/importing/tables/mapping.ts'
+import { saveMapping } from '../../office/importing/tables/mapping-file.ts'
+import { scaleOf } from '../../office/importing/voters/scale.ts'
+import type { VoterList } from '../../office/importing/voters/voter-list.ts'
+import { mappingBeside } from '../../office/importing/voters/voters-file.ts'
+import { writeRoll } from '../../office/register/codes/credentials.ts'
+import { warnOfWeights } from '../../office/register/codes/roll.ts'
+import { formHash } from '../../office/register/codes/roll-forms.ts'
+import type { WeightReport } from '../../office/register/codes/weight-report.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 import { indexExchanges } from '../entries/terms.ts'
 import { checkCompleteness } from '../evidence/completeness.ts'

@@ -1,6 +1,6 @@
 /** Notices while an enrolment server runs that its election has been cancelled or abandoned. */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Logger } from '../../../node/system/index.ts'
+import type { Logger } from '../../../node/system/log/logger.ts'
 import { CANCELLATION_PAUSE_MS } from '../limits.ts'
 import type { EnrolmentServer } from './enrolment-server.ts'
 

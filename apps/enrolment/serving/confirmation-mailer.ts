@@ -4,18 +4,14 @@
  * breaks before the mail server confirms an e-mail, that e-mail is not sent again.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { ignoreError } from '../../../core/base/index.ts'
-import type { Logger } from '../../../node/system/index.ts'
-import { isFailure, OfficeError } from '../../office/base/index.ts'
-import { extractAddress } from '../../office/importing/index.ts'
-import {
-  type DeliveryResult,
-  type MailConnection,
-  MailPacer,
-  type MailServer,
-  type MailText,
-  REFUSED_IN_A_ROW_MAX,
-} from '../../office/mail/index.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import type { Logger } from '../../../node/system/log/logger.ts'
+import { isFailure, OfficeError } from '../../office/base/error.ts'
+import { extractAddress } from '../../office/importing/voters/addresses/mail-addresses.ts'
+import { REFUSED_IN_A_ROW_MAX } from '../../office/mail/limits.ts'
+import { MailPacer } from '../../office/mail/pacer.ts'
+import type { DeliveryResult, MailConnection, MailServer } from '../../office/mail/server.ts'
+import type { MailText } from '../../office/mail/text.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { MAIL_LATER_MS, MAIL_TRIES_MAX } from '../limits.ts'
 

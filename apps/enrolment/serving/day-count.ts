@@ -4,8 +4,9 @@
  * them.
  */
 
-import { hasFields, isoTime } from '../../../core/base/index.ts'
-import type { Logger } from '../../../node/system/index.ts'
+import { hasFields } from '../../../core/base/collections.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import type { Logger } from '../../../node/system/log/logger.ts'
 
 /** How often to check whether a new day has begun. */
 const LOOK_MS = 60_000

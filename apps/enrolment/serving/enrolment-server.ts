@@ -4,21 +4,21 @@
  * stores the entries as evidence for the other registrars. The HTTP routes are in `server.ts`.
  */
 
-import {
-  type DeskKey,
-  type DeskNotice,
-  type EnrolledAs,
-  type EnrolmentStanding,
-  type EntryReceipt,
-  type HandedTicket,
-  personBytes,
-  receiptBytes,
-  ticketsHash,
-} from '../../../client/index.ts'
-import { LruMap, RateLimiter, toHex } from '../../../core/base/index.ts'
-import { sign } from '../../../core/crypto/index.ts'
-import { RequestQueue } from '../../../node/web/index.ts'
-import { ownVotes } from '../../office/importing/index.ts'
+import type { EnrolledAs, EnrolmentStanding } from '../../../client/api/enrolment.ts'
+import type {
+  DeskKey,
+  DeskNotice,
+  EntryReceipt,
+  HandedTicket,
+} from '../../../client/api/enrolment-messages.ts'
+import { personBytes } from '../../../client/enrolment/enrolled-as.ts'
+import { receiptBytes, ticketsHash } from '../../../client/enrolment/receipts.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { LruMap } from '../../../core/base/lru-map.ts'
+import { RateLimiter } from '../../../core/base/rate-limiter.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
+import { RequestQueue } from '../../../node/system/request-queue.ts'
+import { ownVotes } from '../../office/importing/voters/scale.ts'
 import { type EntryCheck, type IdentifiedEntry, readEntry } from '../entries/entry.ts'
 import { type EntryStore, entryId, type StoreOutcome } from '../entries/entry-store.ts'
 import { RejectedEntryError } from '../error.ts'

@@ -6,22 +6,21 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { Client } from '../../../client/index.ts'
-import { fromJson, present, toHex } from '../../../core/base/index.ts'
-import {
-  cancellationOf,
-  companionOf,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isSeriesId,
-  provisionsOf,
-  registrarsOf,
-  seriesIdIn,
-  statusOf,
-} from '../../../core/ledger/index.ts'
-import { OfficeError, readInput, replaceFile } from '../../office/base/index.ts'
-import { requireEligible } from '../../office/importing/index.ts'
-import { nameOf, requireCurrent, requirePapers, versionsOf } from '../../office/network/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { fromJson, toHex } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { cancellationOf, provisionsOf } from '../../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import { isSeriesId, seriesIdIn } from '../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { OfficeError } from '../../office/base/error.ts'
+import { readInput, replaceFile } from '../../office/base/files/read-write.ts'
+import { requireEligible } from '../../office/importing/drafts/eligible.ts'
+import { nameOf } from '../../office/network/party-names.ts'
+import { requirePapers, versionsOf } from '../../office/network/queries/papers.ts'
+import { requireCurrent } from '../../office/network/require-version.ts'
 import { listPreparedExchanges, SERIES } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 

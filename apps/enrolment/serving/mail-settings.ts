@@ -1,6 +1,8 @@
 /** Defines the mail server in the setting `confirmation` of `enrolment.yaml`. */
 import * as z from 'zod'
-import { listFields, MAIL_ACCOUNT, SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/mail/index.ts'
+import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/mail/limits.ts'
+import { MAIL_ACCOUNT } from '../../office/mail/settings.ts'
+import { listFields } from '../../office/mail/text.ts'
 
 /** Declares an optional text of the e-mail. */
 function mailText(

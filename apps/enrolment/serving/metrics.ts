@@ -4,15 +4,15 @@
  * enrolled. So entries and refusals are counted by whole days (UTC), and processor time is not reported.
  */
 
-import { sumOf } from '../../../core/base/index.ts'
-import { type HttpServer, Instruments, startOperatorHttpServer } from '../../../node/monitoring/index.ts'
-import { parseListenAddress } from '../../../node/web/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { type HttpServer, startOperatorHttpServer } from '../../../node/monitoring/api/server.ts'
+import { Instruments } from '../../../node/monitoring/metrics/instruments.ts'
+import { parseListenAddress } from '../../../node/system/listen-address.ts'
+import { OfficeError } from '../../office/base/error.ts'
 import type { EnrolmentTerms } from '../entries/terms.ts'
 import { FAILURE_LOG_MS } from '../limits.ts'
 import type { CastStates } from './ballot-submitter.ts'
-import type { DayCount } from './day-count.ts'
-import { dayOf } from './day-count.ts'
+import { type DayCount, dayOf } from './day-count.ts'
 
 /** The source of the metrics' current values. */
 export interface MeteredServer {

@@ -2,7 +2,7 @@
  * Writes the e-mail that tells a person that somebody has enrolled in their name. The e-mail has no link, so
  * that voters do not get used to following links in such e-mails.
  */
-import { type MailText, writeMail } from '../../office/mail/index.ts'
+import { type MailText, writeMail } from '../../office/mail/text.ts'
 import { MAIL_PAUSE_MS } from '../limits.ts'
 import type { MailerOptions } from './confirmation-mailer.ts'
 import type { ConfirmationSettings } from './mail-settings.ts'

@@ -3,17 +3,15 @@
  * by their names. `id` is always that of an election, a poll or a series.
  */
 
-import { withdrawnName } from '../../../client/changes/index.ts'
-import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
-import { setOf, toHex } from '../../../core/base/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isBeforeClosing,
-  isRoster,
-  shownDraft,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { withdrawnName } from '../../../client/changes/lines.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { setOf } from '../../../core/base/collections.ts'
+import { companionOf, shownDraft } from '../../../core/ledger/record/companion.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
+import { isBeforeClosing, statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { problemLine } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../base/error.ts'

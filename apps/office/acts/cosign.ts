@@ -1,13 +1,9 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 
-import { currentRecords, type ElectionGroup } from '../../../client/index.ts'
-import {
-  canResultBeVoided,
-  type ElectionRecord,
-  hasUncertainBallots,
-  isDeclarationAcceptingDifference,
-  type WholeAct,
-} from '../../../core/ledger/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { canResultBeVoided, hasUncertainBallots } from '../../../core/ledger/paper/uncertain.ts'
+import { isDeclarationAcceptingDifference } from '../../../core/ledger/record/requests-ssz.ts'
+import type { ElectionRecord, WholeAct } from '../../../core/ledger/types.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { withReadTotals } from '../network/queries/hidden-totals.ts'

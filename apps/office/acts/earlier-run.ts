@@ -1,14 +1,11 @@
 /** Recognises the requests that an earlier run of a program has signed or retracted. */
 
-import { equalBytes, toHex } from '../../../core/base/index.ts'
-import {
-  type ChangeRequest,
-  type ElectionRecord,
-  isPlanChange,
-  isSameRegistrarAct,
-  madeChanges,
-  resultFigures,
-} from '../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { isPlanChange } from '../../../core/ledger/record/changes-ssz.ts'
+import { madeChanges } from '../../../core/ledger/record/course.ts'
+import { isSameRegistrarAct } from '../../../core/ledger/record/requests-ssz.ts'
+import { resultFigures } from '../../../core/ledger/requests/figures.ts'
+import type { ChangeRequest, ElectionRecord } from '../../../core/ledger/types.ts'
 import { recordsIn } from '../network/queries/records.ts'
 import {
   type AnyRequested,

@@ -14,16 +14,12 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import { gcm } from '@noble/ciphers/aes.js'
 import { ed25519, x25519 } from '@noble/curves/ed25519.js'
 import * as z from 'zod'
-import { concat, equalBytes, fromHex, sumOf, toHex, utf8 } from '../../../core/base/index.ts'
-import {
-  deriveBytes,
-  type Random,
-  SIGNATURE_BYTES,
-  sha256,
-  sign,
-  verifySignature,
-} from '../../../core/crypto/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
+import { concat, equalBytes, fromHex, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { deriveBytes, sha256 } from '../../../core/crypto/hash.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { SIGNATURE_BYTES, sign, verifySignature } from '../../../core/crypto/signatures.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError } from '../base/error.ts'
 import { HANDOVER_BYTES_MAX } from '../base/limits.ts'
 import type { SigningKey } from '../network/session.ts'

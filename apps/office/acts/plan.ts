@@ -3,9 +3,9 @@
  * office signs it. A function that signs takes an {@link ApprovedPlan}, and reads no input again.
  */
 
-import { toHex } from '../../../core/base/index.ts'
-import { sha256Hex } from '../../../core/crypto/index.ts'
-import type { ElectionRecord, HiddenTotalsAct, PaperTotals, WholeAct } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256Hex } from '../../../core/crypto/hash.ts'
+import type { ElectionRecord, HiddenTotalsAct, PaperTotals, WholeAct } from '../../../core/ledger/types.ts'
 import type { TranslatableMessage } from '../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'

@@ -1,5 +1,5 @@
 /** The terminal's renderer of ballot papers. Each text stands on one line, so that none can pose as another. */
-import { accentsOf } from '../../../client/drawing/index.ts'
+import { accentsOf } from '../../../client/drawing/accents.ts'
 import { indent, oneLine } from '../base/format/text.ts'
 import { documentLine, profileLines } from '../importing/drafts/appearance/text.ts'
 import type { WordedAnswer, WordedBallot, WordedQuestion } from './draft/worded-ballot.ts'

@@ -1,30 +1,24 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
 
-import { equalBytes, groupBy, toHex, without } from '../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { groupBy } from '../../../core/base/collections.ts'
+import { without } from '../../../core/base/lists.ts'
+import { findActStatusError } from '../../../core/ledger/changes/allowed.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
+import { isNamedCodeMaker } from '../../../core/ledger/record/maker.ts'
+import { administratorOf } from '../../../core/ledger/record/registrars.ts'
+import { isMeetingMotion } from '../../../core/ledger/record/series.ts'
+import { hasEnded, hasEndedWithoutResult, isDraft } from '../../../core/ledger/record/status.ts'
+import { findRegistrarActError, listOfficeSeatHolders } from '../../../core/ledger/requests/acts.ts'
+import { findSeatSuccessionError, standsInForRegistrars } from '../../../core/ledger/requests/succession.ts'
+import { type Amended, holdersOf } from '../../../core/ledger/state/amendments.ts'
 import {
-  type Amended,
-  administratorOf,
-  applies,
   computeDecidedGenesis,
-  type ElectionOffice,
-  type ElectionRecord,
-  findActStatusError,
-  findRegistrarActError,
-  findSeatSuccessionError,
-  hasEnded,
-  hasEndedWithoutResult,
   hasLeftOffice,
-  holdersOf,
-  isDisposed,
-  isDraft,
-  isMeetingMotion,
-  isNamedCodeMaker,
-  listOfficeSeatHolders,
   listVacantSeatsAt,
-  type Party,
-  type SuccessionAct,
-  standsInForRegistrars,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/state/offices.ts'
+import type { ElectionOffice, ElectionRecord, Party, SuccessionAct } from '../../../core/ledger/types.ts'
 import { say } from '../base/diagnostics/message.ts'
 import type { Problem } from '../base/diagnostics/problem.ts'
 import { PROMPT_REQUEST_MS } from '../base/limits.ts'

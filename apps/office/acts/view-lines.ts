@@ -1,13 +1,19 @@
 /** The renderer of views for the terminal. The library's `text` has the same lines. */
 
-import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
+import { ENGLISH_CUSTODY } from '../../../client/custody/texts.ts'
 import { TEXTS } from '../../locales/compiled/office.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../base/format/english.ts'
 import { indent, oneLine } from '../base/format/text.ts'
 import type { SigningSession } from '../network/session.ts'
 import { sheetLines } from './sheet-lines.ts'
-import type { Part, Viewer, ViewLocale, WordedPart, WordedView } from './view.ts'
-import { wordParts } from './view.ts'
+import {
+  type Part,
+  type Viewer,
+  type ViewLocale,
+  type WordedPart,
+  type WordedView,
+  wordParts,
+} from './view.ts'
 
 export const ENGLISH_VIEWS: ViewLocale = {
   ...ENGLISH_VERDICTS,

@@ -1,7 +1,7 @@
 /** Reads the file with an election's `ArchiveStatus`, which is stored beside the archive. */
 
-import type { ArchiveStatus } from '../../../client/index.ts'
-import { present } from '../../../core/base/index.ts'
+import type { ArchiveStatus } from '../../../client/records/archive-status.ts'
+import { present } from '../../../core/base/present.ts'
 import { isPollSize, loadJsonBeside, pathBeside } from './sidecar-files.ts'
 
 /** Loads the file beside the archive of the election `uuid`; undefined if there is none. */

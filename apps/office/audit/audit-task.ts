@@ -1,13 +1,14 @@
 /** Defines the tasks of an audit's threads, and divides the ballots among the threads. */
+
+import type { ExaminedBallots } from '../../../core/election/audit/examine.ts'
+import type { FileLocation } from '../../../core/election/audit/files.ts'
+import type { BadCredential } from '../../../core/election/audit/roll.ts'
 import {
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
-  type BadCredential,
   type BallotWork,
   ballotCount,
-  type ExaminedBallots,
-  type FileLocation,
-} from '../../../core/election/audit/index.ts'
+} from '../../../core/election/audit/work.ts'
 import type { SharedArchive, SharedFile } from './file-source.ts'
 
 export interface AuditTask {

@@ -5,9 +5,11 @@
 
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
-import { compact, sortBy, tabulate } from '../../../core/base/index.ts'
-import type { BadCredential, ExaminedBallots, FileLocation } from '../../../core/election/audit/index.ts'
-import { startThread } from '../../../node/system/index.ts'
+import { compact, sortBy, tabulate } from '../../../core/base/lists.ts'
+import type { ExaminedBallots } from '../../../core/election/audit/examine.ts'
+import type { FileLocation } from '../../../core/election/audit/files.ts'
+import type { BadCredential } from '../../../core/election/audit/roll.ts'
+import { startThread } from '../../../node/system/threads/start-thread.ts'
 import type { AuditRequest, AuditResponse, AuditTask, MadeHints } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 

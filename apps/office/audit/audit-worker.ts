@@ -4,9 +4,10 @@
  * faster.
  */
 import { parentPort } from 'node:worker_threads'
-import { assert } from '../../../core/base/index.ts'
-import { arithmetic } from '../../../core/crypto/index.ts'
-import { createHintMaker, findBadCredential, rollAt } from '../../../core/election/audit/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { createHintMaker } from '../../../core/election/audit/hints.ts'
+import { findBadCredential, rollAt } from '../../../core/election/audit/roll.ts'
 import {
   type AuditRequest,
   type AuditResponse,

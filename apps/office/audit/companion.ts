@@ -1,9 +1,9 @@
 /** Reads and writes the file with an election's companion, which is stored beside the archive. */
 import { existsSync, statSync } from 'node:fs'
-import type { CheckedCompanion } from '../../../client/index.ts'
-import { utf8 } from '../../../core/base/index.ts'
-import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { CheckedCompanion } from '../../../client/archive/companion.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { MAX_COMPANION_BYTES } from '../../../core/election/rules/limits.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { readInput } from '../base/files/read-write.ts'
 import { pathBeside, writeBeside } from './sidecar-files.ts'
 

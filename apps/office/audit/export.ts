@@ -1,28 +1,21 @@
 /** Fetches the Belenios archives of elections. A quorum has certified the last event of each archive. */
 
 import { join } from 'node:path'
-import { archivedElectorate } from '../../../client/archive/index.ts'
-import {
-  type ArchiveSink,
-  allRecords,
-  archiveStatusOf,
-  asResult,
-  type CertifiedExport,
-  type Client,
-  type ElectionGroup,
-  type GroupMember,
-  proofsFileOf,
-  statusFileOf,
-} from '../../../client/index.ts'
-import { compareArchives, isNumbers } from '../../../core/election/index.ts'
-import {
-  countLeftOutBallots,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  isRoster,
-  statusOf,
-} from '../../../core/ledger/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
+import { archivedElectorate } from '../../../client/archive/audit-figures.ts'
+import type { ArchiveSink, CertifiedExport } from '../../../client/archive/export.ts'
+import { proofsFileOf } from '../../../client/archive/proofs.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { allRecords, type ElectionGroup, type GroupMember } from '../../../client/queries/group.ts'
+import { archiveStatusOf, statusFileOf } from '../../../client/records/archive-status.ts'
+import { compareArchives } from '../../../core/election/archive/compare.ts'
+import { isNumbers } from '../../../core/election/question-types.ts'
+import { countLeftOutBallots } from '../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { pathExists } from '../../../node/home/home.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../base/error.ts'

@@ -7,9 +7,9 @@ import {
   type FileKind,
   kindOfFile,
   readDossier,
-} from '../../../client/archive/index.ts'
-import { shell } from '../../../core/base/index.ts'
-import { type ByteSource, createReadAhead, sourceOf } from '../../../core/election/audit/index.ts'
+} from '../../../client/archive/files.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { type ByteSource, createReadAhead, sourceOf } from '../../../core/election/archive/read-tar.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../base/error.ts'
 import { readInput, unreadable } from '../base/files/read-write.ts'

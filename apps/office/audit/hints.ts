@@ -3,13 +3,10 @@
  * computation uses all cores, and takes about as long as an audit without hints.
  */
 
-import {
-  BALLOTS_AT_ONCE,
-  ballotCount,
-  createHintMaker,
-  openAudit,
-} from '../../../core/election/audit/index.ts'
-import type { PendingFile } from '../../../node/system/index.ts'
+import { openAudit } from '../../../core/election/audit/audit.ts'
+import { createHintMaker } from '../../../core/election/audit/hints.ts'
+import { BALLOTS_AT_ONCE, ballotCount } from '../../../core/election/audit/work.ts'
+import type { PendingFile } from '../../../node/system/files/durable-writes.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { replaceFileBy } from '../base/files/read-write.ts'
 import { claimBallots, type MadeHints } from './audit-task.ts'

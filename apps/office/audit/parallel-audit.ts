@@ -3,19 +3,13 @@
  * all threads examine ballots. Each thread takes the next small batch when it is free, so all threads end at
  * about the same time, even if one started late.
  */
-import {
-  type AuditFiles,
-  type AuditProgress,
-  type AuditReport,
-  BALLOTS_AT_ONCE,
-  ballotCount,
-  type ExaminedBallots,
-  findBadCredential,
-  findRoll,
-  type OpenAudit,
-  openAudit,
-  rollAt,
-} from '../../../core/election/audit/index.ts'
+
+import { type AuditProgress, type OpenAudit, openAudit } from '../../../core/election/audit/audit.ts'
+import type { ExaminedBallots } from '../../../core/election/audit/examine.ts'
+import type { AuditFiles } from '../../../core/election/audit/limits.ts'
+import type { AuditReport } from '../../../core/election/audit/report.ts'
+import { findBadCredential, findRoll, rollAt } from '../../../core/election/audit/roll.ts'
+import { BALLOTS_AT_ONCE, ballotCount } from '../../../core/election/audit/work.ts'
 import { claimBallots } from './audit-task.ts'
 import { type AuditThreads, allocateShared } from './audit-threads.ts'
 import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'

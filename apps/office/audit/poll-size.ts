@@ -3,8 +3,8 @@
  * without this file a count cannot notice that the last electorate is missing.
  */
 
-import { utf8 } from '../../../core/base/index.ts'
-import { pollIdIn } from '../../../core/ledger/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { pollIdIn } from '../../../core/ledger/record/poll-id.ts'
 import { isPollSize, loadJsonBeside, pathBeside, writeBeside } from './sidecar-files.ts'
 
 export interface PollPlace {

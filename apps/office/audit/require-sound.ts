@@ -1,5 +1,5 @@
 /** Refuses an archive that failed its audit. */
-import { type AuditReport, isIncomplete } from '../../../core/election/audit/index.ts'
+import { type AuditReport, isIncomplete } from '../../../core/election/audit/report.ts'
 import { OfficeError } from '../base/error.ts'
 import { count, oneLine } from '../base/format/text.ts'
 

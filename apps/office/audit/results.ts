@@ -4,22 +4,20 @@
  * audit has a certified record.
  */
 
-import { auditFigures, type CheckedCompanion, checkCompanion } from '../../../client/archive/index.ts'
-import { blankIn } from '../../../client/counting/index.ts'
-import { type ElectionFigures, shownCounts } from '../../../client/result/index.ts'
-import {
-  type DecidedNumbers,
-  type DecisionField,
-  decide,
-  decisionField,
-  ENGLISH_VERDICTS,
-  publishedCount,
-} from '../../../client/verdict/index.ts'
-import { itemsAt } from '../../../core/base/index.ts'
-import type { AuditReport, QuestionOutcome } from '../../../core/election/audit/index.ts'
-import type { CountingMethod } from '../../../core/election/counting/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { auditFigures } from '../../../client/archive/audit-figures.ts'
+import { type CheckedCompanion, checkCompanion } from '../../../client/archive/companion.ts'
+import { blankIn } from '../../../client/counting/count-numbers.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { shownCounts } from '../../../client/result/projects.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import { type DecisionField, decisionField, publishedCount } from '../../../client/verdict/json.ts'
+import { ENGLISH_VERDICTS } from '../../../client/verdict/texts.ts'
+import type { DecidedNumbers } from '../../../client/verdict/types.ts'
+import { itemsAt } from '../../../core/base/lists.ts'
+import type { AuditReport, QuestionOutcome } from '../../../core/election/audit/report.ts'
+import type { CountingMethod } from '../../../core/election/counting/count.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { toInteger } from '../base/format/text.ts'
 import { drawResult } from '../base/terminal/result-drawing.ts'
 
@@ -91,7 +89,8 @@ async function loadFigures(
   record?: ElectionRecord,
 ): Promise<ElectionFigures> {
   if (record === undefined) return auditFigures(report, companion)
-  const { differenceOf, recordFigures } = await import('../../../client/records/index.ts')
+  const { differenceOf } = await import('../../../client/records/compare-audit.ts')
+  const { recordFigures } = await import('../../../client/queries/record-figures.ts')
   if (differenceOf(record, report) === undefined) return recordFigures(record)
   return { ...auditFigures(report, companion), gap: 'unverified' }
 }

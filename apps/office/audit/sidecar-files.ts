@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { fromJson } from '../../../core/base/index.ts'
-import { MAX_ELECTORATES } from '../../../core/ledger/index.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
+import { MAX_ELECTORATES } from '../../../core/ledger/limits.ts'
 import { OfficeError } from '../base/error.ts'
 import { readInput, replaceFile, unwritable } from '../base/files/read-write.ts'
 

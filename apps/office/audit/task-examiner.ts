@@ -1,6 +1,6 @@
 /** Creates the function that examines the ballots of an audit task. It works on any thread. */
-import { createExaminer, type ExaminedBallots } from '../../../core/election/audit/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
+import { createExaminer, type ExaminedBallots } from '../../../core/election/audit/examine.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import type { AuditTask } from './audit-task.ts'
 import { fileSource, sourceOfShared } from './file-source.ts'
 

@@ -6,9 +6,10 @@
 import { mkdtempDisposable, open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { ArchiveSink } from '../../../client/index.ts'
-import { ignoreError, reasonOf } from '../../../core/base/index.ts'
-import { createSequentialFileWriter } from '../../../node/system/index.ts'
+import type { ArchiveSink } from '../../../client/archive/export.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { createSequentialFileWriter } from '../../../node/system/files/durable-writes.ts'
 import { OfficeError } from '../base/error.ts'
 import type { SharedFile } from './file-source.ts'
 

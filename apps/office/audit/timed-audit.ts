@@ -1,17 +1,17 @@
 /** Runs an audit on all cores, times it, and formats the findings for people and for scripts. */
 
-import type { CheckedCompanion } from '../../../client/index.ts'
-import { compact, present } from '../../../core/base/index.ts'
+import type { CheckedCompanion } from '../../../client/archive/companion.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { type AuditProgress, auditArchive } from '../../../core/election/audit/audit.ts'
 import {
   type AuditCheck,
-  type AuditProgress,
   type AuditReport,
-  auditArchive,
   isIncomplete,
   isNotYet,
   isPending,
-} from '../../../core/election/audit/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+} from '../../../core/election/audit/report.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { OfficeError } from '../base/error.ts'
 import { count, oneLine, table } from '../base/format/text.ts'

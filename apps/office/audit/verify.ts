@@ -3,17 +3,16 @@
  * first compared with the event that a quorum of the validators signed.
  */
 
-import {
-  asResult,
-  type CertifiedExport,
-  type Client,
-  companionFileOf,
-  differenceOf,
-  proofsFileOf,
-  type UrnCounts,
-} from '../../../client/index.ts'
-import { splitProofsFile } from '../../../core/election/index.ts'
-import { type ElectionRecord, type Genesis, provedLimitsOf } from '../../../core/ledger/index.ts'
+import { companionFileOf } from '../../../client/archive/companion.ts'
+import type { CertifiedExport } from '../../../client/archive/export.ts'
+import { proofsFileOf } from '../../../client/archive/proofs.ts'
+import type { UrnCounts } from '../../../client/archive/urn.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { differenceOf } from '../../../client/records/compare-audit.ts'
+import { splitProofsFile } from '../../../core/election/audit/proofs-file.ts'
+import { provedLimitsOf } from '../../../core/ledger/record/ballot-limits.ts'
+import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'

@@ -1,6 +1,6 @@
 /** Defines the error class for the tools that clerks, registrars and auditors use. */
-import type { PsephosErrorCode } from '../../../client/index.ts'
-import type { CodedError, Result } from '../../../core/base/index.ts'
+import type { PsephosErrorCode } from '../../../client/error.ts'
+import type { CodedError, Result } from '../../../core/base/result.ts'
 
 /** The codes of `psephos/office`. The ledger's refusals and later releases can bring further ones. */
 export type OfficeErrorCode =

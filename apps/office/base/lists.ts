@@ -1,5 +1,8 @@
 /** Small functions on lists. */
-import { compact, equalBytes, indexBy, toHex } from '../../../core/base/index.ts'
+
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { indexBy } from '../../../core/base/collections.ts'
+import { compact } from '../../../core/base/lists.ts'
 
 /** An item of a list, or nothing. */
 export type Optional<T> = T | false | undefined

@@ -1,27 +1,24 @@
 /** Makes valid ballots with random choices, for practice and for load tests. */
-import { tabulate, unwrap } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { Random } from '../../../core/crypto/random.ts'
 import {
-  type BudgetQuestion,
-  encodeMarks,
-  listMarksFaults,
-  proveLimits,
-} from '../../../core/election/budgets/index.ts'
-import {
+  encryptAnyBallot,
   encryptBallot,
-  isHomomorphic,
-  publicCredential,
-  recorded,
+  signAnyBallot,
   signBallot,
-} from '../../../core/election/index.ts'
-import { encryptAnyBallot, signAnyBallot } from '../../../core/election/internal.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  electionOf,
-  provedLimitsOf,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/ballots/create-ballot.ts'
+import { recorded } from '../../../core/election/ballots/opening.ts'
+import { encodeMarks, listMarksFaults } from '../../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
+import { proveLimits } from '../../../core/election/budgets/prove-limits.ts'
+import { isHomomorphic } from '../../../core/election/question-types.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import { provedLimitsOf } from '../../../core/ledger/record/ballot-limits.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { OfficeError } from './error.ts'
 import { drawBelow, randomChoice } from './random-choice.ts'
 

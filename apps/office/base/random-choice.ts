@@ -1,7 +1,14 @@
 /** Makes the choices of invented voters, for the demo, the practice and load tests. */
-import type { Random } from '../../../core/crypto/index.ts'
-import { type AnyQuestion, isLists, isNumbers, type Question } from '../../../core/election/index.ts'
-import { type ListsQuestion, type NumbersQuestion, statedMethod } from '../../../core/election/internal.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { statedMethod } from '../../../core/election/numbers/stated-method.ts'
+import {
+  type AnyQuestion,
+  isLists,
+  isNumbers,
+  type ListsQuestion,
+  type NumbersQuestion,
+} from '../../../core/election/question-types.ts'
+import type { Question } from '../../../core/election/types.ts'
 
 /**
  * The content of one ballot. For each question, it has a number for each answer: 0 or 1, a rank, a grade or

@@ -2,24 +2,22 @@
  * Gets checkpoints from a network, and gives them to homes. A stand-alone trustee or `psephos light` recovers
  * from a forged chain once it is given the true checkpoint.
  */
+import { asResult } from '../../../client/error.ts'
 import {
-  asResult,
-  type Checkpoint,
   checkpointHeadOrGenesis,
   classifyCheckpointRelation,
-  encodeCheckpointFile,
   lastCheckpointChangeOf,
-  MARK_DIGITS,
-  markOf,
   NO_CHANGES,
-  presentId,
-  presentIds,
-  type TrustRoot,
-} from '../../../client/index.ts'
-import { equalBytes, ignoreError, toHex } from '../../../core/base/index.ts'
-import { type Genesis, validatorsRoot } from '../../../core/ledger/index.ts'
-import { checkpointPath, loadCheckpointRoot } from '../../../node/home/index.ts'
-import { NodeError } from '../../../node/system/index.ts'
+} from '../../../client/light/checkpoint.ts'
+import { encodeCheckpointFile } from '../../../client/light/checkpoint-file.ts'
+import { MARK_DIGITS, markOf, presentId, presentIds } from '../../../client/light/present-id.ts'
+import type { Checkpoint, TrustRoot } from '../../../client/types.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { validatorsRoot } from '../../../core/ledger/state/state.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { checkpointPath, loadCheckpointRoot } from '../../../node/home/checkpoint.ts'
+import { NodeError } from '../../../node/system/error.ts'
 import { changeFile } from '../base/files/change-file.ts'
 import { idText, indent } from '../base/format/text.ts'
 import { SITE_TIMEOUT_MS } from '../base/limits.ts'

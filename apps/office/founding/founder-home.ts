@@ -4,39 +4,33 @@
  */
 
 import { readFile } from 'node:fs/promises'
-import { shell, toHex } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { type Genesis, networkIdOf } from '../../../core/ledger/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
-import { requirePeerIdInAddress } from '../../../network/multiaddrs.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { networkIdOf } from '../../../core/ledger/genesis.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { requirePeerIdInAddress } from '../../../network/peers/addresses.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
+import { decodeCard, encodeCard, type ValidatorCard } from '../../../node/home/card.ts'
 import {
   cardPath,
-  decodeCard,
-  encodeCard,
   genesisPath,
-  MAX_ADDRESS_LENGTH,
-  MAX_LISTEN_ADDRESSES,
-  type NodeSettings,
   parseGenesisOrThrow,
   pathExists,
   requireNotBackup,
-  type ValidatorCard,
-} from '../../../node/home/index.ts'
-import {
-  createFirstMonthKey,
-  createHomeWithoutGenesis,
-  deriveTrusteePublicKey,
-  deriveTrusteeSigningKey,
-  generateNodeKeys,
-  type KeyProtection,
-  signCard,
-} from '../../../node/keys/index.ts'
-import {
-  createDirectoryAtomically,
-  createFileAtomically,
-  NodeError,
-  systemRandom,
-} from '../../../node/system/index.ts'
+} from '../../../node/home/home.ts'
+import { MAX_ADDRESS_LENGTH, MAX_LISTEN_ADDRESSES } from '../../../node/home/limits.ts'
+import type { NodeSettings } from '../../../node/home/settings.ts'
+import { signCard } from '../../../node/keys/files/cards.ts'
+import { createHomeWithoutGenesis } from '../../../node/keys/files/home-keys.ts'
+import { generateNodeKeys } from '../../../node/keys/files/key-files.ts'
+import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
+import { createFirstMonthKey } from '../../../node/keys/trustee-months.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { createFileAtomically } from '../../../node/system/files/create-files.ts'
+import { createDirectoryAtomically } from '../../../node/system/files/durable-folders.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { differenceTo } from './founding.ts'
 
 export interface FounderOptions {

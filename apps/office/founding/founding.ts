@@ -5,25 +5,20 @@
  * card.
  */
 
-import { vacancy } from '../../../client/index.ts'
-import { type CodedError, fromHex, maxOf, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import { vacancy } from '../../../client/governance/vacancy.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { maxOf } from '../../../core/base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { DEFAULT_PARAMETERS, genesisFile, parseGenesis } from '../../../core/ledger/genesis.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import type { Genesis, Parameters, Party } from '../../../core/ledger/types.ts'
 import {
-  DEFAULT_PARAMETERS,
-  type Genesis,
-  genesisFile,
-  NEWEST_VERSION,
-  type Parameters,
-  type Party,
-  parseGenesis,
-} from '../../../core/ledger/index.ts'
-import {
-  CARD_LIFETIME_MS,
   type Card,
   listCardPublicKeys,
-  MAX_NAME_LENGTH,
   type OfficeCard,
   type ValidatorCard,
-} from '../../../node/home/index.ts'
+} from '../../../node/home/card.ts'
+import { CARD_LIFETIME_MS, MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
 
 interface Choices {
   readonly parameters?: Parameters

@@ -5,22 +5,15 @@
  */
 
 import * as z from 'zod'
-import {
-  type CodedError,
-  compact,
-  jsonFileText,
-  ok,
-  type Result,
-  refuse,
-  sortDescending,
-  unicodeJson,
-  unique,
-  unwrap,
-  utf8,
-} from '../../../core/base/index.ts'
-import { parseGenesis } from '../../../core/ledger/index.ts'
-import { isWebAddress, listValidatorPageUrls, normaliseWebAddress } from '../../../network/index.ts'
-import { MAX_ADDRESS_LENGTH } from '../../../node/home/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { compact, sortDescending, unique } from '../../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse, unwrap } from '../../../core/base/result.ts'
+import { jsonFileText } from '../../../core/base/text.ts'
+import { unicodeJson } from '../../../core/base/unicode.ts'
+import { parseGenesis } from '../../../core/ledger/genesis.ts'
+import { isWebAddress, normaliseWebAddress } from '../../../network/http/requests.ts'
+import { listValidatorPageUrls } from '../../../network/page-addresses.ts'
+import { MAX_ADDRESS_LENGTH } from '../../../node/home/limits.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../base/limits.ts'
 import { genesisPeers } from '../network/connection.ts'
 

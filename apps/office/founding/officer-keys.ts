@@ -2,11 +2,13 @@
  * Creates the keys of administrators and registrars. Each key file has a card file beside it, such as
  * `clerk.card.json` for `clerk.key`.
  */
-import { toHex } from '../../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../../core/crypto/index.ts'
-import { encodeCard, type OfficeCard } from '../../../node/home/index.ts'
-import { type KeyProtection, saveKey, signCard } from '../../../node/keys/index.ts'
-import { systemRandom } from '../../../node/system/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { encodeCard, type OfficeCard } from '../../../node/home/card.ts'
+import { signCard } from '../../../node/keys/files/cards.ts'
+import { saveKey } from '../../../node/keys/files/key-files.ts'
+import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { writeNewFile } from '../base/files/read-write.ts'
 
 /** The role (administrator or registrar) and the name on an office's card. */

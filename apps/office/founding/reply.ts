@@ -2,19 +2,14 @@
  * The reply to an invitation is a card, or a list of one clerk's cards. Anybody can write a name on a card,
  * so the validators admit it only with the fingerprint that its owner reads to them by telephone.
  */
-import {
-  type CodedError,
-  jsonFileText,
-  ok,
-  type Result,
-  refuse,
-  sha256Hex,
-  toHex,
-  unicodeJson,
-  utf8,
-} from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { type Card, encodeCardSigningBytes, verifyCard } from '../../../node/home/index.ts'
+
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
+import { jsonFileText } from '../../../core/base/text.ts'
+import { unicodeJson } from '../../../core/base/unicode.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { type Card, encodeCardSigningBytes, verifyCard } from '../../../node/home/card.ts'
 import { REPLY_BYTES_MAX, REPLY_CARDS_MAX } from '../base/limits.ts'
 
 /** 128 bits, so that a cheat cannot search for other cards with the same fingerprint. */

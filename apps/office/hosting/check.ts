@@ -3,18 +3,14 @@
  * the settings and the headers that depend on them are allowed to differ.
  */
 
-import { CHECKPOINT_BYTES_MAX } from '../../../client/index.ts'
-import { countDistinct, equalBytes, fromJson, present, sortByText, toHex } from '../../../core/base/index.ts'
-import { networkIdOf } from '../../../core/ledger/index.ts'
-import { parsePageAddress } from '../../../network/index.ts'
-import {
-  CHECKPOINT_FILE,
-  GENESIS_FILE,
-  parseSite,
-  SITE_FILE,
-  type SiteFile,
-  type SiteSettings,
-} from '../../../node/web/index.ts'
+import { CHECKPOINT_BYTES_MAX } from '../../../client/light/limits.ts'
+import { CHECKPOINT_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../client/site.ts'
+import { equalBytes, fromJson, toHex } from '../../../core/base/bytes.ts'
+import { countDistinct, sortByText } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { networkIdOf } from '../../../core/ledger/genesis.ts'
+import { parsePageAddress } from '../../../network/page-addresses.ts'
+import { GENESIS_FILE, type SiteFile } from '../../../node/web/files.ts'
 import { isFailure, orFail } from '../base/error.ts'
 import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITE_REDIRECTS_MAX } from '../base/limits.ts'
 import { type ShownChange, verifyChanges } from './checkpoints.ts'

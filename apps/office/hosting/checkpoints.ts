@@ -1,9 +1,11 @@
 /**
  * Compares the checkpoints of several sites. Only block ids count, because signatures differ between nodes.
  */
-import { classifyCheckpointRelation, parseAndVerifyCheckpoint, presentIds } from '../../../client/index.ts'
-import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
-import { CHECKPOINT_FILE, type SiteSettings } from '../../../node/web/index.ts'
+import { classifyCheckpointRelation } from '../../../client/light/checkpoint.ts'
+import { parseAndVerifyCheckpoint } from '../../../client/light/checkpoint-file.ts'
+import { presentIds } from '../../../client/light/present-id.ts'
+import { CHECKPOINT_FILE, type SiteSettings } from '../../../client/site.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
 import type { ReleaseDifference } from './differences.ts'
 
 /** A block after which the validators changed. */

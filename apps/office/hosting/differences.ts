@@ -1,5 +1,8 @@
 /** Describes the differences between a server's pages and a release, and their consequences for visitors. */
-import { compact, groupBy, listText } from '../../../core/base/index.ts'
+
+import { groupBy } from '../../../core/base/collections.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { listText } from '../../../core/base/text.ts'
 import { count } from '../base/format/text.ts'
 import type { HeaderError } from './headers.ts'
 

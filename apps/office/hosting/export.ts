@@ -2,31 +2,22 @@
 
 import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { lastCheckpointChangeOf } from '../../../client/light/checkpoint.ts'
+import { encodeCheckpointFile } from '../../../client/light/checkpoint-file.ts'
+import { checkpointOrGenesisValidators } from '../../../client/rpc/validator-addresses.ts'
+import type { SiteSettings } from '../../../client/site.ts'
+import { equalBytes, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { compact, intersect, sortBy, without } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { listText } from '../../../core/base/text.ts'
+import { genesisPath, readHome } from '../../../node/home/home.ts'
 import {
-  checkpointOrGenesisValidators,
-  encodeCheckpointFile,
-  lastCheckpointChangeOf,
-} from '../../../client/index.ts'
-import {
-  compact,
-  equalBytes,
-  intersect,
-  listText,
-  present,
-  sortBy,
-  toHex,
-  utf8,
-  without,
-} from '../../../core/base/index.ts'
-import { genesisPath, readHome } from '../../../node/home/index.ts'
-import {
-  chooseOtherHosts,
   findPagesSettingErrors,
   PAGES_SETTINGS,
   type PagesSettings,
-  type SiteOptions,
-  type SiteSettings,
-} from '../../../node/web/index.ts'
+} from '../../../node/home/pages-settings.ts'
+import type { SiteOptions } from '../../../node/web/files.ts'
+import { chooseOtherHosts } from '../../../node/web-host/hosts.ts'
 import { Refusal, wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'

@@ -2,7 +2,7 @@
  * Compares the headers of a server's response with the headers that the pages need. The server's headers are
  * allowed to be stricter, or formatted differently.
  */
-import { indexBy } from '../../../core/base/index.ts'
+import { indexBy } from '../../../core/base/collections.ts'
 
 /** A header that is missing, weaker than it must be, or not allowed. */
 export interface HeaderError {

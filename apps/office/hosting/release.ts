@@ -2,8 +2,9 @@
  * Reads this release's built pages and its manifest, which contains the name of the release.
  * `scripts/build/pages.ts` builds both.
  */
-import { fromJson, reasonOf } from '../../../core/base/index.ts'
-import { loadSiteFiles, type SiteFile, type SiteOptions } from '../../../node/web/index.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { loadSiteFiles, type SiteFile, type SiteOptions } from '../../../node/web/files.ts'
 import { OfficeError } from '../base/error.ts'
 
 /** The file name of the manifest, which is in the same directory as the pages. */

@@ -2,7 +2,7 @@
  * Generates the configuration that makes common web servers send the right headers for an exported site: a
  * `.htaccess` file for Apache, a `_headers` file for Netlify and Cloudflare Pages, and a snippet for nginx.
  */
-import type { SiteFile } from '../../../node/web/index.ts'
+import type { SiteFile } from '../../../node/web/files.ts'
 
 /**
  * The first line of each generated server configuration file. A later export replaces such a file only if it

@@ -1,14 +1,11 @@
 /** Writes the two lines of HTML that put a vote on any web page. */
-import {
-  allRecords,
-  type CertifiedGenesis,
-  type ElectionGroup,
-  presentId,
-  type TrustRoot,
-} from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { listValidatorPageUrls } from '../../../network/index.ts'
-import { html } from '../base/index.ts'
+
+import { presentId } from '../../../client/light/present-id.ts'
+import { allRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { listValidatorPageUrls } from '../../../network/page-addresses.ts'
+import { html } from '../base/format/html.ts'
 
 /** Maximum number of nodes that the lines name. Each visitor asks all of them for the genesis file. */
 const SITES_MAX = 4

@@ -1,9 +1,10 @@
 /** Implements `Administrator` of `psephos/office`. */
 
 import * as z from 'zod'
-import { followMeeting } from '../../../client/index.ts'
-import { ok, utf8 } from '../../../core/base/index.ts'
-import { seriesIdIn } from '../../../core/ledger/index.ts'
+import { followMeeting } from '../../../client/queries/motions.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { ok } from '../../../core/base/result.ts'
+import { seriesIdIn } from '../../../core/ledger/record/series.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
 import type { PlanContext, PublicationPlan } from '../acts/draft/plan.ts'
 import { importProjects } from '../acts/draft/projects.ts'

@@ -2,15 +2,12 @@
 
 import { mkdtempDisposable, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { collect } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  provisionsOf,
-  revocationOf,
-} from '../../../core/ledger/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
-import { moveDurably } from '../../../node/system/index.ts'
+import { collect } from '../../../core/base/lists.ts'
+import { provisionsOf, revocationOf } from '../../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { pathExists } from '../../../node/home/home.ts'
+import { moveDurably } from '../../../node/system/files/create-files.ts'
 import { compareWithList } from '../acts/roll/roll-list.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { isFailure, OfficeError, usageError } from '../base/error.ts'

@@ -1,7 +1,7 @@
 /** Offers disposals and holds to a program. */
 
 import * as z from 'zod'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { VerifiedDossier } from '../acts/disposal/evidence.ts'
 import { HOLD_ACT, planNamedHold } from '../acts/disposal/hold.ts'
 import { planNamedDisposal } from '../acts/disposal/plan.ts'

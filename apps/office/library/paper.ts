@@ -1,12 +1,17 @@
 /** Implements the methods of `Registrar` for votes on paper. */
 
 import * as z from 'zod'
-import { utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
 import { requireNameless } from '../acts/code-change/named-voter.ts'
 import { planCountedTotals, TOTALS } from '../acts/paper/paper-count.ts'
 import { CARRY, type CarryFiles, planCarry } from '../acts/strike/carried-strikes.ts'
-import type { ListedVoters, PaperFile } from '../acts/strike/list-strikes.ts'
-import { findListedVoters, planListStrikes, withDoubts } from '../acts/strike/list-strikes.ts'
+import {
+  findListedVoters,
+  type ListedVoters,
+  type PaperFile,
+  planListStrikes,
+  withDoubts,
+} from '../acts/strike/list-strikes.ts'
 import { planStrikeRetraction, STRIKE, STRIKE_RETRACTION } from '../acts/strike/strike.ts'
 import { planUnstrike } from '../acts/strike/unstrike.ts'
 import type { SigningSession } from '../network/session.ts'

@@ -1,7 +1,7 @@
 /** Implements `Registrar` of `psephos/office`. */
 
 import * as z from 'zod'
-import { followMeeting } from '../../../client/index.ts'
+import { followMeeting } from '../../../client/queries/motions.ts'
 import {
   planNamedChange,
   planNamedDeclaration,

@@ -1,9 +1,9 @@
 /** Offers a request of several registrars to a program. */
 
 import type * as z from 'zod'
-import { reconciliationOf } from '../../../client/index.ts'
-import { decisionJson } from '../../../client/verdict/index.ts'
-import { present } from '../../../core/base/index.ts'
+import { reconciliationOf } from '../../../client/result/reconciliation.ts'
+import { decisionJson } from '../../../client/verdict/json.ts'
+import { present } from '../../../core/base/present.ts'
 import type { CosigningPlan } from '../acts/cosign.ts'
 import { fetchEarlierOutcomes } from '../acts/earlier-run.ts'
 import type { ApprovedPlan } from '../acts/plan.ts'

@@ -2,16 +2,14 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { type Client, currentRecords, type ElectionGroup, readOriginals } from '../../../client/index.ts'
-import { present } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isCorrectedElectionCopy,
-  provisionsOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { currentRecords, type ElectionGroup, readOriginals } from '../../../client/queries/group.ts'
+import { present } from '../../../core/base/present.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
+import { hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { electionName } from '../acts/requests/requests.ts'
 import { fetchSettledRolls, planSettledRolls } from '../acts/roll/earlier-paper.ts'
 import { describeSigned, ROLL } from '../acts/roll/view.ts'

@@ -4,7 +4,10 @@
  */
 
 import * as z from 'zod'
-import { assert, maxOf, objectFrom, tabulate, unique, utf8 } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { maxOf, objectFrom } from '../../../core/base/collections.ts'
+import { tabulate, unique } from '../../../core/base/lists.ts'
 import { ofFile, usageError } from '../base/error.ts'
 import type { VoterMapping } from '../importing/voters/mapping.ts'
 import { readVoterList } from '../importing/voters/voter-list.ts'

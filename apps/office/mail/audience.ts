@@ -5,9 +5,13 @@
  */
 
 import { join } from 'node:path'
-import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
-import { hasFields, indexBy, present, toHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { hasFields, indexBy } from '../../../core/base/collections.ts'
+import { present } from '../../../core/base/present.ts'
+import { isUpcoming, takesBallots } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/named-voter.ts'
 import { wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'

@@ -4,15 +4,12 @@
  * addresses of its own list: an address from the maker's register could lead to the maker.
  */
 
-import { type Client, currentRecords } from '../../../client/index.ts'
-import { countWhere } from '../../../core/base/index.ts'
-import {
-  anyRegistrarSeatOf,
-  type ElectionRecord,
-  hasCountBegun,
-  hasEndedWithoutResult,
-  registrarSeatOf,
-} from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { currentRecords } from '../../../client/queries/group.ts'
+import { countWhere } from '../../../core/base/lists.ts'
+import { anyRegistrarSeatOf, registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
+import { hasCountBegun, hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { someOf, warn } from '../base/diagnostics/message.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError } from '../base/error.ts'

@@ -1,18 +1,13 @@
 /** Words the e-mails of a mailing, and fills them in for each voter. */
 
 import { writeLink } from '../../../client/links.ts'
-import { compact } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  applies,
-  closingOf,
-  countsEveryBallot,
-  type ElectionRecord,
-  isDistrict,
-  openingOf,
-  provisionsOf,
-} from '../../../core/ledger/index.ts'
-import { parsePageAddress } from '../../../network/index.ts'
+import { compact } from '../../../core/base/lists.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { closingOf, openingOf, provisionsOf } from '../../../core/ledger/record/course.ts'
+import { countsEveryBallot, isDistrict } from '../../../core/ledger/record/secrecy.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { parsePageAddress } from '../../../network/page-addresses.ts'
 import { createReadCache } from '../base/files/read-cache.ts'
 import { announcedEnd } from '../base/format/local-time.ts'
 import { shortenDescription } from '../documents/letters/description.ts'

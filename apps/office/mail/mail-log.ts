@@ -7,8 +7,10 @@
 
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { ignoreError, jsonOf, Mutex } from '../../../core/base/index.ts'
-import { syncDirectory } from '../../../node/system/index.ts'
+import { jsonOf } from '../../../core/base/bytes.ts'
+import { Mutex } from '../../../core/base/mutex.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { syncDirectory } from '../../../node/system/files/durable-writes.ts'
 import { OfficeError } from '../base/error.ts'
 import { makePrivateDirectory } from '../base/files/read-write.ts'
 import { MAIL_LOG_FILE } from '../register/codes/forget.ts'

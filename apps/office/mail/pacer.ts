@@ -1,6 +1,6 @@
 /** Spaces single e-mails evenly, because a server's limit for a minute also refuses a short burst. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { ignoreError } from '../../../core/base/index.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { CONNECTION_IDLE_MS, CONNECTION_MAILS_MAX } from './limits.ts'
 import { MailConnection, type MailServer } from './server.ts'
 import { AccessToken } from './token.ts'

@@ -1,6 +1,6 @@
 /** Describes a mailing before it is sent, for all front ends. */
 
-import { draw } from '../../../client/drawing/index.ts'
+import { draw } from '../../../client/drawing/tree.ts'
 import type { View } from '../acts/view.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { oneLine } from '../base/format/text.ts'

@@ -5,9 +5,10 @@
 
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
-import { present, toHex } from '../../../core/base/index.ts'
-import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { pathExists } from '../../../node/home/home.ts'
 import { say, textOf } from '../base/diagnostics/message.ts'
 import { OfficeError } from '../base/error.ts'
 import { createReadCache } from '../base/files/read-cache.ts'

@@ -5,7 +5,8 @@
  */
 
 import * as z from 'zod'
-import { addTo, countWhere } from '../../../core/base/index.ts'
+import { addTo } from '../../../core/base/collections.ts'
+import { countWhere } from '../../../core/base/lists.ts'
 import { MAILINGS, type Mailing } from './text.ts'
 
 const mailing = z.enum(MAILINGS)

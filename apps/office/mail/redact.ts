@@ -1,6 +1,6 @@
 /** Removes secrets from a server's refusal, which can repeat the request, before it is shown or logged. */
 
-import { tabulate } from '../../../core/base/index.ts'
+import { tabulate } from '../../../core/base/lists.ts'
 import { REASON_LENGTH_MAX } from './limits.ts'
 
 /** How many characters of a secret identify it. A server can cut or wrap the text that it repeats. */

@@ -5,7 +5,8 @@
 
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import { ignoreError, sortBy } from '../../../core/base/index.ts'
+import { sortBy } from '../../../core/base/lists.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { isFailure, OfficeError } from '../base/error.ts'
 import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS, LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
 import type { MailLog } from './mail-log.ts'

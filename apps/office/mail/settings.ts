@@ -1,9 +1,9 @@
 /** Defines the settings of a mail server, as files and programs give them. */
 
 import * as z from 'zod'
-import { unicodeText } from '../../../core/base/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
-import { readKeyFile } from '../../../node/keys/index.ts'
+import { unicodeText } from '../../../core/base/unicode.ts'
+import { pathExists } from '../../../node/home/home.ts'
+import { readKeyFile } from '../../../node/keys/private-file.ts'
 import { OfficeError } from '../base/error.ts'
 import { OAUTH } from './grants.ts'
 import { MAILS_PER_MINUTE, MAILS_PER_MINUTE_MAX } from './limits.ts'

@@ -4,7 +4,8 @@
  * expanded.
  */
 
-import { present, without } from '../../../core/base/index.ts'
+import { without } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
 import { say, type TranslatableMessage } from '../base/diagnostics/message.ts'
 import { cleanName } from '../importing/voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'

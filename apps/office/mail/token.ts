@@ -1,7 +1,7 @@
 /** Gets and renews the OAuth access token with which a desk signs in to the mail server (RFC 6749, 5). */
 
 import * as z from 'zod'
-import { jsonOf } from '../../../core/base/index.ts'
+import { jsonOf } from '../../../core/base/bytes.ts'
 import { OfficeError } from '../base/error.ts'
 import { readAtMost } from '../base/files/read-write.ts'
 import { fetchThroughProxy } from '../network/proxy-fetch.ts'

@@ -1,8 +1,8 @@
 /** Finds the voting codes that a mailing has not delivered, so that they are not deleted. */
 
-import { toHex } from '../../../core/base/index.ts'
-import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { pathExists } from '../../../node/home/home.ts'
 import { registerIn } from '../register/codes/credentials-file.ts'
 import { readRegisterFile } from '../register/codes/register.ts'
 import { locateMailLog, MailLog } from './mail-log.ts'

@@ -2,28 +2,18 @@
 
 import { dirname } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import {
-  type Client,
-  type ClientConnection,
-  type ClientDependencies,
-  type ClientOptions,
-  checkpointOrGenesisValidators,
-  connect,
-  createClientTransport,
-  type TrustRoot,
-  wrapReader,
-} from '../../../client/index.ts'
-import { interleaveValidatorAddresses, type Transport } from '../../../network/index.ts'
-import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
-import {
-  accessNamedPath,
-  loadCheckpoint,
-  loadCheckpointRoot,
-  OTHER_LINE_ENDS,
-  parseGenesisOrThrow,
-  readHome,
-  toGenesisRoot,
-} from '../../../node/home/index.ts'
+import { type Client, wrapReader } from '../../../client/connection/client.ts'
+import { type ClientConnection, connect, createClientTransport } from '../../../client/connection/connect.ts'
+import type { ClientDependencies } from '../../../client/connection/dependencies.ts'
+import type { ClientOptions } from '../../../client/light/options.ts'
+import { checkpointOrGenesisValidators } from '../../../client/rpc/validator-addresses.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { interleaveValidatorAddresses } from '../../../network/page-addresses.ts'
+import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/peers/addresses.ts'
+import type { Transport } from '../../../network/types.ts'
+import { loadCheckpoint, loadCheckpointRoot, toGenesisRoot } from '../../../node/home/checkpoint.ts'
+import { OTHER_LINE_ENDS, parseGenesisOrThrow, readHome } from '../../../node/home/home.ts'
+import { accessNamedPath } from '../../../node/home/owner.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError } from '../base/error.ts'

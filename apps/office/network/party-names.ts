@@ -1,8 +1,9 @@
 /** Finds the names of institutions and offices, so that output can show names instead of public keys. */
 
-import { type CertifiedGenesis, certifiedGenesis, type TrustRoot } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import type { Office } from '../../../core/ledger/index.ts'
+import { certifiedGenesis } from '../../../client/queries/offices.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { Office } from '../../../core/ledger/state/measure.ts'
 
 /**
  * Returns the network's founding members from the genesis file, for commands that work offline. Members that

@@ -4,7 +4,8 @@
  */
 import querystring from 'node:querystring'
 import type * as Undici from 'undici'
-import { FAMILY_ATTEMPT_MS, fetchDirectly } from '../../../network/index.ts'
+import { fetchDirectly } from '../../../network/http/direct-fetch.ts'
+import { FAMILY_ATTEMPT_MS } from '../../../network/limits.ts'
 import { TLS_CONNECT_MS } from '../base/limits.ts'
 import { ProxyError, proxyFor } from './proxy.ts'
 import { loadSecureContext } from './tls.ts'

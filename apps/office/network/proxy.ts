@@ -5,7 +5,8 @@
  * Unlike curl, this never sends loopback through a proxy, lets `NO_PROXY` name ports, and refuses SOCKS.
  */
 import { BlockList, isIP } from 'node:net'
-import { isLoopbackUrl, isWebAddress } from '../../../network/index.ts'
+import { isLoopbackUrl } from '../../../network/http/direct-fetch.ts'
+import { isWebAddress } from '../../../network/http/requests.ts'
 
 /** The variables for each scheme. The first one that is set counts. */
 const VARIABLES: Readonly<Record<string, readonly string[]>> = {

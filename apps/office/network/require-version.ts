@@ -3,8 +3,10 @@
  * version 6, so older networks and elections are refused here. An election keeps the rules under which it was
  * drafted.
  */
-import type { CertifiedGovernance } from '../../../client/index.ts'
-import { applies, type ElectionRecord, hasEnded, type WholeAct } from '../../../core/ledger/index.ts'
+import type { CertifiedGovernance } from '../../../client/types.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { hasEnded } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord, WholeAct } from '../../../core/ledger/types.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'

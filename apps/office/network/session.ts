@@ -1,16 +1,14 @@
 /** Checks that the network knows the key of an administrator or registrar in this role. */
 
-import type { CertifiedElection, CertifiedGenesis } from '../../../client/index.ts'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import {
-  type ElectionRecord,
-  holdersOf,
-  type Party,
-  signTransaction,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
-import { loadKey, requireNonPracticeKey } from '../../../node/keys/index.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../client/types.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { holdersOf } from '../../../core/ledger/state/amendments.ts'
+import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord, Party } from '../../../core/ledger/types.ts'
+import { loadKey } from '../../../node/keys/files/key-files.ts'
+import { requireNonPracticeKey } from '../../../node/keys/files/practice.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Remedy } from '../base/diagnostics/remedy.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'

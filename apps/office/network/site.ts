@@ -3,9 +3,13 @@
  * `https://vote.athens.example/`.
  */
 
-import { jsonOf, unique } from '../../../core/base/index.ts'
-import { isWebAddress, loadFailureExplainer, parsePageAddress } from '../../../network/index.ts'
-import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../node/web/index.ts'
+import { parseSite, SITE_FILE, type SiteSettings } from '../../../client/site.ts'
+import { jsonOf } from '../../../core/base/bytes.ts'
+import { unique } from '../../../core/base/lists.ts'
+import { loadFailureExplainer } from '../../../network/hosts/libp2p-transport.ts'
+import { isWebAddress } from '../../../network/http/requests.ts'
+import { parsePageAddress } from '../../../network/page-addresses.ts'
+import { GENESIS_FILE } from '../../../node/web/files.ts'
 import { isFailure, OfficeError, orFail } from '../base/error.ts'
 import { readAtMost } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from '../base/limits.ts'

@@ -1,7 +1,7 @@
 /** Loads the certificate authorities that all office programs trust. */
 import { readFileSync } from 'node:fs'
 import tls, { type SecureContext } from 'node:tls'
-import { indexBy } from '../../../core/base/index.ts'
+import { indexBy } from '../../../core/base/collections.ts'
 
 /** Where Debian, Red Hat, SUSE, and Alpine or macOS keep the machine's certificate authorities. */
 const SYSTEM_BUNDLES: readonly string[] = [

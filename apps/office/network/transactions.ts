@@ -1,7 +1,11 @@
 /** Sends transactions and waits until they are final. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { asResult, type CertifiedElection, type Client, summariseSubmission } from '../../../client/index.ts'
-import type { ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { summariseSubmission } from '../../../client/voting/submit.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { OfficeError, orFail } from '../base/error.ts'
 import { POLL_INTERVAL_MS, PROPAGATION_MS } from '../base/limits.ts'
 import type { NetworkConnection } from './connection.ts'

@@ -4,18 +4,15 @@
  */
 
 import { setMaxListeners } from 'node:events'
-import { reasonOf, setOf, unique } from '../../../core/base/index.ts'
-import type { GenesisValidator } from '../../../core/ledger/index.ts'
-import {
-  isConnectionLost,
-  isWebAddress,
-  listValidatorPageUrls,
-  NetworkError,
-  normaliseWebAddress,
-  type PeerName,
-  raceStaggered,
-  type Transport,
-} from '../../../network/index.ts'
+import { setOf } from '../../../core/base/collections.ts'
+import { unique } from '../../../core/base/lists.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import type { GenesisValidator } from '../../../core/ledger/types.ts'
+import { isWebAddress, normaliseWebAddress } from '../../../network/http/requests.ts'
+import { isConnectionLost, NetworkError } from '../../../network/network-error.ts'
+import { listValidatorPageUrls } from '../../../network/page-addresses.ts'
+import { raceStaggered } from '../../../network/peers/happy-eyeballs.ts'
+import type { PeerName, Transport } from '../../../network/types.ts'
 import { ADDRESS_HEAD_START_MS } from '../base/limits.ts'
 
 export type AddressedValidators = readonly Pick<GenesisValidator, 'addresses'>[]

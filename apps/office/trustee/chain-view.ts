@@ -1,8 +1,11 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
-import type { Client, TrustRoot } from '../../../client/index.ts'
-import { type ElectionWithCeremony, electionCeremony, elections } from '../../../core/ledger/index.ts'
-import { loadCheckedState, type OnHeight, openMigratedStore } from '../../../node/offline/index.ts'
-import type { ChainDatabase } from '../../../storage/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { electionCeremony, elections } from '../../../core/ledger/state/state.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
+import { openMigratedStore } from '../../../node/chain/migration.ts'
+import { loadCheckedState, type OnHeight } from '../../../node/offline/check-chain.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 
 export interface ChainView {

@@ -7,31 +7,28 @@
  * an election that has ended stays so.
  */
 
-import { shell, unique, without } from '../../../core/base/index.ts'
-import { fewestToBlock } from '../../../core/election/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
+import { unique, without } from '../../../core/base/lists.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { fewestToBlock } from '../../../core/election/tally/result.ts'
+import { canOpenOnlineBallots } from '../../../core/ledger/record/secrecy.ts'
 import {
-  canOpenOnlineBallots,
   type ElectionStatus,
-  type ElectionWithCeremony,
   hasEnded,
   hasResult,
   isDraft,
   statusOf,
-  trusteePlace,
   type WithStatus,
-} from '../../../core/ledger/index.ts'
-import {
-  deriveTrusteePublicKey,
-  formatMonth,
-  type MonthKey,
-  timeToMonthNumber,
-} from '../../../node/keys/index.ts'
+} from '../../../core/ledger/record/status.ts'
+import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import {
   deriveCeremonySecrets,
   hasPublishedStep,
   type SecretHolder,
-} from '../../../node/keys/trustee/index.ts'
+} from '../../../node/keys/trustee/dkg-secrets.ts'
+import { formatMonth, type MonthKey, timeToMonthNumber } from '../../../node/keys/trustee-months.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**

@@ -10,46 +10,43 @@
  */
 import { open, stat, unlink } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
-import { assert, equalBytes, ignoreError, isoTime, toHex } from '../../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { PRIVATE_KEY_BYTES } from '../../../core/crypto/signatures.ts'
+import type { TrusteeCard } from '../../../node/home/card.ts'
+import { dataPaths, homeKeyFiles, readHome } from '../../../node/home/home.ts'
+import { deleteTemporaryKeyFiles, withKeyFilesLock } from '../../../node/home/key-lock.ts'
+import { accessNamedPath } from '../../../node/home/owner.ts'
+import { type Home, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import {
-  accessNamedPath,
-  dataPaths,
-  deleteTemporaryKeyFiles,
-  homeKeyFiles,
-  readHome,
-  type TrusteeCard,
-  withKeyFilesLock,
-} from '../../../node/home/index.ts'
-import {
-  decodeKeystore,
-  decodeTrusteeBackup,
-  decryptTrusteeBackup,
-  deriveMonthKey,
   encodeKeyFile,
-  encodeTrusteeRoots,
-  type ForgettingRecord,
-  formatMonth,
-  type Home,
-  type KeyProtection,
-  loadHomeWithKeys,
-  MAX_KEY_FILE_BYTES,
-  type MonthKey,
   memoizePassphraseProvider,
   type PassphraseProvider,
-  readKeyFile,
+} from '../../../node/keys/files/key-files.ts'
+import { decodeKeystore, type KeyProtection } from '../../../node/keys/files/keystore.ts'
+import { decodeTrusteeBackup, decryptTrusteeBackup } from '../../../node/keys/files/trustee-backup.ts'
+import {
+  type ForgettingRecord,
   savePendingForgettingRecord,
   settlePendingForgettingRecords,
-  timeToMonthNumber,
-} from '../../../node/keys/index.ts'
+} from '../../../node/keys/files/trustee-forgotten.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
+import { readKeyFile } from '../../../node/keys/private-file.ts'
 import {
-  NodeError,
-  replaceFileAtomically,
-  syncDirectory,
-  systemRandom,
-  toAdvisedError,
-} from '../../../node/system/index.ts'
-import { type ChainDatabase, openChainDatabase } from '../../../storage/index.ts'
+  deriveMonthKey,
+  encodeTrusteeRoots,
+  formatMonth,
+  type MonthKey,
+  timeToMonthNumber,
+} from '../../../node/keys/trustee-months.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { replaceFileAtomically, syncDirectory } from '../../../node/system/files/durable-writes.ts'
+import { toAdvisedError } from '../../../node/system/process/lifetime.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
 import { readInput, requireFree, writeNewFile } from '../base/files/read-write.ts'
 import type { ForgetPlan, ShareOutcome } from './forget-plan.ts'
 import { backupTrustee, requireSeed } from './trustee-home.ts'

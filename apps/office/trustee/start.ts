@@ -1,10 +1,12 @@
 /** Gives a trustee without a validator the connections and checkpoints of the commands. */
-import { type Client, classifyCheckpointRelation, NO_CHANGES, type TrustRoot } from '../../../client/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { classifyCheckpointRelation, NO_CHANGES } from '../../../client/light/checkpoint.ts'
+import type { TrustRoot } from '../../../client/types.ts'
 import {
   runStandaloneTrustee,
   type StandaloneOptions,
   type TrusteeProcess,
-} from '../../../node/trustee/index.ts'
+} from '../../../node/trustee/standalone/standalone.ts'
 import { fetchWeightFacts } from '../acts/consequences/public-figures.ts'
 import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
 import { connectToValidators } from '../network/connection.ts'

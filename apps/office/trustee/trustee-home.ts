@@ -6,11 +6,16 @@
  */
 
 import { readFile } from 'node:fs/promises'
-import { shell, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { shell } from '../../../core/base/shell.ts'
 import {
-  cardPath,
   decodeTrusteeCard,
   encodeCard,
+  requireValidPartyName,
+  type TrusteeCard,
+} from '../../../node/home/card.ts'
+import {
+  cardPath,
   genesisPath,
   homeKeyFiles,
   isHomeWithoutGenesis,
@@ -18,27 +23,23 @@ import {
   parseGenesisOrThrow,
   pathExists,
   readHome,
-  requireValidPartyName,
-  type TrusteeCard,
-} from '../../../node/home/index.ts'
+} from '../../../node/home/home.ts'
+import { createUnsignedTrusteeCard } from '../../../node/keys/files/cards.ts'
+import { createHome, type Home } from '../../../node/keys/files/home-keys.ts'
+import { generateNodeKeys, loadKey, saveKey } from '../../../node/keys/files/key-files.ts'
+import { isKeystore, type KeyProtection } from '../../../node/keys/files/keystore.ts'
+import { encryptTrusteeBackup, type TrusteeBackup } from '../../../node/keys/files/trustee-backup.ts'
+import { readKeyFile } from '../../../node/keys/private-file.ts'
 import {
   createFirstMonthKey,
-  createHome,
-  createUnsignedTrusteeCard,
   encodeTrusteeRoots,
-  encryptTrusteeBackup,
-  generateNodeKeys,
-  type Home,
-  isKeystore,
-  type KeyProtection,
-  loadKey,
-  readKeyFile,
-  saveKey,
-  type TrusteeBackup,
   type TrusteeKeys,
-} from '../../../node/keys/index.ts'
-import { openDecryptionRecords } from '../../../node/safety/index.ts'
-import { NodeError, replaceFileAtomically, systemClock, systemRandom } from '../../../node/system/index.ts'
+} from '../../../node/keys/trustee-months.ts'
+import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { replaceFileAtomically } from '../../../node/system/files/durable-writes.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
 import { OfficeError } from '../base/error.ts'
 
 /** The content of a trustee's home. If `seed` is omitted, a new seed and month key are created. */

@@ -1,6 +1,7 @@
 /** Draws a node's status: its main figures, the operator's tasks, the validators and the other peers. */
 
-import { countWhere, durationText } from '../../../core/base/index.ts'
+import { countWhere } from '../../../core/base/lists.ts'
+import { durationText } from '../../../core/base/text.ts'
 import {
   definition,
   div,

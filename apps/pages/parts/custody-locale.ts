@@ -1,6 +1,6 @@
 /** Formats numbers and names for the texts that say who can decrypt. The clerk's desk also uses this file. */
-import type { CustodyLocale, CustodyTexts } from '../../../client/custody/index.ts'
-import { LANGUAGES, type Language } from '../../locales/index.ts'
+import type { CustodyLocale, CustodyTexts } from '../../../client/custody/texts.ts'
+import { LANGUAGES, type Language } from '../../locales/languages.ts'
 
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/
 

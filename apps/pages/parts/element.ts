@@ -1,6 +1,6 @@
 /** Creates the elements of a page. Strings always become text nodes and are never parsed as HTML. */
 
-import type { Translations } from '../../../client/index.ts'
+import type { Translations } from '../../../client/queries/translations.ts'
 import { translationOf } from './original.ts'
 
 /**

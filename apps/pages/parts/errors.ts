@@ -3,9 +3,9 @@
  * message is shown separately, so that the election office can diagnose the problem.
  */
 
-import { joinSentences } from '../../../client/format/index.ts'
+import { joinSentences } from '../../../client/format/format.ts'
 import type { PsephosErrorCode } from '../../../client/pages.ts'
-import { reasonOf } from '../../../core/base/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import { disclosure, element, li, ul } from './element.ts'
 import { commonTexts } from './translation.ts'

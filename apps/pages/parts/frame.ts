@@ -6,7 +6,7 @@
  */
 import type { Election } from '../../../client/pages.ts'
 import type { SiteSettings } from '../../../client/site.ts'
-import { LANGUAGES, type Language } from '../../locales/index.ts'
+import { LANGUAGES, type Language } from '../../locales/languages.ts'
 import {
   AS_WRITTEN,
   type ElementChild,

@@ -1,7 +1,7 @@
 /** Prepares an organiser's name, logo and colour for the frame of a page. */
-import { accentsOf } from '../../../client/drawing/index.ts'
-import type { Picture } from '../../../core/election/files/index.ts'
-import type { ElectionOrganiser } from '../../../core/election/rules/index.ts'
+import { accentsOf } from '../../../client/drawing/accents.ts'
+import type { Picture } from '../../../core/election/files/types.ts'
+import type { ElectionOrganiser } from '../../../core/election/rules/appearance.ts'
 import type { PageLetterhead } from './frame.ts'
 import { createCanvas, paint } from './picture.ts'
 

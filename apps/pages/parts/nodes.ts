@@ -1,5 +1,5 @@
 /** Turns a drawing into DOM nodes. */
-import type { Drawing } from '../../../client/drawing/index.ts'
+import type { Drawing } from '../../../client/drawing/tree.ts'
 import { userText } from './element.ts'
 
 export type DomNodes = readonly (Node | string)[]

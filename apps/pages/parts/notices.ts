@@ -1,5 +1,5 @@
 /** Notices on a screen. A screen states them with their ranks, and the frame puts them in their places. */
-import { type PageNotice, sortNotices } from '../../../client/format/index.ts'
+import { type PageNotice, sortNotices } from '../../../client/format/notices.ts'
 import { type ElementChild, element } from './element.ts'
 
 type Rank = PageNotice<unknown>['rank']

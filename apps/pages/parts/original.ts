@@ -2,7 +2,7 @@
  * Holds the translations of texts that administrators wrote, such as questions. The page always shows the
  * original, and adds a certified translation if there is one.
  */
-import type { Translations } from '../../../client/index.ts'
+import type { Translations } from '../../../client/queries/translations.ts'
 
 let language = ''
 let known: Translations = {}

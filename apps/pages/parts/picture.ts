@@ -2,7 +2,7 @@
  * Shows a certified picture on a canvas. An `img` would need a content security policy that allows `blob:`
  * addresses, or a copy of the picture as text.
  */
-import type { Picture } from '../../../core/election/files/index.ts'
+import type { Picture } from '../../../core/election/files/types.ts'
 import { element } from './element.ts'
 
 /** Creates an empty place for a picture. Screen readers skip it, because a name always stands beside it. */

@@ -8,12 +8,8 @@
  */
 
 import { OWN_HOST, type SiteSettings } from '../../../client/site.ts'
-import {
-  buildPostOptions,
-  buildProtocolPathFromTag,
-  type Fetch,
-  normaliseWebAddress,
-} from '../../../network/http-requests.ts'
+import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../../network/http/requests.ts'
+import { buildProtocolPathFromTag } from '../../../network/protocol-path.ts'
 
 /** The number of hosts that get the early request. An election is first read from the own node alone. */
 const HOSTS = 2

@@ -1,6 +1,8 @@
 /** Shows the longer texts that an administrator wrote, each with its translation. */
-import { type Drawing, drawLinked, drawProse, tidyLines } from '../../../client/drawing/index.ts'
-import type { Translations } from '../../../client/index.ts'
+
+import { drawLinked, drawProse, tidyLines } from '../../../client/drawing/prose.ts'
+import type { Drawing } from '../../../client/drawing/tree.ts'
+import type { Translations } from '../../../client/queries/translations.ts'
 import { userText } from './element.ts'
 import { createNodes, type DomNodes } from './nodes.ts'
 

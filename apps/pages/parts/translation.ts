@@ -9,7 +9,7 @@ import {
   TEXTS as ENGLISH,
   loadTexts as loadCommonTexts,
 } from '../../locales/compiled/pages.ts'
-import { bestLanguage, type Language } from '../../locales/index.ts'
+import { bestLanguage, type Language } from '../../locales/languages.ts'
 import { pageLanguage, setLanguage } from './original.ts'
 
 /** Loads the texts of one part of the page in one language. */

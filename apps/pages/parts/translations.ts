@@ -1,12 +1,9 @@
 /**
  * Loads the translations of an election's texts from its companion, or from the server that serves the pages.
  */
-import {
-  readDescription,
-  readTranslations,
-  type Translations,
-  withoutTelephone,
-} from '../../../client/index.ts'
+
+import { withoutTelephone } from '../../../client/queries/telephone.ts'
+import { readDescription, readTranslations, type Translations } from '../../../client/queries/translations.ts'
 import { setTranslations } from './original.ts'
 
 /**

@@ -1,19 +1,13 @@
 /** Says where an election comes from, and who has changed its plans. */
-import {
-  agreedActs,
-  agreedHeading,
-  originLines,
-  outageLines,
-  provisionLines,
-} from '../../../client/changes/index.ts'
-import type { CertifiedGenesis } from '../../../client/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  membershipOf,
-  standingHoldsOf,
-} from '../../../core/ledger/index.ts'
+import { agreedActs, agreedHeading } from '../../../client/changes/agreed-acts.ts'
+import { outageLines } from '../../../client/changes/lines.ts'
+import { originLines, provisionLines } from '../../../client/changes/provisions.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { standingHoldsOf } from '../../../core/ledger/record/disposal.ts'
+import { membershipOf } from '../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { type ElementChild, element, li, paragraph, quietSpan } from '../parts/element.ts'
 import { describeHold } from './disposal.ts'
 import { bullets, linkTo, type ObserverLocale, section } from './parts.ts'

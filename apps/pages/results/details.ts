@@ -1,30 +1,22 @@
 /** Draws the folded details of an election: its questions, dates, changes, trustees and registrars. */
 
-import { isExchangeRecord } from '../../../client/changes/index.ts'
-import { custodyLines, holderText } from '../../../client/custody/index.ts'
-import {
-  type CertifiedElection,
-  type CertifiedGenesis,
-  custodyOf,
-  type ElectionFigures,
-  keyHolder,
-  trusteeViews,
-} from '../../../client/index.ts'
-import { costText } from '../../../client/rules/index.ts'
-import { equalBytes } from '../../../core/base/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
-import { type QuestionRule, shownAnswers, shownQuestion } from '../../../core/election/rules/index.ts'
-import {
-  allTrustees,
-  closingOf,
-  type ElectionRecord,
-  hasCountBegun,
-  openingOf,
-  registrarSeatOf,
-  registrarsOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
-import { rangeValues } from '../../locales/index.ts'
+import { isExchangeRecord } from '../../../client/changes/status.ts'
+import { custodyOf, keyHolder } from '../../../client/custody/holders.ts'
+import { custodyLines, holderText } from '../../../client/custody/lines.ts'
+import { trusteeViews } from '../../../client/records/trustees.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { costText } from '../../../client/rules/money.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../client/types.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/question-types.ts'
+import { shownAnswers, shownQuestion } from '../../../core/election/rules/budget-question.ts'
+import type { QuestionRule } from '../../../core/election/rules/types.ts'
+import { closingOf, openingOf } from '../../../core/ledger/record/course.ts'
+import { registrarSeatOf, registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import { hasCountBegun, statusOf } from '../../../core/ledger/record/status.ts'
+import { allTrustees } from '../../../core/ledger/record/trustees.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { rangeValues } from '../../locales/range.ts'
 import {
   bold,
   definition,

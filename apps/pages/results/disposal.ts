@@ -1,13 +1,9 @@
 /** Says that an election's ballots will be deleted or were deleted, who has decided it, and who holds it up. */
-import { disposalText } from '../../../client/changes/index.ts'
-import { joinSentences } from '../../../client/format/index.ts'
-import type { CertifiedGenesis } from '../../../client/index.ts'
-import {
-  type DisposalHold,
-  type DisposalSignature,
-  type ElectionRecord,
-  standingHoldsOf,
-} from '../../../core/ledger/index.ts'
+import { disposalText } from '../../../client/changes/lines.ts'
+import { joinSentences } from '../../../client/format/format.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { standingHoldsOf } from '../../../core/ledger/record/disposal.ts'
+import type { DisposalHold, DisposalSignature, ElectionRecord } from '../../../core/ledger/types.ts'
 import { type ElementChild, element, paragraphs } from '../parts/element.ts'
 import type { ObserverLocale } from './parts.ts'
 

@@ -2,10 +2,14 @@
  * Draws the page on which observers follow an election group. A plain election is a group of one. The page says
  * the state, the date that matters, the main figure and one next step. Rules and proofs are folded.
  */
-import { hasTurnout } from '../../../client/changes/index.ts'
-import { type CertifiedGenesis, currentRecords, type GroupResult, votesIn } from '../../../client/index.ts'
-import { setOf } from '../../../core/base/index.ts'
-import { isDisposed, isRoster, statusOf } from '../../../core/ledger/index.ts'
+import { hasTurnout } from '../../../client/changes/status.ts'
+import { currentRecords, votesIn } from '../../../client/queries/group.ts'
+import type { GroupResult } from '../../../client/queries/group-result.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { setOf } from '../../../core/base/collections.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
 import {
   actionsLine,
   div,

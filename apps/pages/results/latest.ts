@@ -1,5 +1,5 @@
 /** Puts the table of the latest vote above the list of elections, so that its winners need no click. */
-import { closingOf } from '../../../core/ledger/index.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
 import { element, h2, paragraph, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import type { GroupScreen } from './group.ts'

@@ -1,11 +1,13 @@
 /**
  * Lists the elections on the network, grouped by their state. A poll or a series appears as one entry.
  */
-import { type ListedGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
-import { appendTo, setOf } from '../../../core/base/index.ts'
-import { exchangesAmong } from '../../../core/election/internal.ts'
-import type { ElectionSeries } from '../../../core/election/rules/index.ts'
-import { closingOf, type ElectionStatus, type ElectionSummary, statusOf } from '../../../core/ledger/index.ts'
+import { type ListedGroup, pollsAmong, seriesAmong } from '../../../client/queries/listed-groups.ts'
+import { appendTo, setOf } from '../../../core/base/collections.ts'
+import { exchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { type ElectionStatus, statusOf } from '../../../core/ledger/record/status.ts'
 import { div, element, fieldLabel, h2, li, paragraph, quietSpan, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import { linkTo, type ObserverLocale } from './parts.ts'

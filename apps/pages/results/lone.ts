@@ -1,5 +1,7 @@
 /** Warns observers if one institution alone keeps, or has kept, the record. */
-import { type CertifiedGenesis, type CustodySubject, custodyOf } from '../../../client/index.ts'
+
+import { type CustodySubject, custodyOf } from '../../../client/custody/holders.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
 import { panel, paragraph } from '../parts/element.ts'
 import type { GroupScreen } from './group.ts'
 import { fold, type ObserverLocale } from './parts.ts'

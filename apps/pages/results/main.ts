@@ -10,10 +10,10 @@
  * - `recount`: the recount of an archive file. This screen works without the network.
  */
 
-import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
-import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
+import { ENGLISH_CHANGES } from '../../../client/changes/texts.ts'
+import { CUSTODY_TEXTS } from '../../../client/custody/texts.ts'
 import { readLink } from '../../../client/links.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { TEXTS as ACTS, loadTexts as loadActTexts } from '../../locales/compiled/acts.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauseTexts } from '../../locales/compiled/causes.ts'
 import { loadTexts as loadChangeTexts } from '../../locales/compiled/changes.ts'

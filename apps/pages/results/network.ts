@@ -3,23 +3,20 @@
  * and verifies every answer.
  */
 
-import {
-  type Client,
-  type ClientConnection,
-  connect,
-  type ElectionGroup,
-  ElectionWatch,
-  orThrow,
-  PsephosError,
-  parseAndVerifyCheckpoint,
-  type TrustRoot,
-  wrapReader,
-} from '../../../client/index.ts'
+import { type Client, wrapReader } from '../../../client/connection/client.ts'
+import { type ClientConnection, connect } from '../../../client/connection/connect.ts'
+import { orThrow, PsephosError } from '../../../client/error.ts'
+import { parseAndVerifyCheckpoint } from '../../../client/light/checkpoint-file.ts'
+import type { ElectionGroup } from '../../../client/queries/group.ts'
+import { ElectionWatch } from '../../../client/queries/watch.ts'
 import type { SiteSettings } from '../../../client/site.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { companionOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
-import { createPageTransport } from '../../../network/browser.ts'
-import { openSharedIndexedDatabase } from '../../../storage/browser.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { createPageTransport } from '../../../network/hosts/page-transport.ts'
+import { openSharedIndexedDatabase } from '../../../storage/indexed-database.ts'
 import type { PageLetterhead } from '../parts/frame.ts'
 import { createLetterhead } from '../parts/letterhead.ts'
 import { loadClientOptions } from '../parts/load-site.ts'

@@ -3,27 +3,20 @@
  * shown its first screen.
  */
 
-import {
-  asResult,
-  type CertifiedElection,
-  type Client,
-  countGroup,
-  followCopies,
-  readOriginals,
-  unlessUnknown,
-} from '../../../client/index.ts'
-import { ignoreError, minOf } from '../../../core/base/index.ts'
-import { checkedExchangesAmong } from '../../../core/election/internal.ts'
-import type { ElectionSeries } from '../../../core/election/rules/index.ts'
-import {
-  type ElectionRecord,
-  type ElectionSummary,
-  isDraft,
-  membershipOf,
-  memberUuid,
-  NEWEST_MAX,
-  seriesIdIn,
-} from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult, unlessUnknown } from '../../../client/error.ts'
+import { followCopies, readOriginals } from '../../../client/queries/group.ts'
+import { countGroup } from '../../../client/queries/results.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { minOf } from '../../../core/base/collections.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { checkedExchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
+import { NEWEST_MAX } from '../../../core/ledger/proofs/selection.ts'
+import { membershipOf, memberUuid, seriesIdIn } from '../../../core/ledger/record/series.ts'
+import { isDraft } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { DrawScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { drawGroup, type GroupScreen } from './group.ts'

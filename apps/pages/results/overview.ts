@@ -1,23 +1,14 @@
 /** Draws the top of a group's page, which `<psephos-result>` also shows on other sites. */
-import { hasTurnout, isExchangeRecord, stateText } from '../../../client/changes/index.ts'
-import {
-  currentRecords,
-  type ElectionFigures,
-  type GroupMember,
-  type GroupResult,
-  gapOf,
-  pollFigures,
-  recordFigures,
-  type Translations,
-  votesIn,
-} from '../../../client/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  hasResult,
-  statusOf,
-  takesBallots,
-} from '../../../core/ledger/index.ts'
+import { hasTurnout, isExchangeRecord, stateText } from '../../../client/changes/status.ts'
+import { currentRecords, type GroupMember, votesIn } from '../../../client/queries/group.ts'
+import type { GroupResult } from '../../../client/queries/group-result.ts'
+import { pollFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { gapOf } from '../../../client/queries/results.ts'
+import type { Translations } from '../../../client/queries/translations.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { hasResult, statusOf, takesBallots } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { type ElementChild, element, li, paragraphs, quietSpan, userText } from '../parts/element.ts'
 import { blockLink } from './keepers/link.ts'
 import { linkTo, type ObserverLocale, screenAddress } from './parts.ts'

@@ -3,14 +3,11 @@
  * ballots are merged.
  */
 
-import { holderText } from '../../../client/custody/index.ts'
-import {
-  actSentence,
-  condenseActs,
-  custodyOf,
-  type ElectionRecords,
-  type RecordedAct,
-} from '../../../client/index.ts'
+import { custodyOf } from '../../../client/custody/holders.ts'
+import { holderText } from '../../../client/custody/lines.ts'
+import { condenseActs } from '../../../client/records/condense.ts'
+import { actSentence } from '../../../client/records/phrases.ts'
+import type { ElectionRecords, RecordedAct } from '../../../client/records/types.ts'
 import { disclosure, element, li, panel, paragraph, quietSpan, span, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import { table } from '../parts/table.ts'

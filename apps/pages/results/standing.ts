@@ -1,52 +1,41 @@
 /** Says where the members of a group stand. A sentence that holds for several members is said once. */
-import { storedCause, storedCauseText } from '../../../client/causes/index.ts'
+import { storedCause } from '../../../client/causes/stored-cause.ts'
+import { storedCauseText } from '../../../client/causes/text.ts'
+import { shortageText, waitLines } from '../../../client/changes/count.ts'
+import { courseLines, withdrawalLines } from '../../../client/changes/lines.ts'
+import { isExchangeRecord, stateText } from '../../../client/changes/status.ts'
+import { custodyOf, keyHolder } from '../../../client/custody/holders.ts'
+import { custodyLines, holderText, loneRegistrarLines } from '../../../client/custody/lines.ts'
+import { joinSentences } from '../../../client/format/format.ts'
 import {
-  courseLines,
-  isExchangeRecord,
-  shortageText,
-  stateText,
-  waitLines,
-  withdrawalLines,
-} from '../../../client/changes/index.ts'
-import { custodyLines, holderText, loneRegistrarLines } from '../../../client/custody/index.ts'
-import { joinSentences } from '../../../client/format/index.ts'
-import {
-  type CertifiedElection,
-  type CertifiedGenesis,
   currentRecords,
-  custodyOf,
   type ElectionGroup,
-  findShortMembers,
   type GroupMember,
-  keyHolder,
-  lacksPaperVotes,
-  recordFigures,
-  shortageOf,
   votesIn,
-} from '../../../client/index.ts'
-import { appendTo, collect, maxOf, unique, without } from '../../../core/base/index.ts'
+} from '../../../client/queries/group.ts'
+import { lacksPaperVotes, recordFigures } from '../../../client/queries/record-figures.ts'
+import { findShortMembers, shortageOf } from '../../../client/queries/short-members.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../client/types.ts'
+import { appendTo, maxOf } from '../../../core/base/collections.ts'
+import { collect, unique, without } from '../../../core/base/lists.ts'
+import { awaitedPlaces } from '../../../core/ledger/dkg/ceremony.ts'
+import { awaitsValidators } from '../../../core/ledger/mixing/review.ts'
+import { lacksRequiredPaperTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { closingOf, latestCountStartOf, openingOf } from '../../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
 import {
-  allTrustees,
-  awaitedPlaces,
-  awaitsValidators,
-  closingOf,
-  type ElectionRecord,
   hasEndedWithoutResult,
   hasResult,
   isDecryptingOrTallied,
   isDraft,
-  isRoster,
   isUpcoming,
-  lacksRequiredPaperTotals,
-  latestCountStartOf,
-  missingDecryptions,
-  openingOf,
-  placeOfOwner,
-  registrarsOf,
   statusOf,
   takesBallots,
-  ticketSteps,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/record/status.ts'
+import { allTrustees, missingDecryptions, placeOfOwner } from '../../../core/ledger/record/trustees.ts'
+import { ticketSteps } from '../../../core/ledger/trustee/awaited-tickets.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { ObserverLocale } from './parts.ts'
 
 /** Returns the members whose ballots can count, or all if there is none. */

@@ -1,6 +1,7 @@
 /** Lists an election's translations, so that registrars can read all of them before they sign the roll. */
-import { readDescription } from '../../../client/index.ts'
-import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { readDescription } from '../../../client/queries/translations.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { AS_WRITTEN, disclosure, element, inOrder, paragraph } from '../parts/element.ts'
 import { allTranslations } from '../parts/original.ts'
 import { type ObserverLocale, section } from './parts.ts'

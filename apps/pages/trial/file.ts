@@ -1,9 +1,12 @@
 /** Defines the data that the clerk's desk sends to the voters' page when a clerk tries out a draft. */
-import type { QuestionMethod } from '../../../client/index.ts'
+
 import type { Question } from '../../../client/pages.ts'
+import type { QuestionMethod } from '../../../client/queries/counting-method.ts'
 import type { SiteOffice } from '../../../client/site.ts'
-import type { Appearance, ElectionRules, Provisions } from '../../../core/election/rules/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { Appearance } from '../../../core/election/rules/appearance.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 
 /**
  * A question as the client would return it. The desk adds the counting method, so that the page does not have

@@ -7,7 +7,8 @@
  */
 
 import { readLink } from '../../../client/links.ts'
-import { ignoreError, Mutex } from '../../../core/base/index.ts'
+import { Mutex } from '../../../core/base/mutex.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { PageError } from '../parts/errors.ts'
 import { createFrame } from '../parts/frame.ts'

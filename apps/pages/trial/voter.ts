@@ -11,9 +11,10 @@ import type {
   QuestionDigits,
   Standing,
 } from '../../../client/pages.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { decodeBooklet, decodePicture } from '../../../core/election/files/index.ts'
-import { isShown, linesOf } from '../../../core/election/return-codes/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodeBooklet } from '../../../core/election/files/booklet.ts'
+import { decodePicture } from '../../../core/election/files/picture.ts'
+import { isShown, linesOf } from '../../../core/election/return-codes/lines.ts'
 import { PageError } from '../parts/errors.ts'
 import { fetchBytes } from '../parts/load-site.ts'
 import { sleep } from '../parts/sleep.ts'

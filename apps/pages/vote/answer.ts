@@ -3,7 +3,7 @@
  * storage. It is about the ballot's own election, which need not be the page's. It has the time of its block,
  * so it is also true if the node lags.
  */
-import { joinSentences } from '../../../client/format/index.ts'
+import { joinSentences } from '../../../client/format/format.ts'
 import type { Standing, VoterStatus } from '../../../client/pages.ts'
 import { hasEndedWithoutResult, hasResult, takesBallots } from '../../../core/ledger/record/status.ts'
 import { definition, type ElementChild, element, paragraph, userText } from '../parts/element.ts'

@@ -1,9 +1,13 @@
 /** Tells voters how the count stands, or why there is none. The page loads this file only after the end. */
 
-import { storedCause, storedCauseText } from '../../../client/causes/index.ts'
-import { awaitedLines, disposalText, ENGLISH_CHANGES, failureLines } from '../../../client/changes/index.ts'
-import { createFormat, joinSentences } from '../../../client/format/index.ts'
-import { reconciliationOf, recordBehind } from '../../../client/index.ts'
+import { storedCause } from '../../../client/causes/stored-cause.ts'
+import { storedCauseText } from '../../../client/causes/text.ts'
+import { awaitedLines } from '../../../client/changes/count.ts'
+import { disposalText, failureLines } from '../../../client/changes/lines.ts'
+import { ENGLISH_CHANGES } from '../../../client/changes/texts.ts'
+import { createFormat, joinSentences } from '../../../client/format/format.ts'
+import { recordBehind } from '../../../client/queries/api-election.ts'
+import { reconciliationOf } from '../../../client/result/reconciliation.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../locales/compiled/causes.ts'
 import { loadTexts } from '../../locales/compiled/changes.ts'
 import { isolated, paragraph } from '../parts/element.ts'

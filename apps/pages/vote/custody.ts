@@ -1,5 +1,7 @@
 /** Words who can decrypt the ballots. The page loads this file with the client. */
-import { CUSTODY_TEXTS, type CustodyLines, custodyLines } from '../../../client/custody/index.ts'
+
+import { type CustodyLines, custodyLines } from '../../../client/custody/lines.ts'
+import { CUSTODY_TEXTS } from '../../../client/custody/texts.ts'
 import type { Custody } from '../../../client/pages.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
 import { custodyLocale } from '../parts/custody-locale.ts'

@@ -4,7 +4,7 @@
  * earlier screen is shown instead.
  */
 
-import { ignoreError } from '../../../core/base/index.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { takesBallots } from '../../../core/ledger/record/status.ts'
 import { codeOf } from '../parts/errors.ts'
 import type { PageScreen } from '../parts/frame.ts'

@@ -1,7 +1,7 @@
 /** The entry point of the voters' page. It draws the first screen at once, while the client loads. */
 
 import { readLink } from '../../../client/links.ts'
-import type { Fetch } from '../../../network/http-requests.ts'
+import type { Fetch } from '../../../network/http/requests.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { element } from '../parts/element.ts'
 import { PageError } from '../parts/errors.ts'

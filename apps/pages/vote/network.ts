@@ -3,20 +3,17 @@
  */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import {
-  ballotRuleOf,
-  joinReceipts,
-  methodOf,
-  parseLetterLink,
-  recordBehind,
-  splitReceipts,
-} from '../../../client/index.ts'
 import { type Election, type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
-import { toHex, utf8 } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { createPaperCode, paperCodeText } from '../../../core/election/index.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
-import { parseGenesis } from '../../../core/ledger/index.ts'
+import { recordBehind } from '../../../client/queries/api-election.ts'
+import { methodOf } from '../../../client/queries/counting-method.ts'
+import { parseLetterLink } from '../../../client/voting/letter-link.ts'
+import { joinReceipts, splitReceipts } from '../../../client/voting/receipt-file.ts'
+import { ballotRuleOf } from '../../../client/voting/replacement.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import { createPaperCode, paperCodeText } from '../../../core/election/voters/paper-code.ts'
+import { parseGenesis } from '../../../core/ledger/genesis.ts'
 import { codeOf } from '../parts/errors.ts'
 import { allTranslations } from '../parts/original.ts'
 import { loadTranslations } from '../parts/translations.ts'

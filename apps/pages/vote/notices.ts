@@ -3,7 +3,7 @@
  * candidates, or one ballot only. The page loads this file only if an election can need it.
  */
 
-import { joinSentences } from '../../../client/format/index.ts'
+import { joinSentences } from '../../../client/format/format.ts'
 import type { Election } from '../../../client/pages.ts'
 import { hasEndedWithoutResult, isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'

@@ -1,7 +1,9 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
 
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
-import { collect, ignoreError, indexBy } from '../../../core/base/index.ts'
+import { indexBy } from '../../../core/base/collections.ts'
+import { collect } from '../../../core/base/lists.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { isBeforeCount, isOpenOrAwaitingCount, takesBallots } from '../../../core/ledger/record/status.ts'
 import { codeOf } from '../parts/errors.ts'
 import { laterPart } from '../parts/load-site.ts'

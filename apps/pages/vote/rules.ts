@@ -1,14 +1,8 @@
 /** Shows voters the rules of an election. The page loads this file only for rules, or a ranking for several seats. */
-import { createFormat, joinSentences } from '../../../client/format/index.ts'
+import { createFormat, joinSentences } from '../../../client/format/format.ts'
 import type { Question } from '../../../client/pages.ts'
-import {
-  localeForRules,
-  meaningLines,
-  type QuestionAnswers,
-  quorumLines,
-  type RuleLocale,
-  ruleLines,
-} from '../../../client/rules/index.ts'
+import { meaningLines, type QuestionAnswers, quorumLines, ruleLines } from '../../../client/rules/lines.ts'
+import { localeForRules, type RuleLocale } from '../../../client/rules/texts.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
 import { type ElementChild, element, isolated, paragraph } from '../parts/element.ts'

@@ -3,7 +3,7 @@
  * is kept only in memory, so it is gone when the page is closed.
  */
 
-import type { CustodyLines } from '../../../client/custody/index.ts'
+import type { CustodyLines } from '../../../client/custody/lines.ts'
 import type {
   Election,
   ListedElection,
@@ -13,7 +13,7 @@ import type {
   VoterStatus,
 } from '../../../client/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
-import type { Language } from '../../locales/index.ts'
+import type { Language } from '../../locales/languages.ts'
 import type { ElementChild } from '../parts/element.ts'
 import type { PageFrame, PageLetterhead, PageScreen } from '../parts/frame.ts'
 import type { PageTranslation } from '../parts/translation.ts'

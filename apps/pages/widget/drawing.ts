@@ -1,10 +1,11 @@
 /** Draws the content of `<psephos-result>` from the parts of the observers' page. */
 
-import type { CertifiedGenesis, GroupResult } from '../../../client/index.ts'
 import { readLink, writeLink } from '../../../client/links.ts'
-import type { VerdictLocale } from '../../../client/verdict/index.ts'
-import { hasResult } from '../../../core/ledger/index.ts'
-import type { Language } from '../../locales/index.ts'
+import type { GroupResult } from '../../../client/queries/group-result.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import type { VerdictLocale } from '../../../client/verdict/texts.ts'
+import { hasResult } from '../../../core/ledger/record/status.ts'
+import type { Language } from '../../locales/languages.ts'
 import { div, type ElementChild, element, panel, paragraph, paragraphs } from '../parts/element.ts'
 import { setLanguage, setTranslations } from '../parts/original.ts'
 import { loneWarning } from '../results/lone.ts'

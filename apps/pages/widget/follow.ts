@@ -1,22 +1,17 @@
 /** Follows what an id names. It only reads, so it wakes no resting network. */
 
-import {
-  allRecords,
-  type CertifiedGenesis,
-  type ChainReader,
-  ElectionWatch,
-  electionWithoutVotes,
-  type GroupResult,
-  groupSource,
-  PsephosError,
-  readCurrentGroup,
-  readGenesis,
-  sumGroup,
-  unlessUnknown,
-  withVotes,
-} from '../../../client/index.ts'
-import { reasonOf, toHex } from '../../../core/base/index.ts'
-import { isUuid } from '../../../core/election/index.ts'
+import { PsephosError, unlessUnknown } from '../../../client/error.ts'
+import { type ChainReader, electionWithoutVotes, withVotes } from '../../../client/queries/certified-reads.ts'
+import { allRecords, readCurrentGroup } from '../../../client/queries/group.ts'
+import type { GroupResult } from '../../../client/queries/group-result.ts'
+import { groupSource } from '../../../client/queries/group-source.ts'
+import { readGenesis } from '../../../client/queries/offices.ts'
+import { sumGroup } from '../../../client/queries/results.ts'
+import { ElectionWatch } from '../../../client/queries/watch.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { isUuid } from '../../../core/election/setup/election.ts'
 import { sleep } from '../parts/sleep.ts'
 import { READ_ANYWAY_MS, REFRESH_MS } from '../results/limits.ts'
 import { canChange } from '../results/overview.ts'

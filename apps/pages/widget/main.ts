@@ -3,7 +3,7 @@
  * signatures, and computes the verdict. It leaves the trustees' decryptions to the observers' page, because a large count
  * would need the arithmetic kernel, or freeze the page.
  */
-import { bestLanguage, LANGUAGES, type Language } from '../../locales/index.ts'
+import { bestLanguage, LANGUAGES, type Language } from '../../locales/languages.ts'
 import { element } from '../parts/element.ts'
 import { createLocale, drawState, type WidgetTexts } from './drawing.ts'
 import { follow, type WidgetState } from './follow.ts'

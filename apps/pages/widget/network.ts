@@ -2,20 +2,19 @@
  * Connects to the network that the attribute `network` names: an id, then web addresses of nodes. The id is the
  * network id or a present id (`client/light/present-id.ts`), so no node can bring another genesis file or checkpoint.
  */
-import {
-  type ChainReader,
-  connect,
-  orThrow,
-  PsephosError,
-  parseAndVerifyCheckpoint,
-  presentIds,
-  type TrustRoot,
-} from '../../../client/index.ts'
+
+import { connect } from '../../../client/connection/connect.ts'
+import { orThrow, PsephosError } from '../../../client/error.ts'
+import { parseAndVerifyCheckpoint } from '../../../client/light/checkpoint-file.ts'
+import { presentIds } from '../../../client/light/present-id.ts'
+import type { ChainReader } from '../../../client/queries/certified-reads.ts'
 import { CHECKPOINT_FILE } from '../../../client/site.ts'
-import { collect, toHex, unique } from '../../../core/base/index.ts'
-import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
-import { createPageTransport } from '../../../network/browser.ts'
-import { normaliseWebAddress } from '../../../network/index.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { collect, unique } from '../../../core/base/lists.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
+import { createPageTransport } from '../../../network/hosts/page-transport.ts'
+import { normaliseWebAddress } from '../../../network/http/requests.ts'
 
 /** How long a node may take to send its genesis file and checkpoint. */
 const FILES_WAIT_MS = 30_000

@@ -1,5 +1,5 @@
 /** The style of `<psephos-result>`. Text has the page's font and colour, so it is legible on any background. */
-import { RESULT_STYLE } from '../../../client/drawing/index.ts'
+import { RESULT_STYLE } from '../../../client/drawing/style.ts'
 
 /** The element's own width decides its layout, because it can stand in a narrow column. */
 export const STYLE: string = `${RESULT_STYLE.replaceAll('@media screen and', '@container')}

@@ -1,7 +1,4 @@
-/**
- * Canonical SSZ. This folder has its own `index.ts`, so that programs that do not use SSZ do not load the SSZ
- * libraries.
- */
+/** Canonical SSZ, as the one namespace `ssz` with which files declare their schemas. */
 export * from './codec.ts'
 export * from './lists.ts'
 export * from './schema.ts'

@@ -12,7 +12,8 @@
  * vectors use them.
  */
 import { cbc, ctr } from '@noble/ciphers/aes.js'
-import { assert, concat } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat } from '../../base/bytes.ts'
 
 /** Length of a key, of a nonce, and of the tag after the encrypted message. */
 const CCM_KEY_BYTES = 32

@@ -2,7 +2,9 @@
  * Encodes a batch plan as a *program*, the binary form that the kernel reads. A program consists of 32-bit
  * numbers and byte strings. `assembly/record.ts` defines the layout.
  */
-import { assert, concatAll, memoize } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { BatchEquation, BatchPlan, BatchProof, MessagePart } from '../batch.ts'
 
 export interface BatchProgram {

@@ -3,7 +3,8 @@
  * checking a random combination of the equations. `pair-commitments.ts` and `wide-commitments.ts` both use
  * the result.
  */
-import { assert, memoize } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
 import { type CiphertextLocation, locateCiphertexts } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'

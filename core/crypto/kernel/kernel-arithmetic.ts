@@ -7,7 +7,7 @@
  * computed once and reused for all equations about that ciphertext. The commitments are encoded together at
  * the end, so that they share one field inversion.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import type {
   CiphertextCommitments,
   CiphertextGroup,
@@ -26,8 +26,7 @@ import {
   SCALAR_BYTES,
   writeCoordinates,
 } from '../group.ts'
-import type { PointValidity } from '../point-validity.ts'
-import { GOOD_POINT, MALFORMED_POINT } from '../point-validity.ts'
+import { GOOD_POINT, MALFORMED_POINT, type PointValidity } from '../point-validity.ts'
 import { commitPowers } from './chaum-pedersen.ts'
 import type { ExactPlan, RecordAddresses } from './exact-plan.ts'
 import { createKernelBatch } from './kernel-batch.ts'

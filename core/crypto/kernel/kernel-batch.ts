@@ -2,7 +2,7 @@
  * Implements the `ProofBatch` interface with the kernel. The points of each group of records are normalised
  * to Z = 1 together, so they share one field inversion.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import type { BatchGroup, BatchPlan, ProofBatch } from '../batch.ts'
 import { batchPoints } from '../batch-size.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'

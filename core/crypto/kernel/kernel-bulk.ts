@@ -1,6 +1,7 @@
 /** Implements the `BulkArithmetic` operations on the kernel. */
 
-import { assert, sha256Hex, writeSha256 } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { sha256Hex, writeSha256 } from '../../base/sha256.ts'
 import type { BulkArithmetic, PairSums, WeightedPoints } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { ORDER, POINT_BYTES, pointFromCoordinates, SCALAR_BYTES } from '../group.ts'

@@ -6,7 +6,7 @@
  * The values are never converted to strings or `bigint`s. In measurements, that conversion took a third as
  * long as the arithmetic for the same ballot.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
 import { POINT_BYTES } from '../group.ts'
 import { batchProgram } from './batch-program.ts'

@@ -6,7 +6,7 @@
  * the search. Searches with small bounds share one instance, because each new one hastens a full garbage
  * collection.
  */
-import { memoize } from '../../base/index.ts'
+import { memoize } from '../../base/memoize.ts'
 import type { DiscreteLogs } from '../arithmetic.ts'
 import { GENERATOR, type Point, SCALAR_BYTES, writeCoordinates } from '../group.ts'
 import { type LogarithmPlan, planLogarithms } from '../logarithm-plan.ts'

@@ -3,7 +3,9 @@
  * of fixed points, each in its own slot. The rest is scratch memory, which each computation reuses from the
  * start. Memory pages that were never written use no physical memory.
  */
-import { assert, fromBase64, littleEndian, writeSha256 } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { fromBase64, littleEndian } from '../../base/bytes.ts'
+import { writeSha256 } from '../../base/sha256.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { POINT_BYTES } from '../group.ts'
 import BINARIES from './binaries.json' with { type: 'json' }

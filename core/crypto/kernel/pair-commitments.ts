@@ -3,7 +3,7 @@
  * ciphertext's multiples by powers of two are computed once and reused for all equations about that
  * ciphertext.
  */
-import { concatAll } from '../../base/index.ts'
+import { concatAll } from '../../base/bytes.ts'
 import { POINT_BYTES, SCALAR_BYTES } from '../group.ts'
 import { createCopier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'

@@ -2,7 +2,7 @@
  * Computes one sum of many multiples of encoded points on the kernel, by Pippenger's bucket method. Two
  * neighbouring points form a pair, but each point has its own scalar.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import { IDENTITY, ORDER, POINT_BYTES, type Point, pointFromCoordinates, SCALAR_BYTES } from '../group.ts'
 import { MAX_BATCH_POINTS } from '../limits.ts'
 import { digitBits } from '../weights.ts'

@@ -2,7 +2,7 @@
  * Uses the kernel to check that received points are well formed and in the subgroup. `assembly/subgroup.ts`
  * explains the subgroup test.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { POINT_BYTES } from '../group.ts'
 import { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointValidity } from '../point-validity.ts'

@@ -2,7 +2,8 @@
  * Implements `BulkSecrets` on an instance of the kernel for secrets. Neighbouring points of a list share a
  * pair. If a list has an odd length, the last lane computes with the neutral element and the scalar 0.
  */
-import { assert, concatAll } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
 import {
   POINT_BYTES as ENCODED_BYTES,
   GENERATOR,

@@ -2,7 +2,7 @@
  * Computes sums of the form [k1]P1 + [k2]P2 + ... with secret scalars, using the kernel for secrets
  * (`assembly/secret/index.ts`). Each of the kernel's two lanes computes one sum.
  */
-import { fromBase64 } from '../../base/index.ts'
+import { fromBase64 } from '../../base/bytes.ts'
 import { GENERATOR_EIGHTH } from '../eighths.ts'
 import {
   GENERATOR,

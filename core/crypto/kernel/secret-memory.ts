@@ -3,7 +3,7 @@
  * then the tables of fixed points, then scratch memory. The tables contain only public data. `forget` wipes
  * everything else.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 
 /** The functions of `assembly/secret`. Every number is an address or a count. */
 export interface SecretFunctions {

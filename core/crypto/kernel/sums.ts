@@ -2,7 +2,7 @@
  * Uses the kernel to add rows of weighted points to running sums. Each row has one point for each sum. The
  * rows are added one by one, and two neighbouring points of a row are processed together.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import type { WeightedPoints } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import {

@@ -7,7 +7,8 @@
  *
  * For signatures, one `Combination` computes [response]g + [challenge]credential for two records.
  */
-import { assert, groupBy } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { groupBy } from '../../base/collections.ts'
 import { modOrder, POINT_BYTES, type Point, SCALAR_BYTES } from '../group.ts'
 import { createCopier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'

@@ -3,7 +3,8 @@
  * functions. The results are hashed and compared with a fixed hash; a unit test checks that BigInt arithmetic
  * gives that hash too.
  */
-import { bigEndian, sha256Hex } from '../../base/index.ts'
+import { bigEndian } from '../../base/bytes.ts'
+import { sha256Hex } from '../../base/sha256.ts'
 import { GENERATOR, modOrder, POINT_BYTES, SCALAR_BYTES, writeCoordinates } from '../group.ts'
 import { sha256 } from '../hash.ts'
 import type { KernelMemory } from './memory.ts'

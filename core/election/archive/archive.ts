@@ -6,8 +6,9 @@
  * The archive's timestamp is in the BELENIOS header, and every tar header must repeat it. No hash covers the
  * timestamp, so two archives that differ only in the timestamp are equally valid.
  */
-import { assert, toHex, utf8 } from '../../base/index.ts'
-import { sha256Hex } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { toHex, utf8 } from '../../base/bytes.ts'
+import { sha256Hex } from '../../crypto/hash.ts'
 import { archiveHeaderJson } from './events.ts'
 import { encodeTar, encodeTarFile, frameTarFile, TAR_BLOCK_BYTES, type TarFile } from './tar.ts'
 

@@ -4,7 +4,9 @@
  * moved or inserted. Events are matched by type and payload alone, because a single missing event changes the
  * heights and parents of all later events.
  */
-import { type CodedError, fromUtf8, ok, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
+
+import { fromUtf8, toBase64, toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { MAX_ARCHIVE_TEXT_BYTES, MAX_COMPARISON_LINES } from '../limits.ts'
 import type { ArchiveFile } from './archive.ts'
 import type { BoardEvent, OwnedPayload } from './events.ts'

@@ -5,8 +5,10 @@
  * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON.
  * `EndBallots` and `EndShuffles` have no payload; every other type has one.
  */
-import { assert, fromHex, TextBuffer, toHex } from '../../base/index.ts'
-import { sha256, sha256Hex } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { fromHex, toHex } from '../../base/bytes.ts'
+import { TextBuffer } from '../../base/text-buffer.ts'
+import { sha256, sha256Hex } from '../../crypto/hash.ts'
 import { integerShape, literalShape, objectShape, optional, type Shape } from '../formats/json.ts'
 import { hashShape, naturalShape } from '../formats/json-values.ts'
 import { MAX_TRUSTEES } from '../limits.ts'

@@ -1,6 +1,8 @@
 /** Reads the `.bel` archive that `archive.ts` defines and writes. */
-import { type CodedError, fromUtf8, ok, type Result, refuse } from '../../base/index.ts'
-import { sha256Hex } from '../../crypto/index.ts'
+
+import { fromUtf8 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { sha256Hex } from '../../crypto/hash.ts'
 import { type ArchiveEntry, type ArchiveFile, HEADER_NAME, nameOf } from './archive.ts'
 import { parseArchiveHeader } from './read-events.ts'
 import { arrivingTarFiles, type ByteSource, type DatedTarFile, sourceOf, tarFiles } from './read-tar.ts'

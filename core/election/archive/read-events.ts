@@ -1,5 +1,7 @@
 /** Parses the events that `events.ts` defines, and checks that they form a chain. */
-import { type CodedError, ok, type Result, refuse, utf8 } from '../../base/index.ts'
+
+import { utf8 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { decodeJson, integerShape, objectShape, optional, type Shape, textShape } from '../formats/json.ts'
 import { hashShape } from '../formats/json-values.ts'
 import { MAX_ARCHIVE_FILES } from '../limits.ts'

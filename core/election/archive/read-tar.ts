@@ -2,7 +2,9 @@
  * Reads the tar format of `tar.ts`. It accepts only the header that `encodeTar` would write for the same name, size
  * and time. So for given files and a given time, only one archive is valid, and unused fields cannot hide data.
  */
-import { type CodedError, equalBytes, fromUtf8, ok, type Result, refuse } from '../../base/index.ts'
+
+import { equalBytes, fromUtf8 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 import {
   countPadding,

@@ -7,7 +7,9 @@
  * group 0, type `0`, and the same modification time. Contents are padded with zeros to a multiple of 512
  * bytes. The archive does not end with the usual blocks of zeros, so new files can simply be appended.
  */
-import { assert, concatAll, sumOf } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
 import { MAX_ARCHIVE_FILE_BYTES } from '../limits.ts'
 
 /** Size of a tar block. Headers and contents start at multiples of this size. */

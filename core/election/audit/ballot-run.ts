@@ -4,7 +4,7 @@
  * ballot's position (four bytes) is kept in memory, because everything else can be read from the archive
  * again.
  */
-import { fromUtf8 } from '../../base/index.ts'
+import { fromUtf8 } from '../../base/bytes.ts'
 import { isBallotAfter, parseEvent } from '../archive/read-events.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { TAR_BLOCK_BYTES } from '../archive/tar.ts'

@@ -8,7 +8,8 @@
  * can use the same randomness for both.
  */
 
-import { assert, fromUtf8, toHex } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { fromUtf8, toHex } from '../../base/bytes.ts'
 import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { extractCredential } from '../formats/ballot-json.ts'
 import { CIPHERTEXT_BYTES } from '../mixnet/record-list.ts'

@@ -8,15 +8,13 @@
  * `verifyBallot` accepts.
  */
 
-import { batchesOf } from '../../base/index.ts'
-import {
-  arithmetic,
-  type BatchRecord,
-  batchPoints,
-  COORDINATES_BYTES,
-  MAX_BATCH_POINTS,
-  type Random,
-} from '../../crypto/index.ts'
+import { batchesOf } from '../../base/collections.ts'
+import type { BatchRecord } from '../../crypto/batch.ts'
+import { batchPoints } from '../../crypto/batch-size.ts'
+import { COORDINATES_BYTES } from '../../crypto/coordinates.ts'
+import { MAX_BATCH_POINTS } from '../../crypto/limits.ts'
+import { arithmetic } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { type BallotPlan, concatBallotValues, planBallots } from '../batch-verification/batch-plan.ts'
 import { findInvalid } from '../batch-verification/bisection.ts'

@@ -10,7 +10,9 @@
  * - An unused file is a fault, just like a missing file, because someone could claim that the unused file is
  *   part of the board.
  */
-import { assert, fromUtf8, sha256Hex, sha256HexOf, toHex } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { fromUtf8, toHex } from '../../base/bytes.ts'
+import { sha256Hex, sha256HexOf } from '../../base/sha256.ts'
 import { type ArchiveFile, nameOf } from '../archive/archive.ts'
 import { type BoardEvent, hasPayload } from '../archive/events.ts'
 import { parseEvent } from '../archive/read-events.ts'

@@ -3,7 +3,9 @@
  * of a check number never changes.
  */
 
-import { getOrInsert, listText, type Result } from '../../base/index.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import type { Result } from '../../base/result.ts'
+import { listText } from '../../base/text.ts'
 import { MAX_AUDIT_FAILURES } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
 

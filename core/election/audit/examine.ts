@@ -3,8 +3,10 @@
  * between threads.
  */
 
-import { assert, fromUtf8, type Result } from '../../base/index.ts'
-import { decodeCoordinates, encodeCoordinates } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { fromUtf8 } from '../../base/bytes.ts'
+import type { Result } from '../../base/result.ts'
+import { decodeCoordinates, encodeCoordinates } from '../../crypto/coordinates.ts'
 import { listBallotFaults, verifyBallots } from '../ballots/verify-ballot.ts'
 import { parseAnyBallot, parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'

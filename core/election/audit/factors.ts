@@ -3,7 +3,8 @@
  * (`proofs/factor-proof.ts`). This is part of check A16. An archive alone cannot prove the factors correct,
  * so the proofs come in a separate file. The report gets a note about any decryption that has no such proof.
  */
-import { equalBytes, ok, type Result, refuse } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { exchangeIn } from '../exchange/exchange.ts'
 import type { FlatDecryption } from '../mixnet/plaintexts.ts'
@@ -11,8 +12,7 @@ import { ALPHA, columnOf, joined } from '../mixnet/record-list.ts'
 import { countOf, type FlatTally } from '../mixnet/rows.ts'
 import { hashFactorStatement, verifyStatement } from '../proofs/factor-proof.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
-import type { AuditChecklist } from './checklist.ts'
-import { nameTrustees } from './checklist.ts'
+import { type AuditChecklist, nameTrustees } from './checklist.ts'
 import { auditIrregular } from './irregular.ts'
 import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'

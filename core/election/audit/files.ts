@@ -3,16 +3,10 @@
  * archive, the list takes four bytes of memory per ballot (`ballot-run.ts`), and about 50 bytes for each
  * other file.
  */
-import {
-  appendTo,
-  type CodedError,
-  equalBytes,
-  fromHex,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-} from '../../base/index.ts'
+
+import { equalBytes, fromHex, toHex } from '../../base/bytes.ts'
+import { appendTo } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { type ArchiveFile, nameOf } from '../archive/archive.ts'
 import { archiveParts } from '../archive/read-archive.ts'
 import type { ByteSource } from '../archive/read-tar.ts'

@@ -2,7 +2,8 @@
  * Chooses an audit's parsers for tallies, decryptions and results. If all questions are homomorphic, the
  * audit uses the same parsers as the ledger.
  */
-import { concatAll, ok, type Result, refuse } from '../../base/index.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
 import { encodeProof } from '../formats/compact.ts'
 import { type AnyResult, parseAnyResult } from '../formats/tally-json.ts'
 import { type ListedDecryption, parseLongDecryption, parseLongTally } from '../mixnet/read-texts.ts'

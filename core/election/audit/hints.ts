@@ -7,7 +7,7 @@
  * accelerators follow, in the order of the ballots. They all have the same length. If no accelerator can be
  * computed because a ballot is malformed, its slot is filled with zeros.
  */
-import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
+import { concat, equalBytes, fromUtf8, utf8 } from '../../base/bytes.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { accelerateBallot } from '../batch-verification/accelerate.ts'
 import { acceleratorBytes } from '../batch-verification/accelerator.ts'

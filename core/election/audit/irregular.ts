@@ -3,14 +3,18 @@
  * decryption, a trustee may have put each of them in the place of a true ballot. So they are uncertain ballots:
  * the other ballots must elect the same winners, whatever these ones said.
  */
-import { getOrInsert, toHex } from '../../base/index.ts'
-import { POINT_BYTES } from '../../crypto/index.ts'
-import { countBallots, type NumbersBallot, testMargin } from '../counting/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
+import { countBallots } from '../counting/count.ts'
+import { testMargin } from '../counting/margins.ts'
+import type { NumbersBallot } from '../counting/types.ts'
 import { isEncodedNumbers } from '../numbers/encode-points.ts'
 import { decodeNumbers } from '../numbers/points.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyElection, isNumbers, type NumbersQuestion } from '../question-types.ts'
-import { splitDescription } from '../rules/index.ts'
+import { splitDescription } from '../rules/companion.ts'
 import type { AuditChecklist } from './checklist.ts'
 
 /** Counts the irregular ballots in the decrypted points, and fails A16 if they could change a verdict. */

@@ -3,17 +3,16 @@
  * proofs in the file of proofs. If the audit has only one of the two, the check fails. If it has neither, the archive
  * looks like any other, and the report has no A21. In both cases, its `limitsNeed` names a missing file.
  */
-import { equalBytes, fromBase64, fromUtf8, toBase64 } from '../../base/index.ts'
+import { equalBytes, fromBase64, fromUtf8, toBase64 } from '../../base/bytes.ts'
 import {
   findLimitsError,
   limitProofBytes,
   listProvedLimits,
   type ProvedLimit,
-  toArchivedClaim,
-  verifyLimitProofs,
-} from '../budgets/index.ts'
+} from '../budgets/limit-statement.ts'
+import { toArchivedClaim, verifyLimitProofs } from '../budgets/verify-limits.ts'
 import type { AnyElection } from '../question-types.ts'
-import { decodeCompanion, splitDescription } from '../rules/index.ts'
+import { decodeCompanion, splitDescription } from '../rules/companion.ts'
 import type { AuditChecklist } from './checklist.ts'
 import { encodeLimitLine, splitProofsFile } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'

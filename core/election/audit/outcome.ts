@@ -11,8 +11,9 @@
  * and leaves it out of the result. The audit fails only if the result cannot be computed without that
  * decryption, or if the decryption has the wrong shape.
  */
-import { concatAll, equalBytes } from '../../base/index.ts'
-import { encodePoint, GENERATOR, linearCombination } from '../../crypto/index.ts'
+import { concatAll, equalBytes } from '../../base/bytes.ts'
+import { encodePoint, GENERATOR } from '../../crypto/group.ts'
+import { linearCombination } from '../../crypto/points.ts'
 import { parseOwned } from '../archive/read-events.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { credentialsAmong, exchangeIn } from '../exchange/exchange.ts'
@@ -41,8 +42,7 @@ import { canCombine, listMissingDecryptions } from '../tally/result.ts'
 import type { EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
 import { type AuditedBoard, type LocatedEvent, takePayload } from './board.ts'
-import type { AuditChecklist } from './checklist.ts'
-import { valueOrFail } from './checklist.ts'
+import { type AuditChecklist, valueOrFail } from './checklist.ts'
 import { auditFactors } from './factors.ts'
 import { selectParsers } from './forms.ts'
 import { type AuditReport, NOT_YET } from './report.ts'

@@ -3,7 +3,7 @@
  * string. This is five times as fast as `archiveParts`, but works only for a *plain* archive, one in which
  * every header is exactly as expected. For other archives, the audit falls back on `archiveParts`.
  */
-import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
+import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/bytes.ts'
 import { nameOf } from '../archive/archive.ts'
 import { archiveHeaderJson } from '../archive/events.ts'
 import { archiveParts } from '../archive/read-archive.ts'

@@ -8,20 +8,11 @@
  * The file needs no signature, because each proof is verified against the archive. It has a checksum only so
  * that accidental damage is not blamed on a trustee.
  */
-import {
-  type CodedError,
-  fromHex,
-  fromJson,
-  fromUtf8,
-  isObject,
-  ok,
-  type Result,
-  refuse,
-  sha256Hex,
-  toBase64,
-  toHex,
-  utf8,
-} from '../../base/index.ts'
+
+import { fromHex, fromJson, fromUtf8, toBase64, toHex, utf8 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { sha256Hex } from '../../base/sha256.ts'
+import { isObject } from '../../base/unknown.ts'
 import { isIntegerIn } from '../formats/json.ts'
 import { FACTOR_PROOF_BYTES, MAX_TRUSTEES } from '../limits.ts'
 import { isUuid } from '../setup/election.ts'

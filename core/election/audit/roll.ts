@@ -2,8 +2,9 @@
  * Reads the roll of an archive. To save memory, an audit reads the roll's lines several times instead of
  * keeping them.
  */
-import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
-import { POINT_BYTES } from '../../crypto/index.ts'
+import { fromUtf8, toHex } from '../../base/bytes.ts'
+import { ok, type Result } from '../../base/result.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
 import { parseEvent, parseSetup } from '../archive/read-events.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { findCredentialFault } from '../voters/roll.ts'

@@ -2,7 +2,7 @@
  * Runs the audit's checks A07 to A10 on the election, the roll and the trustees. All three are fixed before
  * the first ballot is cast (specification 4.10).
  */
-import type { Result } from '../../base/index.ts'
+import type { Result } from '../../base/result.ts'
 import { parseSetup } from '../archive/read-events.ts'
 import { electionKey } from '../dkg/trustee-keys.ts'
 import { listTrusteeErrors, parseTrustees } from '../dkg/verify-trustees.ts'

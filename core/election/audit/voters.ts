@@ -3,8 +3,8 @@
  * processed in groups: each group's credentials are sorted, and then compared with the sorted roll in a
  * single pass. This saves memory, because only one group and one chunk of the roll are held at a time.
  */
-import { assert } from '../../base/index.ts'
-import { POINT_BYTES } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { extractCredential } from '../formats/ballot-json.ts'
 import { compareCredentials } from '../voters/credential-order.ts'

@@ -3,7 +3,8 @@
  * except `archive` can be sent to other threads.
  */
 
-import { sha256Hex, toHex } from '../../base/index.ts'
+import { toHex } from '../../base/bytes.ts'
+import { sha256Hex } from '../../base/sha256.ts'
 import { type ArchiveEntry, nameOf } from '../archive/archive.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { TAR_BLOCK_BYTES } from '../archive/tar.ts'

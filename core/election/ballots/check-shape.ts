@@ -2,7 +2,8 @@
  * Checks that a ballot belongs to the election and that its answers have the right shape. These checks come
  * first, and cost almost nothing.
  */
-import { equalBytes, ok, type Result } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { ok, type Result } from '../../base/result.ts'
 import { BLANK_BRANCHES, listOverallBranches } from '../homomorphic/proofs.ts'
 import {
   type AnyAnswer,

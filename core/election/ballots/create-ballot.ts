@@ -8,21 +8,15 @@
  * The secret credential is needed only for the last step, the signature. Before that step, the voter can
  * choose to audit the encryption instead of casting the ballot (`opening.ts`).
  */
-import { assert, type CodedError, ok, type Result, refuse, toHex } from '../../base/index.ts'
-import {
-  eighthOf,
-  encodeCoordinates,
-  GENERATOR,
-  hashToScalar,
-  modOrder,
-  multiplySecrets,
-  octupled,
-  type Point,
-  pointToHex,
-  precompute,
-  type Random,
-  randomScalar,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { encodeCoordinates } from '../../crypto/coordinates.ts'
+import { eighthOf, octupled } from '../../crypto/eighths.ts'
+import { GENERATOR, modOrder, type Point, pointToHex, precompute } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { buildSignaturePrefix } from '../formats/ballot-json.ts'
 import { byList } from '../formats/rows.ts'
 import { encryptChoices, findChoicesError } from '../homomorphic/encrypt.ts'

@@ -6,8 +6,11 @@
  * answer. Each product gives an *eighth*, a point whose eighth power is the wanted point
  * (`core/crypto/eighths.ts`). Accelerators need the eighths, and `octupled` gives the point itself.
  */
-import { fromHex, sumBigInts, sumOf } from '../../base/index.ts'
-import { eighthOf, GENERATOR, modOrder, type Point, pointsToHex, type SecretSum } from '../../crypto/index.ts'
+import { fromHex } from '../../base/bytes.ts'
+import { sumBigInts, sumOf } from '../../base/collections.ts'
+import { eighthOf } from '../../crypto/eighths.ts'
+import { GENERATOR, modOrder, type Point, pointsToHex } from '../../crypto/group.ts'
+import type { SecretSum } from '../../crypto/plain-secrets.ts'
 import type { EncodedCiphertext } from '../types.ts'
 
 /** A plaintext m, and the randomness r with which it is encrypted. */

@@ -6,8 +6,12 @@
  * Most properties are getters on the class, so a spread copy (`{ ...ballot }`) lacks them. Only a node's
  * internal code uses this class.
  */
-import { concatAll, fromUtf8, unwrap } from '../../base/index.ts'
-import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../../crypto/index.ts'
+import { concatAll, fromUtf8 } from '../../base/bytes.ts'
+import { unwrap } from '../../base/result.ts'
+import type { BatchProof } from '../../crypto/batch.ts'
+import { COORDINATES_BYTES } from '../../crypto/coordinates.ts'
+import { ORDER, POINT_BYTES } from '../../crypto/group.ts'
+import { arithmetic } from '../../crypto/points.ts'
 import { type BallotPlan, ballotPlan, isPart, isRecord } from '../batch-verification/batch-plan.ts'
 import { CREDENTIAL_AT, decodeBallot, UUID_AT, uuidLengthAt } from '../formats/ballot-ssz.ts'
 import { type AnyBallot, type AnyElection, isHomomorphic } from '../question-types.ts'

@@ -2,8 +2,9 @@
  * Finds the first ciphertext or proof in which a ballot differs from the ballot recomputed from its opening
  * (`opening.ts`).
  */
-import { equalBytes, toHex } from '../../base/index.ts'
-import { decodePoint, encodePoint, GENERATOR, type Point } from '../../crypto/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { encodePoint, GENERATOR, type Point } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
 import { encodeNumbers } from '../numbers/encode-points.ts'
 import { decodeNumbers } from '../numbers/points.ts'
 import {

@@ -7,8 +7,10 @@
  * the encryption and compare the results. The random bytes used for the signature are never kept, because
  * they would reveal the voter's secret key.
  */
-import { assert, concatAll, sumOf } from '../../base/index.ts'
-import { type Random, randomScalars } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { type Random, randomScalars } from '../../crypto/random.ts'
 import { listAnswerStatements } from '../homomorphic/proofs.ts'
 import { layOutLists } from '../lists/proofs.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'

@@ -1,5 +1,5 @@
 /** Builds the errors that say why a ballot is refused. */
-import { MALFORMED_POINT, type PointValidity } from '../../crypto/index.ts'
+import { MALFORMED_POINT, type PointValidity } from '../../crypto/point-validity.ts'
 import type { BallotRefusal, BallotRefusalCode, Place } from '../types.ts'
 
 /** Refuses a ballot, and names the place of its fault. */

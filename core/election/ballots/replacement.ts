@@ -6,8 +6,10 @@
  * of a ballot (specification 4.16), but its text has a tag of its own. A ballot's id covers its election.
  */
 
-import { ok, type Result, toHex } from '../../base/index.ts'
-import { decodePoint, type Random } from '../../crypto/index.ts'
+import { toHex } from '../../base/bytes.ts'
+import { ok, type Result } from '../../base/result.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import type { AnyBallot } from '../question-types.ts'

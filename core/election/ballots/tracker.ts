@@ -1,6 +1,7 @@
 /** The ids and trackers of ballots (specification 4.17). */
-import { toBase64 } from '../../base/index.ts'
-import { arithmetic, sha256 } from '../../crypto/index.ts'
+import { toBase64 } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { arithmetic } from '../../crypto/points.ts'
 import { ballotPlan, isRecord } from '../batch-verification/batch-plan.ts'
 import { anyBallotJson } from '../formats/ballot-json.ts'
 import { type AnyBallot, type AnyElection, isHomomorphic } from '../question-types.ts'

@@ -11,8 +11,13 @@
  * the subgroup (T05, T06). Many ballots are verified together, so that they can share computations. Each
  * ballot gets the same result as if it were verified alone.
  */
-import { ok, type Result, toHex } from '../../base/index.ts'
-import { arithmetic, GOOD_POINT, type GroupArithmetic, hashToScalar } from '../../crypto/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { ok, type Result } from '../../base/result.ts'
+import type { GroupArithmetic } from '../../crypto/arithmetic.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import { GOOD_POINT } from '../../crypto/point-validity.ts'
+import { arithmetic } from '../../crypto/points.ts'
 import { buildSignaturePrefix } from '../formats/ballot-json.ts'
 import { buildS0 } from '../homomorphic/proofs.ts'
 import { verifyChoices } from '../homomorphic/verify.ts'

@@ -1,5 +1,8 @@
 /** Repeats the encryption of a ballot that its voter has opened (`opening.ts`), and compares the results. */
-import { type CodedError, equalBytes, ok, type Result, refuse, splitBytes, toHex } from '../../base/index.ts'
+
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { anyBallotCommitment } from '../formats/ballot-json.ts'
 import { type AnyBallot, type AnyElection, ciphertextsOf, type UnsignedAnyBallot } from '../question-types.ts'
 import { encryptAnyBallot } from './create-ballot.ts'

@@ -1,12 +1,11 @@
 /** Computes the accelerator of a ballot that came without one. `accelerator.ts` defines the layout. */
-import { assert, concatAll, ok, type Result } from '../../base/index.ts'
-import {
-  arithmetic,
-  type CiphertextGroup,
-  eighthOf,
-  GOOD_POINT,
-  type GroupArithmetic,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { ok, type Result } from '../../base/result.ts'
+import type { CiphertextGroup, GroupArithmetic } from '../../crypto/arithmetic.ts'
+import { eighthOf } from '../../crypto/eighths.ts'
+import { GOOD_POINT } from '../../crypto/point-validity.ts'
+import { arithmetic } from '../../crypto/points.ts'
 import { checkShape } from '../ballots/check-shape.ts'
 import { pointCode, refuseBallot } from '../ballots/rejection.ts'
 import { buildCiphertextGroup } from '../homomorphic/verify.ts'

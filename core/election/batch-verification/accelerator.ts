@@ -11,7 +11,7 @@
  * beta of every ciphertext, followed by the commitments A and B of every proof branch
  * (`core/election/homomorphic/proofs.ts`). So an accelerator's length depends only on the questions.
  */
-import { COORDINATES_BYTES } from '../../crypto/index.ts'
+import { COORDINATES_BYTES } from '../../crypto/coordinates.ts'
 import { type AnswerStatement, listAnswerStatements } from '../homomorphic/proofs.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Question } from '../types.ts'

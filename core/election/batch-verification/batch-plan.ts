@@ -14,29 +14,14 @@
  * The result of the search is a *template*. It depends only on the form of the questions and the uuid's
  * length, so elections share it, and with it most of their plans' memory.
  */
-import {
-  assert,
-  bigEndian,
-  concatAll,
-  getOrInsert,
-  LruMap,
-  memoize,
-  toBase64,
-  toBigEndian,
-  toHex,
-  utf8,
-} from '../../base/index.ts'
-import {
-  type BatchEquation,
-  type BatchMessage,
-  type BatchPlan,
-  type BatchProof,
-  type MessagePart,
-  modOrder,
-  POINT_BYTES,
-  SCALAR_BYTES,
-  sha256,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian, concatAll, toBase64, toBigEndian, toHex, utf8 } from '../../base/bytes.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import { LruMap } from '../../base/lru-map.ts'
+import { memoize } from '../../base/memoize.ts'
+import type { BatchEquation, BatchMessage, BatchPlan, BatchProof, MessagePart } from '../../crypto/batch.ts'
+import { modOrder, POINT_BYTES, SCALAR_BYTES } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import {
   ballotCommitment,
   ballotJson,

@@ -8,16 +8,13 @@
  * If a ballot passes the batch check, `verifyBallot` would accept it. A ballot that fails the batch check may
  * still be valid; only `verifyBallot` decides that.
  */
-import { assert, ok, type Result } from '../../base/index.ts'
-import {
-  type BatchGroup,
-  type BatchRecord,
-  batchPoints,
-  COORDINATES_BYTES,
-  MAX_BATCH_POINTS,
-  type Random,
-  type WithProofBatch,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { ok, type Result } from '../../base/result.ts'
+import type { BatchGroup, BatchRecord, WithProofBatch } from '../../crypto/batch.ts'
+import { batchPoints } from '../../crypto/batch-size.ts'
+import { COORDINATES_BYTES } from '../../crypto/coordinates.ts'
+import { MAX_BATCH_POINTS } from '../../crypto/limits.ts'
+import type { Random } from '../../crypto/random.ts'
 import { verifyBallots } from '../ballots/verify-ballot.ts'
 import { decodeBallot } from '../formats/ballot-ssz.ts'
 import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../limits.ts'

@@ -2,19 +2,18 @@
  * Defines what a ballot's *limit proof* states, its layout, and its challenge (docs/specification/limit-proofs.md).
  * The prover and the verifier share this code.
  */
-import { memoize, sumBigInts, sumOf, tabulate, toHex } from '../../base/index.ts'
-import {
-  decodeCurvePoint,
-  hashToScalar,
-  octupled,
-  POINT_BYTES,
-  type Point,
-  SCALAR_BYTES,
-  sha256,
-  sha256Hex,
-} from '../../crypto/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { sumBigInts, sumOf } from '../../base/collections.ts'
+import { tabulate } from '../../base/lists.ts'
+import { memoize } from '../../base/memoize.ts'
+import { octupled } from '../../crypto/eighths.ts'
+import { decodeCurvePoint, POINT_BYTES, type Point, SCALAR_BYTES } from '../../crypto/group.ts'
+import { hashToScalar, sha256, sha256Hex } from '../../crypto/hash.ts'
 import type { AnyQuestion } from '../question-types.ts'
-import { type ElectionRules, MAX_LIMIT_DIGITS, MAX_PROVED_LIMITS, splitIntoDigits } from '../rules/index.ts'
+import { splitIntoDigits } from '../rules/budget-question.ts'
+import { MAX_LIMIT_DIGITS, MAX_PROVED_LIMITS } from '../rules/limits.ts'
+import type { ElectionRules } from '../rules/types.ts'
 import type { Question } from '../types.ts'
 import { listChoiceLimits, type WeightedLimit } from './limits.ts'
 

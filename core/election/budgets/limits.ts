@@ -1,6 +1,9 @@
 /** Lists the limits that a budget's rule sets to one ballot. */
-import { memoize, sumBigInts } from '../../base/index.ts'
-import { type BallotRange, type BudgetRule, splitIntoDigits } from '../rules/index.ts'
+
+import { sumBigInts } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { splitIntoDigits } from '../rules/budget-question.ts'
+import type { BallotRange, BudgetRule } from '../rules/types.ts'
 import type { Question } from '../types.ts'
 
 /** A range for a weighted sum. */

@@ -3,7 +3,8 @@
  *
  * Nothing proves the content of a packed ballot. So the count checks it, and takes only the one encoding of allowed marks.
  */
-import { sumBigInts, sumOf, tabulate } from '../../base/index.ts'
+import { sumBigInts, sumOf } from '../../base/collections.ts'
+import { tabulate } from '../../base/lists.ts'
 import type { Question } from '../types.ts'
 import { listProjectLimits, type ProjectLimit } from './limits.ts'
 import { type BudgetQuestion, digitsOf, spread, sumProjectVotes } from './project-votes.ts'

@@ -1,7 +1,8 @@
 /** Converts between the counts of a budget's question and the votes for its projects. */
-import { sumBigInts } from '../../base/index.ts'
+import { sumBigInts } from '../../base/collections.ts'
 import type { AnyQuestion } from '../question-types.ts'
-import { type BudgetRule, splitIntoDigits } from '../rules/index.ts'
+import { splitIntoDigits } from '../rules/budget-question.ts'
+import type { BudgetRule } from '../rules/types.ts'
 import type { Question } from '../types.ts'
 
 /** Returns each project's votes or points from the counts of a plain question, which begin with its blank votes. */

@@ -6,17 +6,14 @@
  * that the weighted product of the ballot's ciphertexts encrypts the sum of these digits. The proof's length and its
  * operations on points do not depend on the choices (T35).
  */
-import { assert, concatAll, sumBigInts, tabulate, toBigEndian } from '../../base/index.ts'
-import {
-  encodePoints,
-  GENERATOR,
-  modOrder,
-  multiplySecrets,
-  type Random,
-  randomScalar,
-  SCALAR_BYTES,
-  type SecretSum,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll, toBigEndian } from '../../base/bytes.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { tabulate } from '../../base/lists.ts'
+import { encodePoints, GENERATOR, modOrder, SCALAR_BYTES } from '../../crypto/group.ts'
+import type { SecretSum } from '../../crypto/plain-secrets.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { extractChoiceRandomness, type Opening } from '../ballots/opening.ts'
 import { ballotId } from '../ballots/tracker.ts'
 import type { AnyBallot, AnyElection } from '../question-types.ts'

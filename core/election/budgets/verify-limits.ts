@@ -6,33 +6,24 @@
  * sum fails, each proof is checked alone. So a proof's verdict does not depend on its neighbours.
  */
 
+import { bigEndian, concatAll, fromHex, fromUtf8, toHex } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { ok, type Result } from '../../base/result.ts'
+import { bulkFor } from '../../crypto/bulk.ts'
+import { COORDINATES_BYTES } from '../../crypto/coordinates.ts'
 import {
-  bigEndian,
-  concatAll,
-  fromHex,
-  fromUtf8,
-  memoize,
-  ok,
-  type Result,
-  splitBytes,
-  toHex,
-} from '../../base/index.ts'
-import {
-  arithmetic,
-  bulkFor,
-  COORDINATES_BYTES,
-  deriveShortWeights,
   encodePoints,
   GENERATOR,
-  GOOD_POINT,
   modOrder,
   ORDER,
   POINT_BYTES,
   type Point,
   SCALAR_BYTES,
-  sha256,
-  sha256Hex,
-} from '../../crypto/index.ts'
+} from '../../crypto/group.ts'
+import { deriveShortWeights, sha256, sha256Hex } from '../../crypto/hash.ts'
+import { GOOD_POINT } from '../../crypto/point-validity.ts'
+import { arithmetic } from '../../crypto/points.ts'
 import { refuseBallot } from '../ballots/rejection.ts'
 import { layOutAccelerator } from '../batch-verification/accelerator.ts'
 import { type AnyBallot, type AnyElection, ciphertextsOf, isHomomorphic } from '../question-types.ts'

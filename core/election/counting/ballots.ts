@@ -2,7 +2,7 @@
  * Sorts ballots into valid, blank and invalid ones. Identical ballots are grouped, because a counting method
  * only needs to know how often each ballot occurs.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import { range } from '../range.ts'
 import type { CountOutcome, MethodSettings, NumbersBallot } from './types.ts'
 

@@ -14,7 +14,7 @@
  * not. That share may not be the first such share, so the outcome says so.
  */
 
-import { sumOf } from '../../base/index.ts'
+import { sumOf } from '../../base/collections.ts'
 import { compareFractions } from './fraction.ts'
 import { MAX_ADD1_TRIES } from './limits.ts'
 import {

@@ -7,7 +7,7 @@
  * ballots, so its last round can include the votes of the runner-up.
  */
 
-import { sumBigInts } from '../../base/index.ts'
+import { sumBigInts } from '../../base/collections.ts'
 import type { StvSettings } from './stv.ts'
 import { type CountRound, pickAnswer, prepareRounds, type RoundsOutcome } from './transfers.ts'
 import type { BrokenTie, NumbersBallot } from './types.ts'

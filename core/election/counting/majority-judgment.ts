@@ -7,7 +7,7 @@
  * Belenios takes the better one, which can lead to a different winner.
  */
 
-import { sumOf } from '../../base/index.ts'
+import { sumOf } from '../../base/collections.ts'
 import { remainingAnswers, sortBallots } from './ballots.ts'
 import { fillSeats, groupByRank } from './ties.ts'
 import type { MethodSettings, NumbersBallot, RankedOutcome } from './types.ts'

@@ -6,7 +6,7 @@
  * the winner of STV with one seat.
  */
 
-import { sumOf } from '../../base/index.ts'
+import { sumOf } from '../../base/collections.ts'
 import type { BallotGroup } from './ballots.ts'
 import { MAX_ROUND_STEPS } from './limits.ts'
 import type { BallotUncertainty, CountMargin, CountOutcome } from './types.ts'

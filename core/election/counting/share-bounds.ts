@@ -10,7 +10,7 @@
  * The sweep uses floating-point numbers, and widens each bound by far more than their rounding errors. It only adds,
  * multiplies and divides, which gives the same result in every engine.
  */
-import { sumBigInts, sumOf } from '../../base/index.ts'
+import { sumBigInts, sumOf } from '../../base/collections.ts'
 import { MAX_FIRM_TRIES } from './limits.ts'
 
 /** The projects that a ballot approves, each once. */

@@ -2,7 +2,7 @@
  * Breaks ties by a rule that is fixed in advance: first by the votes in earlier rounds, then by a given order
  * of the answers.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import { range } from '../range.ts'
 import type { BrokenTie, MethodSettings, RankedOutcome } from './types.ts'
 

@@ -10,8 +10,12 @@
  * about them. It would also gain nothing, because every share is signed and is valid for only one member's
  * index.
  */
-import { assert, bigEndian } from '../../base/index.ts'
-import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian } from '../../base/bytes.ts'
+import { GENERATOR, modOrder, type Point } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { type CompactDecode, type CompactEncode, compactForm } from '../formats/compact.ts'
 import { isIntegerIn } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'

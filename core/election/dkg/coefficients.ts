@@ -6,16 +6,10 @@
  * polynomial with {@link polynomialAt}. Everyone else knows only the commitments, and evaluates them with
  * {@link evaluateCommitments}.
  */
-import { assert, concat } from '../../base/index.ts'
-import {
-  encodePoint,
-  GENERATOR,
-  IDENTITY,
-  modOrder,
-  multiply,
-  multiplySecrets,
-  type Point,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat } from '../../base/bytes.ts'
+import { encodePoint, GENERATOR, IDENTITY, modOrder, multiply, type Point } from '../../crypto/group.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 
 /** Computes the commitments A_k = g^(a_k). */
 export function coefficientPoints(polynomial: readonly bigint[]): readonly Point[] {

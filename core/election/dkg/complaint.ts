@@ -13,15 +13,11 @@
  * bad share on purpose. The victim's complaint reveals the other dealer's share, too. Checking for equal
  * alphas cannot prevent this attack.
  */
-import { toHex } from '../../base/index.ts'
-import {
-  GENERATOR,
-  multiplySecrets,
-  type Point,
-  pointsToHex,
-  type Random,
-  sha256,
-} from '../../crypto/index.ts'
+import { toHex } from '../../base/bytes.ts'
+import { GENERATOR, type Point, pointsToHex } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { type CompactDecode, type CompactEncode, compactForm } from '../formats/compact.ts'
 import { proveSamePowers, verifySamePower } from '../proofs/schnorr.ts'
 import { decryptShare } from './share.ts'

@@ -6,8 +6,10 @@
  * The specification also has each member publish `private_key`, which is S_j encrypted to the member itself.
  * Here members omit that field, because the ledger keeps the shares.
  */
-import { assert, type CodedError, ok, type Result, refuse } from '../../base/index.ts'
-import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { type Point, pointToHex } from '../../crypto/group.ts'
+import type { Random } from '../../crypto/random.ts'
 import { type CompactDecode, compactForm } from '../formats/compact.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
 import type { TrusteePublicKey } from '../types.ts'

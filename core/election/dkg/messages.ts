@@ -1,8 +1,8 @@
 /**
  * Builds the JSON texts that the members of a key ceremony sign (Belenios specification 4.6.1, 4.6.2, 4.6.4).
  */
-import { assert } from '../../base/index.ts'
-import type { Point } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import type { Point } from '../../crypto/group.ts'
 import {
   arrayShape,
   integerShape,

@@ -9,8 +9,13 @@
  *   own key. The dealer can derive the polynomial again from its seed.
  * - A commitment must not be the neutral element.
  */
-import { assert, type CodedError, concat, ok, type Result, refuse, splitBytes } from '../../base/index.ts'
-import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
 import { compactForm } from '../formats/compact.ts'
 import { isIntegerIn } from '../formats/json.ts'
 import { MAX_TRUSTEES } from '../limits.ts'

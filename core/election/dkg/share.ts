@@ -15,24 +15,20 @@
  * the validators without revealing its decryption key dk. The decrypted content is untrusted, and must be
  * canonical JSON.
  */
-import { assert, type CodedError, concat, fromUtf8, ok, type Result, refuse, utf8 } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, fromUtf8, utf8 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import {
   CCM_NONCE_BYTES,
   CCM_TAG_BYTES,
   decryptCcm,
   encryptCcm,
   MAX_CCM_BYTES,
-} from '../../crypto/ccm/index.ts'
-import {
-  GENERATOR,
-  multiplySecret,
-  multiplySecrets,
-  type Point,
-  pointToHex,
-  type Random,
-  randomScalar,
-  sha256,
-} from '../../crypto/index.ts'
+} from '../../crypto/ccm/ccm.ts'
+import { GENERATOR, type Point, pointToHex } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecret, multiplySecrets } from '../../crypto/secrets.ts'
 import { compactForm } from '../formats/compact.ts'
 import { decodeJson, objectShape, type Shape, textShape } from '../formats/json.ts'
 import { pointShape, scalarShape } from '../formats/json-values.ts'

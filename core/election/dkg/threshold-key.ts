@@ -1,6 +1,6 @@
 /** Computes the public key that a key ceremony has produced (specification 4.6). */
-import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
-import { IDENTITY, type Point } from '../../crypto/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { IDENTITY, type Point } from '../../crypto/group.ts'
 import { decodeJson } from '../formats/json.ts'
 import { MAX_TRUSTEES_JSON } from '../limits.ts'
 import type { ThresholdParameters } from '../types.ts'

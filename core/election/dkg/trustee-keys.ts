@@ -13,16 +13,12 @@
  * - No two trustees may have the same key (`findCopiedKeys` has one exception). A trustee that copies another
  *   trustee's key can also copy that trustee's proofs and decryptions, so it adds no security.
  */
-import { assert, type CodedError, type Result, unwrap } from '../../base/index.ts'
-import {
-  decodePoint,
-  GENERATOR,
-  IDENTITY,
-  multiplySecret,
-  POINT_BYTES,
-  type Point,
-  type Random,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { type CodedError, type Result, unwrap } from '../../base/result.ts'
+import { GENERATOR, IDENTITY, POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecret } from '../../crypto/secrets.ts'
 import { compactForm } from '../formats/compact.ts'
 import {
   arrayShape,

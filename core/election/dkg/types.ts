@@ -2,7 +2,7 @@
  * The types of the key ceremony, a distributed key generation (DKG; specification 4.6). Members are numbered
  * from 1.
  */
-import type { Point } from '../../crypto/index.ts'
+import type { Point } from '../../crypto/group.ts'
 import type { Proof } from '../types.ts'
 
 /** The number of members, and how many members are needed to decrypt: 1 <= threshold <= size. */

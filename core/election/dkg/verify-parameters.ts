@@ -9,7 +9,7 @@
  * (3.0). Without these signatures, members cannot know that they all saw the same certificates. The
  * signatures cannot be optional, because an attacker could then remove them unnoticed.
  */
-import { type Point, pointToHex } from '../../crypto/index.ts'
+import { type Point, pointToHex } from '../../crypto/group.ts'
 import { decodeJson } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES_JSON } from '../limits.ts'
 import { pokPrefix, verifyKnowledge, verifyMessage } from '../proofs/schnorr.ts'

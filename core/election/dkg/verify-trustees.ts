@@ -1,6 +1,6 @@
 /** Parses and verifies the trustees of an archive (`trustee-keys.ts`). */
-import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
-import { pointToHex } from '../../crypto/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { pointToHex } from '../../crypto/group.ts'
 import { decodeJson } from '../formats/json.ts'
 import { MAX_TRUSTEES_JSON } from '../limits.ts'
 import type { TrusteeKind } from '../types.ts'

@@ -1,6 +1,9 @@
 /** Creates the ballots that voters' devices cast in an exchange (`exchange.ts`). */
-import { assert, equalBytes, toHex } from '../../base/index.ts'
-import { decodePoint, precompute, type Random } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { precompute } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
 import { signAnyBallot } from '../ballots/create-ballot.ts'
 import { buildS0 } from '../homomorphic/proofs.ts'
 import { encryptNumbers } from '../numbers/encrypt.ts'

@@ -26,8 +26,11 @@
  *   fail. A trustee that acts just before each deadline is not blamed.
  * - A voter who is alone in a group can force a reserve, which delays the roll.
  */
-import { bigEndian, equalBytes, isObject, splitBytes } from '../../base/index.ts'
-import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
+import { bigEndian, equalBytes } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { isObject } from '../../base/unknown.ts'
+import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { isIntegerIn, parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { type AnyQuestion, isNumbers, type NumbersQuestion } from '../question-types.ts'

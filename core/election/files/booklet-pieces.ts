@@ -5,23 +5,14 @@
  * has too many. A booklet from before protocol version 7 is cut at fixed sizes, so a picture shares its pieces
  * with its neighbours.
  */
-import {
-  batchesOf,
-  type CodedError,
-  concatAll,
-  type Result,
-  splitBytes,
-  sumOf,
-  tabulate,
-} from '../../base/index.ts'
-import { checkedJson } from '../../base/json/index.ts'
-import {
-  type Appearance,
-  type FileReference,
-  MAX_PICTURE_BYTES,
-  PIECE_BYTES,
-  pieceSizesOf,
-} from '../rules/index.ts'
+
+import { concatAll } from '../../base/bytes.ts'
+import { batchesOf, splitBytes, sumOf } from '../../base/collections.ts'
+import { checkedJson } from '../../base/json/strict.ts'
+import { tabulate } from '../../base/lists.ts'
+import type { CodedError, Result } from '../../base/result.ts'
+import { type Appearance, type FileReference, pieceSizesOf } from '../rules/appearance.ts'
+import { MAX_PICTURE_BYTES, PIECE_BYTES } from '../rules/limits.ts'
 import { type BookletParts, countProfiled, LINE_FEED, requireIndex, requirePicture } from './booklet.ts'
 import { decodePicture } from './picture.ts'
 import { piecesOf } from './pieces.ts'

@@ -3,27 +3,17 @@
  * of the pictures, followed by the pictures. The appearance says to which answers they belong. Like a
  * companion, a booklet has exactly one encoding.
  */
-import {
-  type CodedError,
-  concatAll,
-  equalBytes,
-  fromUtf8,
-  type Result,
-  sumOf,
-  utf8,
-} from '../../base/index.ts'
-import { checkedJson, list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
+
+import { concatAll, equalBytes, fromUtf8, utf8 } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { checkedJson, list, object, text, throwJsonError, wholeNumber } from '../../base/json/strict.ts'
+import type { CodedError, Result } from '../../base/result.ts'
 import type { AnyQuestion } from '../question-types.ts'
-import {
-  type Appearance,
-  type ElectionRules,
-  MAX_BOOKLET_BYTES,
-  MAX_PICTURE_BYTES,
-  MAX_STATEMENT_LENGTH,
-  requireTranslations,
-  shownAnswers,
-  translationPairs,
-} from '../rules/index.ts'
+import type { Appearance } from '../rules/appearance.ts'
+import { shownAnswers } from '../rules/budget-question.ts'
+import { requireTranslations, translationPairs } from '../rules/companion.ts'
+import { MAX_BOOKLET_BYTES, MAX_PICTURE_BYTES, MAX_STATEMENT_LENGTH } from '../rules/limits.ts'
+import type { ElectionRules } from '../rules/types.ts'
 import { decodePicture } from './picture.ts'
 import { piecesOf } from './pieces.ts'
 import type { Booklet, Picture, Profile } from './types.ts'

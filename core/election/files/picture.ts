@@ -3,8 +3,10 @@
  * parts that a still picture needs are allowed: a JPEG (ITU T.81, annex B) has one baseline frame and one
  * scan, and a PNG has no chunk for animation or metadata.
  */
-import { type CodedError, ok, type Result, refuse, toBase64 } from '../../base/index.ts'
-import { MAX_PICTURE_BYTES, MAX_PICTURE_SIDE } from '../rules/index.ts'
+
+import { toBase64 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { MAX_PICTURE_BYTES, MAX_PICTURE_SIDE } from '../rules/limits.ts'
 import type { Picture } from './types.ts'
 
 type Header = Omit<Picture, 'bytes'>

@@ -1,6 +1,10 @@
 /** Cuts files into the pieces in which they travel, and names them by the hashes of these pieces. */
-import { present, sha256Hex, splitBytes } from '../../base/index.ts'
-import { type FileReference, PIECE_BYTES } from '../rules/index.ts'
+
+import { splitBytes } from '../../base/collections.ts'
+import { present } from '../../base/present.ts'
+import { sha256Hex } from '../../base/sha256.ts'
+import type { FileReference } from '../rules/appearance.ts'
+import { PIECE_BYTES } from '../rules/limits.ts'
 
 /** Cuts a file into pieces of these sizes, or else of `PIECE_BYTES`. */
 export function piecesOf(file: Uint8Array, sizes?: readonly number[]): readonly Uint8Array[] {

@@ -1,5 +1,5 @@
 /** The contents of an election's files. */
-import type { Translations } from '../rules/index.ts'
+import type { Translations } from '../rules/companion.ts'
 
 /** A picture whose type, size and pixels are within the limits. */
 export interface Picture {

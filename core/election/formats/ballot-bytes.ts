@@ -4,7 +4,9 @@
  * two forms apart. The larger size of JSON is acceptable, because such ballots are rare, and a ranking takes
  * only 700 bytes.
  */
-import { type CodedError, fromUtf8, type Result, refuse, utf8 } from '../../base/index.ts'
+
+import { fromUtf8, utf8 } from '../../base/bytes.ts'
+import { type CodedError, type Result, refuse } from '../../base/result.ts'
 import { MAX_BALLOT_BYTES } from '../limits.ts'
 import { type AnyBallot, isHomomorphicBallot } from '../question-types.ts'
 import { anyBallotJson, parseAnyBallot } from './ballot-json.ts'

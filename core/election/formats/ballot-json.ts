@@ -6,17 +6,12 @@
  * A parsed ballot therefore omits this field, and the writer recomputes it. JSON with a wrong `hash` is
  * refused as not canonical.
  */
-import {
-  type CodedError,
-  equalBytes,
-  isObject,
-  ok,
-  type Result,
-  refuse,
-  toBase64,
-  utf8,
-} from '../../base/index.ts'
-import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
+
+import { equalBytes, toBase64, utf8 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { isObject } from '../../base/unknown.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { MAX_BALLOT_JSON, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import {
   type AnyAnswer,

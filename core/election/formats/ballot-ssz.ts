@@ -12,17 +12,11 @@
  * A ballot's length depends only on the election, not on how the voter voted (T35). Each value has only one
  * encoding (T05), because the decoder checks every offset and requires scalars below q.
  */
-import {
-  type CodedError,
-  fromUtf8,
-  lazyProperties,
-  littleEndian,
-  ok,
-  type Result,
-  refuse,
-  utf8,
-} from '../../base/index.ts'
-import { ORDER, POINT_BYTES, SCALAR_BYTES } from '../../crypto/index.ts'
+
+import { fromUtf8, littleEndian, utf8 } from '../../base/bytes.ts'
+import { lazyProperties } from '../../base/lazy-properties.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { ORDER, POINT_BYTES, SCALAR_BYTES } from '../../crypto/group.ts'
 import { MAX_BALLOT_BYTES, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import type { Ballot, EncryptedAnswer, Proof } from '../types.ts'
 

@@ -1,5 +1,5 @@
 /** Writes a ciphertext as the hashes of proofs take it. */
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../base/bytes.ts'
 import type { EncodedCiphertext } from '../types.ts'
 
 /** Formats a ciphertext as proofs hash it. */

@@ -4,17 +4,10 @@
  * because points must be canonical and scalars must be less than the group order. Decoding checks that points
  * are in the group, but does not verify proofs.
  */
-import {
-  bigEndian,
-  type CodedError,
-  concat,
-  concatAll,
-  ok,
-  type Result,
-  refuse,
-  toBigEndian,
-} from '../../base/index.ts'
-import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point, SCALAR_BYTES } from '../../crypto/index.ts'
+import { bigEndian, concat, concatAll, toBigEndian } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { encodePoint, ORDER, POINT_BYTES, type Point, SCALAR_BYTES } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
 import type { Proof } from '../types.ts'
 
 export const PROOF_BYTES: number = 2 * SCALAR_BYTES

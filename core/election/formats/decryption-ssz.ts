@@ -1,15 +1,7 @@
 /** Encodes and decodes the compact (SSZ) form of partial decryptions. */
-import { type CodedError, type Result, refuse } from '../../base/index.ts'
-import {
-  BYTES32,
-  codecOf,
-  container,
-  converted,
-  fixedBytes,
-  listOf,
-  SszDecodeError,
-  type SszSchema,
-} from '../../base/ssz/index.ts'
+import { type CodedError, type Result, refuse } from '../../base/result.ts'
+import { codecOf, SszDecodeError, type SszSchema } from '../../base/ssz/codec.ts'
+import { BYTES32, container, converted, fixedBytes, listOf } from '../../base/ssz/schema.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_BYTES, MAX_QUESTIONS } from '../limits.ts'
 import type { PartialDecryption, Proof } from '../types.ts'
 import { type CompactEncode, decodeProof, encodeProof, PROOF_BYTES } from './compact.ts'

@@ -1,5 +1,6 @@
 /** Parses and creates elections with questions of any type (specification 4.10). */
-import { assert, type CodedError, type Result } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import type { CodedError, Result } from '../../base/result.ts'
 import type { AnyElection, AnyQuestion } from '../question-types.ts'
 import { electionJson, parseElectionWith } from '../setup/election.ts'
 import type { ElectionParameters } from '../types.ts'

@@ -2,8 +2,9 @@
  * The JSON forms of points, scalars, hashes and large numbers in Belenios (specification 4.1 to 4.3). Each
  * value has exactly one valid form.
  */
-import { fromBase64, hexAt, toBase64, toHex } from '../../base/index.ts'
-import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../../crypto/index.ts'
+import { fromBase64, hexAt, toBase64, toHex } from '../../base/bytes.ts'
+import { encodePoint, ORDER, POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
 import type { Proof } from '../types.ts'
 import {
   leafShape,

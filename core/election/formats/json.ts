@@ -17,7 +17,10 @@
  * lower case. All other characters are unescaped, including `/`, U+2028 and characters outside the Basic
  * Multilingual Plane. A lone surrogate has no UTF-8 form and is refused.
  */
-import { type CodedError, isObject, jsonOf, ok, type Result, refuse } from '../../base/index.ts'
+
+import { jsonOf } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { isObject } from '../../base/unknown.ts'
 
 export interface JsonCursor {
   readonly text: string

@@ -6,7 +6,8 @@
  * able to answer a draft's questions. For example, each list in a `Lists` question needs a candidate, because
  * voters choose a list and at least one of its candidates.
  */
-import { type CodedError, isObject, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, type Result, refuse } from '../../base/result.ts'
+import { isObject } from '../../base/unknown.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import {

@@ -2,7 +2,7 @@
  * Reads and writes the JSON of tallies, decryptions and results, for questions of any type (specification
  * 4.18 to 4.21).
  */
-import { type CodedError, ok, type Result } from '../../base/index.ts'
+import { type CodedError, ok, type Result } from '../../base/result.ts'
 import { MAX_ARCHIVE_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { encodeRow } from '../numbers/tally.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'

@@ -3,15 +3,11 @@
  * 4.11.1).
  */
 
-import { sumOf } from '../../base/index.ts'
-import {
-  multiplySecrets,
-  octupled,
-  type Point,
-  pointsToHex,
-  type Random,
-  randomScalar,
-} from '../../crypto/index.ts'
+import { sumOf } from '../../base/collections.ts'
+import { octupled } from '../../crypto/eighths.ts'
+import { type Point, pointsToHex } from '../../crypto/group.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { addSecrets, draftCiphertext, encodeCiphertextText, formatProduct } from '../ballots/elgamal.ts'
 import { draftDisjunction } from '../proofs/disjunction.ts'
 import { choiceCount } from '../setup/questions.ts'

@@ -2,14 +2,9 @@
  * Verifies the answers to homomorphic questions (specification 4.11.1). `proofs.ts` defines the statements
  * that their proofs make.
  */
-import {
-  type CiphertextCommitments,
-  type CiphertextGroup,
-  GOOD_POINT,
-  type GroupArithmetic,
-  POINT_BYTES,
-  type Point,
-} from '../../crypto/index.ts'
+import type { CiphertextCommitments, CiphertextGroup, GroupArithmetic } from '../../crypto/arithmetic.ts'
+import { POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { GOOD_POINT } from '../../crypto/point-validity.ts'
 import { pointCode, refuseBallot } from '../ballots/rejection.ts'
 import { formatCiphertext } from '../formats/ciphertext-text.ts'
 import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'

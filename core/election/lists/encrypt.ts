@@ -1,21 +1,13 @@
 /**
  * Encrypts the answer to a `Lists` question, and proves that the answer is allowed (specification 4.11.3).
  */
-import { fromHex } from '../../base/index.ts'
-import {
-  eighthOf,
-  GENERATOR,
-  hashToScalar,
-  modOrder,
-  multiplySecrets,
-  octupled,
-  POINT_BYTES,
-  type Point,
-  pointsToHex,
-  type Random,
-  randomScalar,
-  type SecretSum,
-} from '../../crypto/index.ts'
+import { fromHex } from '../../base/bytes.ts'
+import { eighthOf, octupled } from '../../crypto/eighths.ts'
+import { GENERATOR, modOrder, POINT_BYTES, type Point, pointsToHex } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import type { SecretSum } from '../../crypto/plain-secrets.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import {
   addSecrets,
   draftCiphertext,

@@ -8,9 +8,9 @@
  * candidates, the neutral ciphertext serves as the sum of its candidates.
  */
 
-import { sumOf } from '../../base/index.ts'
-import type { CiphertextEquation, CiphertextGroup, EncodedPair } from '../../crypto/index.ts'
-import { encodePoint, IDENTITY } from '../../crypto/index.ts'
+import { sumOf } from '../../base/collections.ts'
+import type { CiphertextEquation, CiphertextGroup, EncodedPair } from '../../crypto/arithmetic.ts'
+import { encodePoint, IDENTITY } from '../../crypto/group.ts'
 import { buildIntervalPrefix, buildS } from '../homomorphic/proofs.ts'
 import type { ListsAnswer } from '../question-types.ts'
 import { range } from '../range.ts'

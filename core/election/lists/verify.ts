@@ -2,17 +2,12 @@
  * Verifies the answers to `Lists` questions (specification 4.11.3). `proofs.ts` defines the statements that
  * their proofs make.
  */
-import {
-  decodePoint,
-  GENERATOR,
-  GOOD_POINT,
-  type GroupArithmetic,
-  hashToScalar,
-  linearCombination,
-  POINT_BYTES,
-  type Point,
-  pointsToHex,
-} from '../../crypto/index.ts'
+
+import type { GroupArithmetic } from '../../crypto/arithmetic.ts'
+import { GENERATOR, POINT_BYTES, type Point, pointsToHex } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import { GOOD_POINT } from '../../crypto/point-validity.ts'
+import { decodePoint, linearCombination } from '../../crypto/points.ts'
 import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
 import { formatCiphertext } from '../formats/ciphertext-text.ts'
 import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'

@@ -8,18 +8,10 @@
  *                 then for each ciphertext: alpha beta c c^ t^ s^ s'
  *     decryption  for each ciphertext: factor challenge response
  */
-import {
-  bigEndian,
-  type CodedError,
-  concatAll,
-  ok,
-  type Result,
-  refuse,
-  splitBytes,
-  sumOf,
-  toBigEndian,
-} from '../../base/index.ts'
-import { ORDER } from '../../crypto/index.ts'
+import { bigEndian, concatAll, toBigEndian } from '../../base/bytes.ts'
+import { splitBytes, sumOf } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { ORDER } from '../../crypto/group.ts'
 import type { EncodedCiphertext, PartialDecryption } from '../types.ts'
 import { DECRYPTION_WORDS, HEAD_WORDS, SHUFFLE_WORDS } from './layout.ts'
 import { areReduced, WORD_BYTES } from './record-list.ts'

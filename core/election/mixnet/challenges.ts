@@ -3,8 +3,11 @@
  * prover and the verifier share this code. In the hashed texts, a comma follows every element of a list,
  * including the last element.
  */
-import { sha256HexOf, utf8 } from '../../base/index.ts'
-import { hashToScalar, modOrder, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'
+
+import { utf8 } from '../../base/bytes.ts'
+import { sha256HexOf } from '../../base/sha256.ts'
+import { modOrder, type Point, pointToHex } from '../../crypto/group.ts'
+import { hashToScalar, sha256Hex } from '../../crypto/hash.ts'
 import { AFTER, C, C_HAT, HEAD_POINTS, type ShuffleRow, T_HAT } from './layout.ts'
 import {
   allChunksIn,

@@ -13,16 +13,12 @@
  *
  *   c^_i = g^R_i h^U_i,  where R_i = r^_i + u'_i R_(i-1) and U_i = u'_i U_(i-1)
  */
-import { assert, bigEndian } from '../../base/index.ts'
-import {
-  bulkSecretsFor,
-  encodePoints,
-  GENERATOR,
-  modOrder,
-  multiplySecrets,
-  type Random,
-  randomScalars,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian } from '../../base/bytes.ts'
+import { bulkSecretsFor } from '../../crypto/bulk-secrets.ts'
+import { encodePoints, GENERATOR, modOrder } from '../../crypto/group.ts'
+import { type Random, randomScalars } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { shuffleBytes } from './bytes.ts'
 import { deriveChallenge, deriveChallenges, type ShuffledElection } from './challenges.ts'
 import { getGenerators } from './generators.ts'

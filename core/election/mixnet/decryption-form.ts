@@ -1,6 +1,8 @@
 /** Reads the bytes of a partial decryption, whose form `proved-decryption.ts` defines. */
-import { assert, toHex } from '../../base/index.ts'
-import { hashToScalar, type Point } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { toHex } from '../../base/bytes.ts'
+import type { Point } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
 import { FACTOR_PROOF_BYTES } from '../limits.ts'
 import { buildDecryptionPrefix } from '../tally/partial-decryption.ts'
 import type { Election } from '../types.ts'

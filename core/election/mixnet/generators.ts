@@ -3,16 +3,13 @@
  * The points come from hashes, so no discrete logarithm between two of them, or between one of them and g, is
  * known. All elections use the same points.
  */
-import { assert, concatAll, unwrap } from '../../base/index.ts'
-import {
-  bulkFor,
-  decodePoint,
-  encodePoints,
-  GENERATOR,
-  IDENTITY,
-  type Point,
-  sha256Hex,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { unwrap } from '../../base/result.ts'
+import { bulkFor } from '../../crypto/bulk.ts'
+import { encodePoints, GENERATOR, IDENTITY, type Point } from '../../crypto/group.ts'
+import { sha256Hex } from '../../crypto/hash.ts'
+import { decodePoint } from '../../crypto/points.ts'
 import { chunkIn, chunksOf, scalarWords, WORD_BYTES } from './record-list.ts'
 
 export interface ShuffleGenerators {

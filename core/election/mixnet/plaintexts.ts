@@ -3,8 +3,11 @@
  * objects.
  */
 import { invert } from '@noble/curves/abstract/modular.js'
-import { type CodedError, concatAll, ok, type Result, refuse, unwrap } from '../../base/index.ts'
-import { arithmetic, bulkFor, decodePoints, modOrder, ORDER } from '../../crypto/index.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse, unwrap } from '../../base/result.ts'
+import { bulkFor } from '../../crypto/bulk.ts'
+import { modOrder, ORDER } from '../../crypto/group.ts'
+import { arithmetic, decodePoints } from '../../crypto/points.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { numberBytes } from '../numbers/points.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'

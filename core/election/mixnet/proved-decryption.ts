@@ -11,21 +11,15 @@
  * Each ciphertext gets a 128-bit weight from a hash of everything. The verifier checks the weighted sum of
  * the equations about A, the weighted sum of those about B, and that all points are in the subgroup.
  */
-import { assert, sha256HexOf } from '../../base/index.ts'
-import {
-  bulkFor,
-  bulkSecretsFor,
-  deriveShortWeights,
-  GENERATOR,
-  IDENTITY,
-  linearCombination,
-  modOrder,
-  multiplySecret,
-  type Point,
-  type Random,
-  randomScalar,
-  sha256Hex,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { sha256HexOf } from '../../base/sha256.ts'
+import { bulkFor } from '../../crypto/bulk.ts'
+import { bulkSecretsFor } from '../../crypto/bulk-secrets.ts'
+import { GENERATOR, IDENTITY, modOrder, type Point } from '../../crypto/group.ts'
+import { deriveShortWeights, sha256Hex } from '../../crypto/hash.ts'
+import { linearCombination } from '../../crypto/points.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecret } from '../../crypto/secrets.ts'
 import { FACTOR_PROOF_BYTES } from '../limits.ts'
 import {
   deriveFactorWeights,

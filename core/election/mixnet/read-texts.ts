@@ -2,7 +2,9 @@
  * Parses Belenios' JSON of tallies, shuffles and decryptions to flat lists, as `texts.ts` writes it. Such a
  * text can have hundreds of megabytes, so it comes in chunks, and only one or two of them are held at a time.
  */
-import { assert, type CodedError, concat, concatAll, ok, type Result, refuse } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, concatAll } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'
 import {
   arrayShape,

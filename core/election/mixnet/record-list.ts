@@ -3,8 +3,11 @@
  * and big-endian scalars of 32 bytes each. The functions that return `StoredBytes` copy nothing until it is
  * read.
  */
-import { assert, bigEndian, concatAll, sumOf } from '../../base/index.ts'
-import { MAX_BULK_PAIRS, ORDER } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian, concatAll } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { ORDER } from '../../crypto/group.ts'
+import { MAX_BULK_PAIRS } from '../../crypto/limits.ts'
 
 /** Bytes that can be read in any order, such as a `Uint8Array` or a file. They must not change. */
 export interface StoredBytes {

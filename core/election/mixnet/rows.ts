@@ -1,6 +1,8 @@
 /** Handles *flat rows*: the ciphertexts of one question as bytes, alpha and beta of one after the other. */
-import { concatAll, splitBytes } from '../../base/index.ts'
-import { bulkFor, encodePoints } from '../../crypto/index.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { bulkFor } from '../../crypto/bulk.ts'
+import { encodePoints } from '../../crypto/group.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { EncodedCiphertext, EncryptedTally } from '../types.ts'
 import { compareCredentials } from '../voters/credential-order.ts'

@@ -8,7 +8,7 @@
  * - c and c^ ("c hat") are commitments to the order.
  * - The t values are the proof's commitments, and the s values are its responses.
  */
-import type { CodedError, Result } from '../../base/index.ts'
+import type { CodedError, Result } from '../../base/result.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'
 import { arrayShape, decodeJson, mappedShape, objectShape, pairShape, type Shape } from '../formats/json.ts'
 import { encodedPointShape, scalarShape } from '../formats/json-values.ts'

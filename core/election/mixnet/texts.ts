@@ -2,7 +2,8 @@
  * Writes Belenios' JSON of flat tallies, shuffles, decryptions and results in chunks of UTF-8. The bytes are
  * those of `shuffle.ts` and `formats/tally-json.ts`. Each text can be read any number of times.
  */
-import { bigEndian, splitBytes, sumOf, toHex, utf8 } from '../../base/index.ts'
+import { bigEndian, toHex, utf8 } from '../../base/bytes.ts'
+import { splitBytes, sumOf } from '../../base/collections.ts'
 import { naturalShape } from '../formats/json-values.ts'
 import { byList } from '../formats/rows.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'

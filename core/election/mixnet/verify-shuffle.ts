@@ -15,21 +15,14 @@
  * of the whole shuffle, so every verifier gets the same result. A weighted sum can hide a component of small
  * order, so every point of the shuffle is also checked to be in the subgroup.
  */
-import { concat, sha256HexOf, unwrap } from '../../base/index.ts'
-import {
-  bulkFor,
-  decodePoint,
-  decodePoints,
-  deriveShortWeights,
-  encodePoint,
-  GENERATOR,
-  IDENTITY,
-  linearCombination,
-  MAX_BULK_PAIRS,
-  modOrder,
-  type Point,
-  sumOfPoints,
-} from '../../crypto/index.ts'
+import { concat } from '../../base/bytes.ts'
+import { unwrap } from '../../base/result.ts'
+import { sha256HexOf } from '../../base/sha256.ts'
+import { bulkFor, sumOfPoints } from '../../crypto/bulk.ts'
+import { encodePoint, GENERATOR, IDENTITY, modOrder, type Point } from '../../crypto/group.ts'
+import { deriveShortWeights } from '../../crypto/hash.ts'
+import { MAX_BULK_PAIRS } from '../../crypto/limits.ts'
+import { decodePoint, decodePoints, linearCombination } from '../../crypto/points.ts'
 import type { EncodedCiphertext } from '../types.ts'
 import { encodeShuffle, shuffleBytes } from './bytes.ts'
 import { deriveChallenge, deriveChallenges, type ShuffledElection } from './challenges.ts'

@@ -1,6 +1,9 @@
 /** Finds the point for a voter's numbers, as `points.ts` defines it. */
-import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
-import { arithmetic, decodePoint, GOOD_POINT, POINT_BYTES, type Point } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian, concatAll, toBigEndian } from '../../base/bytes.ts'
+import { POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { GOOD_POINT } from '../../crypto/point-validity.ts'
+import { arithmetic, decodePoint } from '../../crypto/points.ts'
 import { isIntegerIn } from '../formats/json.ts'
 import { MAX_NUMBERS } from '../limits.ts'
 

@@ -5,14 +5,9 @@
  * - The bits of a ballot that no counting method reads are published too, so a coercer can demand a mark in
  *   them.
  */
-import {
-  encodePoint,
-  GENERATOR,
-  multiplySecrets,
-  type Point,
-  type Random,
-  randomScalar,
-} from '../../crypto/index.ts'
+import { encodePoint, GENERATOR, type Point } from '../../crypto/group.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { isIntegerIn } from '../formats/json.ts'
 import { proveKnowledge } from '../proofs/schnorr.ts'
 import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'

@@ -10,8 +10,8 @@
  * A voter could also encrypt a point that does not follow this rule. The official Belenios tool still reads
  * the numbers from the same bit positions (found by running the tool), and so does this code.
  */
-import { splitBytes } from '../../base/index.ts'
-import { encodePoints, POINT_BYTES, type Point } from '../../crypto/index.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { encodePoints, POINT_BYTES, type Point } from '../../crypto/group.ts'
 import type { NumbersQuestion } from '../question-types.ts'
 
 /** Reads `count` numbers from any encoded point. */

@@ -26,8 +26,8 @@
  * new method, needs a new protocol version.
  */
 
-import { isObject } from '../../base/index.ts'
-import type { CountingMethod, CountSettings } from '../counting/index.ts'
+import { isObject } from '../../base/unknown.ts'
+import type { CountingMethod, CountSettings } from '../counting/count.ts'
 import { isIntegerIn, parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH } from '../limits.ts'
 import type { NumbersQuestion } from '../question-types.ts'

@@ -6,7 +6,9 @@
  * the way a roll is, comparing alpha first and then beta. We found this order by running the tool; the
  * specification says "in the order of the ballots".
  */
-import { decodePoints, encodePoints } from '../../crypto/index.ts'
+
+import { encodePoints } from '../../crypto/group.ts'
+import { decodePoints } from '../../crypto/points.ts'
 import { flatRow, splitRow } from '../mixnet/rows.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { Ciphertext, EncodedCiphertext, EncryptedTally } from '../types.ts'

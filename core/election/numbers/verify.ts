@@ -6,8 +6,12 @@
  * Belenios tool hashes `S0` instead, which does not include them (found by running the tool). This code
  * follows the tool.
  */
-import { concatAll, memoize, toHex } from '../../base/index.ts'
-import { GOOD_POINT, type GroupArithmetic, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
+import { concatAll, toHex } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
+import type { GroupArithmetic } from '../../crypto/arithmetic.ts'
+import { type Point, pointToHex } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import { GOOD_POINT } from '../../crypto/point-validity.ts'
 import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
 import { formatCiphertext } from '../formats/ciphertext-text.ts'
 import type { NumbersAnswer } from '../question-types.ts'

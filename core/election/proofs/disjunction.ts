@@ -19,16 +19,13 @@
  * response, and this code draws w, which gives the same distribution. So true and false branches perform the
  * same operations on secret scalars.
  */
-import { sumBigInts, toHex } from '../../base/index.ts'
-import {
-  hashToScalar,
-  modOrder,
-  POINT_BYTES,
-  type Point,
-  type Random,
-  randomScalar,
-  type SecretSum,
-} from '../../crypto/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { modOrder, POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import type { SecretSum } from '../../crypto/plain-secrets.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
 import { draftCiphertext } from '../ballots/elgamal.ts'
 import type { Proof } from '../types.ts'
 

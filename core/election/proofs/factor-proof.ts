@@ -15,24 +15,23 @@
  * subgroup. The key and the alphas need no such check, because every `Point` is in the subgroup. For an empty
  * tally, the proof only shows that the trustee knows the private key.
  */
-import { assert, concatAll, sha256HexOf, utf8 } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll, utf8 } from '../../base/bytes.ts'
+import { sha256HexOf } from '../../base/sha256.ts'
+import { sumOfPoints } from '../../crypto/bulk.ts'
 import {
-  deriveScalar,
-  deriveShortWeights,
-  findPointFaults,
   GENERATOR,
-  hashToScalar,
   IDENTITY,
   modOrder,
-  multiplySecret,
-  multiplySecrets,
   POINT_BYTES,
   type Point,
   pointsToHex,
   pointToHex,
-  type Random,
-  sumOfPoints,
-} from '../../crypto/index.ts'
+} from '../../crypto/group.ts'
+import { deriveScalar, deriveShortWeights, hashToScalar } from '../../crypto/hash.ts'
+import { findPointFaults } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecret, multiplySecrets } from '../../crypto/secrets.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
 import { allChunksIn, chunkIn, chunksOf, type RecordChunk, type StoredBytes } from '../mixnet/record-list.ts'
 import { encodedAlphas } from '../tally/partial-decryption.ts'

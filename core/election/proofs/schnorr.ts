@@ -5,19 +5,12 @@
  * of challenge = H(A) and response = w - x * challenge. The verifier recomputes A = g^response X^challenge,
  * and checks that H(A) equals the challenge.
  */
-import {
-  GENERATOR,
-  hashToScalar,
-  linearCombination,
-  modOrder,
-  multiplySecret,
-  multiplySecrets,
-  type Point,
-  pointToHex,
-  type Random,
-  randomScalar,
-  type SecretSum,
-} from '../../crypto/index.ts'
+import { GENERATOR, modOrder, type Point, pointToHex } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import type { SecretSum } from '../../crypto/plain-secrets.ts'
+import { linearCombination } from '../../crypto/points.ts'
+import { type Random, randomScalar } from '../../crypto/random.ts'
+import { multiplySecret, multiplySecrets } from '../../crypto/secrets.ts'
 import type { Proof } from '../types.ts'
 
 /** Proves knowledge of x in X = g^x. The hashed text is `prefix`, followed by the text of A. */

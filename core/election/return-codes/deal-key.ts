@@ -1,17 +1,9 @@
 /** The printer's side of `key.ts`: deals the key of return codes. */
-import { assert, toHex } from '../../base/index.ts'
-import {
-  encodePoint,
-  GENERATOR,
-  modOrder,
-  multiplySecret,
-  multiplySecrets,
-  type Point,
-  pointToHex,
-  type Random,
-  randomScalar,
-  randomScalars,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { toHex } from '../../base/bytes.ts'
+import { encodePoint, GENERATOR, modOrder, type Point, pointToHex } from '../../crypto/group.ts'
+import { type Random, randomScalar, randomScalars } from '../../crypto/random.ts'
+import { multiplySecret, multiplySecrets } from '../../crypto/secrets.ts'
 import { coefficientPoints, polynomialAt } from '../dkg/coefficients.ts'
 import { derivePad, type ReturnKey, type ReturnKeyContext } from './key.ts'
 

@@ -3,17 +3,13 @@
  * from a hash, and its digits come from P^k, where k is the printer's secret. No discrete logarithm of P is
  * known, so the public g^k does not give P^k.
  */
-import { bigEndian, toHex } from '../../base/index.ts'
-import {
-  arithmetic,
-  decodeCoordinates,
-  multiplySecrets,
-  octupled,
-  type Point,
-  pointsToHex,
-  sha256,
-  sha256Hex,
-} from '../../crypto/index.ts'
+import { bigEndian, toHex } from '../../base/bytes.ts'
+import { decodeCoordinates } from '../../crypto/coordinates.ts'
+import { octupled } from '../../crypto/eighths.ts'
+import { type Point, pointsToHex } from '../../crypto/group.ts'
+import { sha256, sha256Hex } from '../../crypto/hash.ts'
+import { arithmetic } from '../../crypto/points.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { jsonString } from '../formats/json.ts'
 import { questionsJson } from '../setup/questions.ts'
 import type { Question } from '../types.ts'

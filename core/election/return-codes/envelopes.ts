@@ -11,40 +11,26 @@
  * One proof covers all lines, and is verified without r. So a member cannot spoil the envelope of one answer
  * and learn from the voter's complaint how she voted.
  */
+import { assert } from '../../base/assert.ts'
+import { bigEndian, concat, concatAll, fromHex, toBigEndian, toHex } from '../../base/bytes.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { decodeCoordinates } from '../../crypto/coordinates.ts'
 import {
-  assert,
-  bigEndian,
-  type CodedError,
-  concat,
-  concatAll,
-  fromHex,
-  ok,
-  type Result,
-  refuse,
-  sumBigInts,
-  toBigEndian,
-  toHex,
-} from '../../base/index.ts'
-import {
-  arithmetic,
-  decodeCoordinates,
-  decodePoints,
   GENERATOR,
-  hashToScalar,
-  linearCombination,
   modOrder,
-  multiplySecrets,
   ORDER,
   POINT_BYTES,
   type Point,
   pointsToHex,
   precompute,
-  type Random,
-  randomScalar,
-  randomScalars,
   SCALAR_BYTES,
-  type SecretSum,
-} from '../../crypto/index.ts'
+} from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import type { SecretSum } from '../../crypto/plain-secrets.ts'
+import { arithmetic, decodePoints, linearCombination } from '../../crypto/points.ts'
+import { type Random, randomScalar, randomScalars } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { extractChoiceRandomness, type Opening } from '../ballots/opening.ts'
 import { ballotId } from '../ballots/tracker.ts'
 import { MAX_RETURN_LINES } from '../limits.ts'

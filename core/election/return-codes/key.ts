@@ -6,28 +6,13 @@
  * A member cannot complain about a bad share, and must never be able to. A complaint would reveal R^dk, and a
  * printer that copies R from a message of the ceremony could then read that message.
  */
-import {
-  bigEndian,
-  type CodedError,
-  concat,
-  ok,
-  type Result,
-  refuse,
-  toBigEndian,
-  toHex,
-  unwrap,
-} from '../../base/index.ts'
-import {
-  decodePoint,
-  GENERATOR,
-  hashToScalar,
-  modOrder,
-  multiplySecret,
-  ORDER,
-  type Point,
-  pointToHex,
-  type Random,
-} from '../../crypto/index.ts'
+import { bigEndian, concat, toBigEndian, toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse, unwrap } from '../../base/result.ts'
+import { GENERATOR, modOrder, ORDER, type Point, pointToHex } from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecret } from '../../crypto/secrets.ts'
 import { evaluateCommitments } from '../dkg/coefficients.ts'
 import type { CeremonyContext } from '../dkg/types.ts'
 import { decodeProof, encodeProof, PROOF_BYTES } from '../formats/compact.ts'

@@ -6,8 +6,10 @@
  * Remaining risks (docs/security/risks.md):
  * - A page that an election links to can change later, track its readers or ask for the voting code.
  */
-import { present, sumOf } from '../../base/index.ts'
-import { list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
+
+import { sumOf } from '../../base/collections.ts'
+import { list, object, text, throwJsonError, wholeNumber } from '../../base/json/strict.ts'
+import { present } from '../../base/present.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import { shownAnswers } from './budget-question.ts'
 import * as limits from './limits.ts'

@@ -1,5 +1,5 @@
 /** Derives the Belenios question that encodes the ballot of a budget. `core/election/budgets/` fills and reads it. */
-import { tabulate } from '../../base/index.ts'
+import { tabulate } from '../../base/lists.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import type { BudgetBallot, ElectionRules, QuestionRule } from './types.ts'
 

@@ -1,5 +1,5 @@
 /** Marks the ballot papers of a series among which each voter chooses one when logging in. */
-import { indexesWhere } from '../../base/index.ts'
+import { indexesWhere } from '../../base/lists.ts'
 import type { ElectionSeries, PaperAudience } from './provisions.ts'
 
 /** The audience of a paper that voters choose. To the ledger it is an audience like any other. */

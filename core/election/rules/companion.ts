@@ -7,8 +7,10 @@
  * to a program, for example by having a key twice.
  */
 
-import { type CodedError, type Result, sha256Hex, utf8 } from '../../base/index.ts'
-import { checkedJson, list, object, text, throwJsonError } from '../../base/json/index.ts'
+import { utf8 } from '../../base/bytes.ts'
+import { checkedJson, list, object, text, throwJsonError } from '../../base/json/strict.ts'
+import type { CodedError, Result } from '../../base/result.ts'
+import { sha256Hex } from '../../base/sha256.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import { type Appearance, requireAppearance } from './appearance.ts'
 import { MAX_COMPANION_BYTES, MAX_TAG_LENGTH } from './limits.ts'

@@ -1,6 +1,6 @@
 /** Computes with the amounts of a budget. They can have two decimal places, so it adds whole cents. */
 
-import { sumOf } from '../../base/index.ts'
+import { sumOf } from '../../base/collections.ts'
 import type { BudgetRule } from './types.ts'
 
 type Amounts = Pick<BudgetRule, 'amount' | 'costs'>

@@ -1,5 +1,5 @@
 /** Reads the optional fields of an object in untrusted JSON. */
-import { wholeNumber } from '../../base/json/index.ts'
+import { wholeNumber } from '../../base/json/strict.ts'
 
 /** Reads each field that is present, in the order of `readers`. A reader also gets the name of its field. */
 export function requireOptional<T>(

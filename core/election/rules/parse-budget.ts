@@ -1,5 +1,5 @@
 /** Reads the rule of a participatory budget from untrusted JSON. A change of what it accepts needs a new protocol version. */
-import { list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
+import { list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/strict.ts'
 import { MAX_NUMBERS } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import { buildBudgetQuestion } from './budget-question.ts'

@@ -1,5 +1,5 @@
 /** Reads the fields that all rules for seats or money share. */
-import { list, throwJsonError } from '../../base/json/index.ts'
+import { list, throwJsonError } from '../../base/json/strict.ts'
 import { within } from './optional-fields.ts'
 import type { ContestRule, TieRule } from './types.ts'
 

@@ -5,9 +5,9 @@
  * Validators run these checks on each draft. Any change of what they accept needs a new protocol version.
  */
 
-import type { CodedError, Result } from '../../base/index.ts'
-import { isObject } from '../../base/index.ts'
-import { checkedJson, list, object, oneOf, throwJsonError, wholeNumber } from '../../base/json/index.ts'
+import { checkedJson, list, object, oneOf, throwJsonError, wholeNumber } from '../../base/json/strict.ts'
+import type { CodedError, Result } from '../../base/result.ts'
+import { isObject } from '../../base/unknown.ts'
 import { MISTAKES } from '../counting/preferences.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'

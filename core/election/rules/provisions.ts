@@ -3,7 +3,7 @@
  * the draft's companion. Validators run these readers on each draft, so any change of what they accept needs
  * a new protocol version.
  */
-import { list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
+import { list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/strict.ts'
 import { isUuid } from '../setup/election.ts'
 import * as limits from './limits.ts'
 import { requireOptional, within } from './optional-fields.ts'

@@ -2,7 +2,7 @@
  * The rules that turn an election's votes into a verdict. Answers and lists are numbered from 0 in the order
  * of the question. The blank vote has no number.
  */
-import type { MistakeRule } from '../counting/index.ts'
+import type { MistakeRule } from '../counting/preferences.ts'
 import type { APPORTIONMENTS, BASE_PARTS, BASES, COMPARISONS } from './keywords.ts'
 
 /** An exact share that must be reached, such as "at least 2/3". */

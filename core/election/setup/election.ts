@@ -8,8 +8,11 @@
  * The field `language` gives the language and writing direction of the election's texts. It is not in the
  * specification, but the official Belenios server has written it since release 3.3.0.
  */
-import { assert, type CodedError, ok, type Result, refuse, toBase64 } from '../../base/index.ts'
-import { type Random, sha256 } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { toBase64 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import type { Random } from '../../crypto/random.ts'
 import {
   decodeJson,
   literalShape,

@@ -10,7 +10,10 @@
  * This module refuses the other two question types, `NonHomomorphic` and `Lists` (4.9.2, 4.9.3).
  * `core/election/formats/questions-json.ts` reads all types.
  */
-import { type CodedError, isObject, ok, type Result, refuse, sumOf } from '../../base/index.ts'
+
+import { sumOf } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { isObject } from '../../base/unknown.ts'
 import {
   arrayShape,
   booleanShape,

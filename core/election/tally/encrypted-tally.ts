@@ -7,25 +7,13 @@
  * up. If there are no ballots, every ciphertext is a pair of neutral elements, as in the official Belenios
  * tool (found by running the tool).
  */
-import {
-  assert,
-  type CodedError,
-  concatAll,
-  ok,
-  type Result,
-  refuse,
-  splitBytes,
-  sumOf,
-} from '../../base/index.ts'
-import {
-  arithmetic,
-  decodePoint,
-  encodePoint,
-  IDENTITY,
-  POINT_BYTES,
-  type Point,
-  type WeightedPoints,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { splitBytes, sumOf } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import type { WeightedPoints } from '../../crypto/arithmetic.ts'
+import { encodePoint, IDENTITY, POINT_BYTES, type Point } from '../../crypto/group.ts'
+import { arithmetic, decodePoint } from '../../crypto/points.ts'
 import { isEncoded } from '../ballots/tracker.ts'
 import { decodeJson, integerShape, objectShape, type Shape } from '../formats/json.ts'
 import { hashShape, naturalShape, pointShape } from '../formats/json-values.ts'

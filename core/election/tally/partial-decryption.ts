@@ -10,22 +10,23 @@
  * (T19). The hash does not cover the factor, so a false factor can pass this module's checks. If an election
  * has safeguards, the ledger therefore also requires `../proofs/factor-proof.ts`.
  */
-import { assert, type CodedError, memoize, ok, type Result, sumOf } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { sumOf } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { type CodedError, ok, type Result } from '../../base/result.ts'
+import type { PowerStatement } from '../../crypto/arithmetic.ts'
 import {
-  arithmetic,
-  decodePoint,
   encodePoint,
   encodePoints,
   GENERATOR,
-  hashToScalar,
-  multiplySecret,
-  multiplySecrets,
   type Point,
-  type PowerStatement,
   pointsToHex,
   pointToHex,
-  type Random,
-} from '../../crypto/index.ts'
+} from '../../crypto/group.ts'
+import { hashToScalar } from '../../crypto/hash.ts'
+import { arithmetic, decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecret, multiplySecrets } from '../../crypto/secrets.ts'
 import { decodeJson, named, objectShape, type Shape } from '../formats/json.ts'
 import { encodedPointShape, proofShape } from '../formats/json-values.ts'
 import { byList, tableShape } from '../formats/rows.ts'

@@ -9,8 +9,11 @@
  * lowest-numbered members who have decrypted, but any other choice would give the same product.
  */
 import { invert } from '@noble/curves/abstract/modular.js'
-import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
-import { arithmetic, modOrder, ORDER, type Point } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { modOrder, ORDER, type Point } from '../../crypto/group.ts'
+import { arithmetic } from '../../crypto/points.ts'
 import { decodeJson, objectShape, type Shape } from '../formats/json.ts'
 import { naturalShape } from '../formats/json-values.ts'
 import { byList, tableShape } from '../formats/rows.ts'

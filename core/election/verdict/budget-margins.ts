@@ -4,9 +4,10 @@
  * The test never lets a verdict stand that these ballots could change, but it can refuse a close one that would hold.
  * Declared results depend on its answers, so a sharper test needs a new protocol version.
  */
-import { sumBigInts, sumOf } from '../../base/index.ts'
-import { areSharesFirm, countEqualShares } from '../counting/index.ts'
-import type { BudgetRule } from '../rules/index.ts'
+import { sumBigInts, sumOf } from '../../base/collections.ts'
+import { countEqualShares } from '../counting/equal-shares.ts'
+import { areSharesFirm } from '../counting/share-bounds.ts'
+import type { BudgetRule } from '../rules/types.ts'
 import { addUpBallots } from './budget.ts'
 import { compareFundings, prepareShares } from './budget-shares.ts'
 import type { BudgetVotes } from './budget-types.ts'

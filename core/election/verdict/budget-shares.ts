@@ -5,20 +5,24 @@
  * rule nor a lot decides it, the count tries each way, and the tie stays open only if the winners differ. It also
  * stays open if there are too many ways to try.
  */
-import { groupBy, present, sumBigInts, unique } from '../../base/index.ts'
-import { toCents } from '../budgets/index.ts'
+import { groupBy, sumBigInts } from '../../base/collections.ts'
+import { unique } from '../../base/lists.ts'
+import { present } from '../../base/present.ts'
+import { toCents } from '../budgets/limits.ts'
+import {
+  countEqualShares,
+  countPreferring,
+  type SharesOutcome,
+  traceSupporters,
+} from '../counting/equal-shares.ts'
+import { MAX_TIE_WORK, MIN_TIE_WAYS } from '../counting/limits.ts'
 import {
   type ApprovalBallot,
   areSharesFirm,
-  countEqualShares,
-  countPreferring,
   groupApprovals,
   type SharesElection,
-  type SharesOutcome,
-  traceSupporters,
-} from '../counting/index.ts'
-import { MAX_TIE_WORK, MIN_TIE_WAYS } from '../counting/limits.ts'
-import type { BudgetRule } from '../rules/index.ts'
+} from '../counting/share-bounds.ts'
+import type { BudgetRule } from '../rules/types.ts'
 import type { BudgetVerdict, ProjectOutcome } from './budget-types.ts'
 import { buildVerdict, dropVotes, fundProjects, listOutcomes, runFunding } from './funding.ts'
 import { fromCents, prepareTerms } from './purse.ts'

@@ -1,5 +1,5 @@
 /** What the count of a participatory budget takes and gives. Amounts are in units of the currency, with two decimal places. */
-import type { ProjectMarks } from '../budgets/index.ts'
+import type { ProjectMarks } from '../budgets/marks.ts'
 import type { SeatTie } from './ties.ts'
 
 /** What was cast. If it has both totals and ballots, they are added. Equal Shares takes only ballots. */

@@ -1,7 +1,7 @@
 /** Decides a participatory budget by any of its rules. Elections and `psephos count` share this. */
-import { assert } from '../../base/index.ts'
-import type { ApprovalBallot } from '../counting/index.ts'
-import type { BudgetRule } from '../rules/index.ts'
+import { assert } from '../../base/assert.ts'
+import type { ApprovalBallot } from '../counting/share-bounds.ts'
+import type { BudgetRule } from '../rules/types.ts'
 import { fundByShares } from './budget-shares.ts'
 import type { BudgetVerdict, BudgetVotes } from './budget-types.ts'
 import { fundProjects } from './funding.ts'

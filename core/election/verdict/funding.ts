@@ -3,9 +3,11 @@
  *
  * Projects with equal votes are a tie only if some of them can be funded and their order can matter.
  */
-import { present, sumBigInts } from '../../base/index.ts'
-import { toCents } from '../budgets/index.ts'
-import type { BudgetRule } from '../rules/index.ts'
+
+import { sumBigInts } from '../../base/collections.ts'
+import { present } from '../../base/present.ts'
+import { toCents } from '../budgets/limits.ts'
+import type { BudgetRule } from '../rules/types.ts'
 import type { BudgetVerdict, ProjectOutcome } from './budget-types.ts'
 import {
   copyPurse,

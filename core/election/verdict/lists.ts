@@ -8,8 +8,8 @@
  * A list in an open tie for a seat has no substitutes yet.
  */
 
-import { sumBigInts } from '../../base/index.ts'
-import type { ListsRule } from '../rules/index.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import type { ListsRule } from '../rules/types.ts'
 import type { MajorityHurdle } from './shares.ts'
 import {
   compareVotes,

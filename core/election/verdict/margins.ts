@@ -9,14 +9,9 @@
  * hold. Declared results depend on its answers, so a sharper test needs a new protocol version.
  */
 
-import { sumBigInts } from '../../base/index.ts'
-import {
-  abstentionsOf,
-  type ListsRule,
-  type QuestionRule,
-  type SeatsRule,
-  type TieRule,
-} from '../rules/index.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { abstentionsOf } from '../rules/base.ts'
+import type { ListsRule, QuestionRule, SeatsRule, TieRule } from '../rules/types.ts'
 import { isBudgetFirm } from './budget-margins.ts'
 import { apportionSeats, countCandidates, type ListVotes } from './lists.ts'
 import { electAnswers } from './seats.ts'

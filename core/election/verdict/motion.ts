@@ -1,5 +1,5 @@
 /** Decides a motion. */
-import type { MotionRule } from '../rules/index.ts'
+import type { MotionRule } from '../rules/types.ts'
 import type { MajorityHurdle } from './shares.ts'
 
 export interface MotionVerdict {

@@ -1,6 +1,6 @@
 /** The money of a budget while projects are funded by their votes. It counts in cents. */
-import { toCents } from '../budgets/index.ts'
-import type { BudgetRule } from '../rules/index.ts'
+import { toCents } from '../budgets/limits.ts'
+import type { BudgetRule } from '../rules/types.ts'
 import type { ProjectReason } from './budget-types.ts'
 
 /** A rule, prepared for many counts. */

@@ -1,5 +1,5 @@
 /** Elects the answers with the most votes. */
-import type { SeatsRule } from '../rules/index.ts'
+import type { SeatsRule } from '../rules/types.ts'
 import type { MajorityHurdle } from './shares.ts'
 import { groupByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats, type WithLot } from './ties.ts'
 

@@ -1,18 +1,9 @@
 /** Turns the shares that rules demand into numbers of votes. */
 
-import { sumBigInts } from '../../base/index.ts'
-import {
-  abstentionsOf,
-  BASE_PARTS,
-  type BaseQuestion,
-  baseError,
-  baseOf,
-  type Majority,
-  majoritiesOf,
-  type QuestionRule,
-  type RequiredShare,
-  type StatedBase,
-} from '../rules/index.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { abstentionsOf, type BaseQuestion, baseError, baseOf, majoritiesOf } from '../rules/base.ts'
+import { BASE_PARTS } from '../rules/keywords.ts'
+import type { Majority, QuestionRule, RequiredShare, StatedBase } from '../rules/types.ts'
 
 /** The figures of a question from which each base follows. A figure is undefined if it is unknown. */
 export interface BaseTotals {

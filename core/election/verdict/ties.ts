@@ -1,6 +1,6 @@
 /** Gives seats to the strongest claims, and finds the tie for the last of them. */
 import { groupByRank } from '../counting/ties.ts'
-import type { TieRule } from '../rules/index.ts'
+import type { TieRule } from '../rules/types.ts'
 
 /** A tie: `answers` have equal claims to fewer `seats`. */
 export interface SeatTie {

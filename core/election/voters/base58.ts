@@ -1,6 +1,6 @@
 /** Writes numbers in base58, for credentials and identifiers. */
 
-import type { Random } from '../../crypto/index.ts'
+import type { Random } from '../../crypto/random.ts'
 
 export const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 const RADIX = BigInt(BASE58.length)

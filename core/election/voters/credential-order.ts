@@ -1,6 +1,6 @@
 /** Defines the order of credentials on a roll (`roll.ts`). */
 
-import { POINT_BYTES } from '../../crypto/index.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
 
 /**
  * Compares two encoded points as little-endian numbers, which is how a roll is sorted. The points begin at

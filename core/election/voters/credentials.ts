@@ -3,25 +3,15 @@
  * secret. A secret exponent x is derived from the credential and the election's uuid. The public credential
  * on the roll is g^x.
  */
-import {
-  assert,
-  bigEndian,
-  type CodedError,
-  concat,
-  normalised,
-  ok,
-  type Result,
-  refuse,
-  sumOf,
-} from '../../base/index.ts'
-import {
-  encodePoints,
-  GENERATOR,
-  modOrder,
-  multiplySecrets,
-  type Random,
-  sha256,
-} from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian, concat } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { normalised } from '../../base/unicode.ts'
+import { encodePoints, GENERATOR, modOrder } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecrets } from '../../crypto/secrets.ts'
 import { BASE58, randomBase58 } from './base58.ts'
 
 const GROUPS = [5, 6, 5, 6]

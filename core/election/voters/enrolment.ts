@@ -6,8 +6,11 @@
  * bound to the election and to the voter's name, so another person cannot enrol a copy of the public
  * credential. Belenios has no enrolment, but the resulting roll is an ordinary Belenios roll.
  */
-import { type CodedError, ok, type Result, refuse, toHex } from '../../base/index.ts'
-import { decodePoint, type Random } from '../../crypto/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import { credentialSecret, publicCredential } from './credentials.ts'

@@ -9,8 +9,9 @@
  * nonce. The provider includes the nonce in its signed token. So the token is valid for these tickets only,
  * and the provider learns nothing about them.
  */
-import { assert, toHex } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { toHex } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
 
 /** A public credential for the roll of an election. */
 export interface Ticket {

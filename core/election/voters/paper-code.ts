@@ -7,16 +7,12 @@
  * the election and the polling station, so a code made for one station is invalid at every other station.
  * Belenios has no such codes.
  */
-import {
-  type CodedError,
-  fromBase64Url,
-  ok,
-  type Result,
-  refuse,
-  toBase64Url,
-  toHex,
-} from '../../base/index.ts'
-import { decodePoint, POINT_BYTES, type Random } from '../../crypto/index.ts'
+
+import { fromBase64Url, toBase64Url, toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
 import { decodeProof, encodeProof, PROOF_BYTES } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import { isUuid } from '../setup/election.ts'

@@ -2,8 +2,10 @@
  * Reads the canonical JSON of a roll chunk by chunk, so that the whole roll never has to be in memory.
  * `roll.ts` says what a roll is.
  */
-import { type CodedError, hexDigit, ok, type Result, refuse } from '../../base/index.ts'
-import { POINT_BYTES } from '../../crypto/index.ts'
+
+import { hexDigit } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { QUOTE } from '../formats/json.ts'
 import { MAX_ROLL_ENTRIES, MAX_ROLL_JSON } from '../limits.ts'

@@ -11,21 +11,14 @@
  * - Weights are at least 1. The official server also accepts a weight of 0, so archives from other servers
  *   are read with `leastWeight` set to 0.
  */
-import {
-  assert,
-  concat,
-  concatAll,
-  equalBytes,
-  ok,
-  type Result,
-  refuse,
-  runningSha256,
-  splitBytes,
-  sumBigInts,
-  toHex,
-  utf8,
-} from '../../base/index.ts'
-import { bulkFor, encodePoint, findPointFaults, IDENTITY, POINT_BYTES } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, concatAll, equalBytes, toHex, utf8 } from '../../base/bytes.ts'
+import { splitBytes, sumBigInts } from '../../base/collections.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
+import { runningSha256 } from '../../base/sha256.ts'
+import { bulkFor } from '../../crypto/bulk.ts'
+import { encodePoint, IDENTITY, POINT_BYTES } from '../../crypto/group.ts'
+import { findPointFaults } from '../../crypto/points.ts'
 import type { ByteSource } from '../archive/read-tar.ts'
 import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import type { RollEntry } from '../types.ts'

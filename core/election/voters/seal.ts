@@ -7,16 +7,13 @@
  * weight). A Schnorr proof then shows that the author knows the secret behind the sum of these products.
  * Without the weights, a forger could choose one credential that cancels all the others in the sum.
  */
-import { batchesOf, concatAll, toHex } from '../../base/index.ts'
-import {
-  arithmetic,
-  IDENTITY,
-  linearCombination,
-  modOrder,
-  type Random,
-  sha256,
-  sha256Hex,
-} from '../../crypto/index.ts'
+
+import { concatAll, toHex } from '../../base/bytes.ts'
+import { batchesOf } from '../../base/collections.ts'
+import { IDENTITY, modOrder } from '../../crypto/group.ts'
+import { sha256, sha256Hex } from '../../crypto/hash.ts'
+import { arithmetic, linearCombination } from '../../crypto/points.ts'
+import type { Random } from '../../crypto/random.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 

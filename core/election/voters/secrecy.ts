@@ -12,7 +12,7 @@
  * - A unanimous result or subtotal shows every vote in it.
  * - Voters who pool their own votes learn more.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 
 /** Minimum number of voters in a subtotal. Fewer agree too often, which shows each vote. */
 export const MIN_SUBTOTAL_VOTERS = 10

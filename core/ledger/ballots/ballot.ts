@@ -1,21 +1,17 @@
 /** Checks, verifies and counts ballots. A block applies all its ballots together. */
 
-import { assert, copyWith, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import {
-  limitProofBytes,
-  MAX_LIMIT_PROOF_BYTES,
-  toLimitClaim,
-  verifyLimitProofs,
-} from '../../election/budgets/index.ts'
-import {
-  ballotId,
-  headAfterBallots,
-  type Place,
-  tracker,
-  verifyAnyBallots,
-  verifyReplacement,
-} from '../../election/index.ts'
-import { formatPlace } from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { copyWith } from '../../base/copy-with.ts'
+import { ok, refuse } from '../../base/result.ts'
+import { headAfterBallots } from '../../election/archive/events.ts'
+import { formatPlace } from '../../election/ballots/rejection.ts'
+import { verifyReplacement } from '../../election/ballots/replacement.ts'
+import { ballotId, tracker } from '../../election/ballots/tracker.ts'
+import { verifyAnyBallots } from '../../election/ballots/verify-ballot.ts'
+import { limitProofBytes, MAX_LIMIT_PROOF_BYTES } from '../../election/budgets/limit-statement.ts'
+import { toLimitClaim, verifyLimitProofs } from '../../election/budgets/verify-limits.ts'
+import type { Place } from '../../election/types.ts'
 import { PASSED } from '../checks.ts'
 import { MAX_BALLOT_BYTES, MAX_BALLOTS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { storeVoterMixnetCiphertexts } from '../mixing/mixnet.ts'

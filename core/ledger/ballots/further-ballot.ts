@@ -15,8 +15,13 @@
  * - Within a week, 2,000 voters who keep voting can use up the room of slowed credentials, which limits
  *   everybody to 20 ballots. 210,000 such voters can use up the room of all further ballots.
  */
-import { assert, equalBytes, isoTime, refuse } from '../../base/index.ts'
-import { type BallotReplacement, MAX_ARCHIVE_BALLOTS, tracker } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { isoTime } from '../../base/iso-time.ts'
+import { refuse } from '../../base/result.ts'
+import type { BallotReplacement } from '../../election/ballots/replacement.ts'
+import { tracker } from '../../election/ballots/tracker.ts'
+import { MAX_ARCHIVE_BALLOTS } from '../../election/limits.ts'
 import { PASSED } from '../checks.ts'
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'

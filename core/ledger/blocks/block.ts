@@ -7,7 +7,9 @@
  * version number from a certified header even if it does not support that version.
  */
 
-import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { rulesOf } from '../protocol-version.ts'

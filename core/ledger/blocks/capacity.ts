@@ -1,6 +1,7 @@
 /** Checks the size, the cost and the order of a block's transactions. */
 
-import { addTo, ok, type Result, refuse } from '../../base/index.ts'
+import { addTo } from '../../base/collections.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
 import { rulesOfKind } from '../kinds/kinds.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'

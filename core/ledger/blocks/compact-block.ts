@@ -6,8 +6,10 @@
  * Validators sign only the header, which commits to the full transactions. So a compact block cannot be
  * trusted until `resolve` has filled in the transactions and checked them against the header.
  */
-import { assert, type CodedError, ok, type Result, refuse, splitToHex, toHex } from '../../base/index.ts'
-import { SIGNATURE_BYTES } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { splitToHex, toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { SIGNATURE_BYTES } from '../../crypto/signatures.ts'
 import { EVIDENCE_BODY_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
 import { type Decoded, decodeWithId } from '../transactions/decoded.ts'
 import type { BlockHeader, BlockRejection } from '../types.ts'

@@ -11,7 +11,8 @@
  * `transactionsRoot`, which a cut block never matches.
  */
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert, concat, equalBytes } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, equalBytes } from '../../base/bytes.ts'
 import { MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
 import { encodeSszLengthChunk, hashLevel, hashPair, ROOT_BYTES } from '../trees/merkle.ts'
 import type { Block } from '../types.ts'

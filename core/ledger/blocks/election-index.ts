@@ -5,8 +5,10 @@
  * omits the election's opening and closing, which can be derived from the draft and the block times. The
  * index stays in the node's own database, and is neither signed nor sent.
  */
-import { type CodedError, ok, type Result, refuse, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+
+import { utf8 } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import type { Transaction } from '../transactions/transaction.ts'
 import { decodeTransaction, isEncodedBallot } from '../transactions/transaction-ssz.ts'
 import { decodeBlock } from './block.ts'

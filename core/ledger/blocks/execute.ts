@@ -4,17 +4,13 @@
  * for itself that everything on the chain is valid (T09).
  */
 
-import {
-  assert,
-  copyWith,
-  equalBytes,
-  getOrInsert,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-} from '../../base/index.ts'
-import { addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import { copyWith } from '../../base/copy-with.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
+import { ballotId } from '../../election/ballots/tracker.ts'
+import { addBallots, type WeightedBallot } from '../../election/tally/encrypted-tally.ts'
 import { applyBallots } from '../ballots/ballot.ts'
 import { PASSED } from '../checks.ts'
 import { advanceDisposals } from '../disposal/disposal.ts'

@@ -8,7 +8,8 @@
  * three times as fast.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { appendTo, assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { appendTo } from '../../base/collections.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { ROOT_WORDS } from '../trees/list-nodes.ts'
 import { encodeSszLengthChunk, hashLevel, hashPair, isProvedInList, ROOT_BYTES } from '../trees/merkle.ts'

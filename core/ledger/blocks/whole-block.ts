@@ -2,7 +2,9 @@
  * Defines a *whole block*: a block with its decoded transactions, which are known to match the header. {@link
  * wholeBlock} checks the match, so that later code need not check it again.
  */
-import { equalBytes, memoize, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
 import { type Decoded, decodeWithId, type FindBelenios } from '../transactions/decoded.ts'
 import type { Block, BlockHeader, BlockRejection } from '../types.ts'

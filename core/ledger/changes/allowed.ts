@@ -2,10 +2,15 @@
  * Decides from an election's record whether a change is possible. Clients use the same rules to explain a
  * refusal before a registrar signs. `spares.ts` has the rules that need the roll.
  */
-import { equalBytes, memoize, unreachable } from '../../base/index.ts'
-import { isLists } from '../../election/index.ts'
-import { exchangeIn } from '../../election/internal.ts'
-import { abstentionsOf, type ClosingRange, shownAnswers } from '../../election/rules/index.ts'
+
+import { unreachable } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
+import { exchangeIn } from '../../election/exchange/exchange.ts'
+import { isLists } from '../../election/question-types.ts'
+import { abstentionsOf } from '../../election/rules/base.ts'
+import { shownAnswers } from '../../election/rules/budget-question.ts'
+import type { ClosingRange } from '../../election/rules/provisions.ts'
 import * as limits from '../limits.ts'
 import { canResultBeVoided } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'

@@ -7,9 +7,10 @@
  * - The copy lacks later changes to the original. Only the maker of the codes vouches that the copy has the
  *   old codes.
  */
-import { unwrap } from '../../base/index.ts'
-import { anyQuestionsJson } from '../../election/index.ts'
-import { encodeCompanion, listQuestionTexts, splitDescription } from '../../election/rules/index.ts'
+import { unwrap } from '../../base/result.ts'
+import { anyQuestionsJson } from '../../election/formats/questions-json.ts'
+import { listQuestionTexts } from '../../election/rules/budget-question.ts'
+import { encodeCompanion, splitDescription } from '../../election/rules/companion.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { isInIncompletePoll } from '../record/electorate.ts'

@@ -9,7 +9,8 @@
  *   hold, those voters would know a part of the result.
  */
 
-import { equalBytes, getOrInsert, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { getOrInsert } from '../../base/collections.ts'
 import { MAX_STANDSTILLS } from '../limits.ts'
 import { draftedAt } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'

@@ -8,8 +8,11 @@
  * - The time of a change can show whose credential it concerns.
  * - One registrar's requests can tie up spares, and voters who complain falsely can use them up.
  */
-import { assert, equalBytes, refuse, sumBigInts, toHex } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { refuse } from '../../base/result.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { includesKey, PASSED } from '../checks.ts'
 import { excludeCredentialFromTally, withoutWaitingStrike } from '../paper/paper.ts'
 import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'

@@ -4,9 +4,17 @@
  * struck-off voters are removed (sorting.ts), and all others if they stay sealed (mixing/sealing.ts).
  */
 
-import { assert, equalBytes, unwrap } from '../../base/index.ts'
-import * as belenios from '../../election/index.ts'
-import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { unwrap } from '../../base/result.ts'
+import type { HashedEntry, LongEntry } from '../../election/archive/archive.ts'
+import { nextEvent, ownedDecryptionJson, payloadHash, setupJson } from '../../election/archive/events.ts'
+import { trusteesJson } from '../../election/dkg/trustee-keys.ts'
+import { decodePartialDecryption } from '../../election/formats/decryption-ssz.ts'
+import { anyDecryptionJson, anyResultJson } from '../../election/formats/tally-json.ts'
+import { shuffleJson } from '../../election/mixnet/shuffle.ts'
+import { sizedTallyJson } from '../../election/tally/encrypted-tally.ts'
+import type { BoardHead, EventType } from '../../election/types.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { formatUnshuffledTally } from '../mixing/mixnet.ts'
 import { loadReviewedFiles } from '../mixing/review-files.ts'
@@ -65,7 +73,7 @@ export function boardStream(
   uuid: string,
   text: (id: Uint8Array) => Promise<string>,
   piece?: LoadPiece,
-): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
+): AsyncIterable<HashedEntry | LongEntry> {
   const election = requireElectionLists(state, uuid)
   return election?.record.board === undefined
     ? streamNothing()
@@ -94,7 +102,7 @@ async function* streamBoardEntries(
   election: ElectionState,
   loadBallotJson: (id: Uint8Array) => Promise<string>,
   loadPiece: LoadPiece | undefined,
-): AsyncGenerator<belenios.HashedEntry | belenios.LongEntry> {
+): AsyncGenerator<HashedEntry | LongEntry> {
   const { board } = election.record
   const chain = createEventChain()
   yield* iterateSetupEntries(election, chain)
@@ -124,15 +132,15 @@ function* iterateArchiveBallotIds(election: ElectionState): Iterable<Uint8Array>
 }
 
 interface EventChain {
-  event(type: belenios.EventType, payload?: Uint8Array): belenios.HashedEntry
-  head(): belenios.BoardHead | undefined
+  event(type: EventType, payload?: Uint8Array): HashedEntry
+  head(): BoardHead | undefined
 }
 
-function createEventChain(from?: belenios.BoardHead): EventChain {
+function createEventChain(from?: BoardHead): EventChain {
   let head = from
   return {
     event: (type, payload) => {
-      const next = belenios.nextEvent(head, type, payload)
+      const next = nextEvent(head, type, payload)
       head = next.head
       return { kind: 'event', json: next.json, hash: next.head.hash }
     },
@@ -140,21 +148,18 @@ function createEventChain(from?: belenios.BoardHead): EventChain {
   }
 }
 
-function createDataEntry(json: string, hash: Uint8Array = belenios.payloadHash(json)): belenios.HashedEntry {
+function createDataEntry(json: string, hash: Uint8Array = payloadHash(json)): HashedEntry {
   return { kind: 'data', json, hash }
 }
 
-function* iterateSetupEntries(
-  election: ElectionState,
-  chain: EventChain,
-): Iterable<belenios.HashedEntry | belenios.LongEntry> {
+function* iterateSetupEntries(election: ElectionState, chain: EventChain): Iterable<HashedEntry | LongEntry> {
   const { election: prepared, roll, record, ceremony } = election
   assert(
     prepared !== undefined && roll !== undefined && record.roll !== undefined,
     'an election that was opened has its key and roll',
   )
 
-  const trustees = belenios.trusteesJson(buildBeleniosTrustees(record.draft, ceremony))
+  const trustees = trusteesJson(buildBeleniosTrustees(record.draft, ceremony))
   yield createDataEntry(prepared.json)
   yield createDataEntry(trustees)
 
@@ -166,9 +171,9 @@ function* iterateSetupEntries(
     texts: iterateRollJsonChunks(roll, isWeighted),
   }
 
-  const setup = belenios.setupJson(prepared.hash, belenios.payloadHash(trustees), record.roll.hash)
+  const setup = setupJson(prepared.hash, payloadHash(trustees), record.roll.hash)
   yield createDataEntry(setup)
-  yield chain.event('Setup', belenios.payloadHash(setup))
+  yield chain.event('Setup', payloadHash(setup))
 }
 
 type Work = Pick<ReviewedWork, 'kind' | 'owner'>
@@ -178,7 +183,7 @@ async function* streamTallyingEntries(
   election: ElectionState,
   chain: EventChain,
   loadPiece: LoadPiece | undefined,
-): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
+): AsyncIterable<HashedEntry | LongEntry> {
   const { record } = election
   const files =
     record.review === undefined
@@ -193,7 +198,7 @@ async function* streamTallyingEntries(
   }
 }
 
-function* iterateTallyingFiles(election: ElectionState): Iterable<readonly [Work, belenios.HashedEntry]> {
+function* iterateTallyingFiles(election: ElectionState): Iterable<readonly [Work, HashedEntry]> {
   const { record, mixnet } = election
   const { questions } = record.draft
   yield [{ kind: 'tally', owner: 0 }, createDataEntry(formatUnshuffledTally(election))]
@@ -205,7 +210,7 @@ function* iterateTallyingFiles(election: ElectionState): Iterable<readonly [Work
     ]
 
   for (const [i, { owner, decryption }] of record.decryptions.entries()) {
-    const partial = mixnet?.decryptions[i] ?? unwrap(belenios.decodePartialDecryption(decryption))
+    const partial = mixnet?.decryptions[i] ?? unwrap(decodePartialDecryption(decryption))
     yield [{ kind: 'decryption', owner }, createDataEntry(anyDecryptionJson(questions, partial))]
   }
 
@@ -222,13 +227,11 @@ function appendTallyingEvents(
   { kind, owner }: Work,
   file: Uint8Array,
   chain: EventChain,
-): readonly belenios.HashedEntry[] {
+): readonly HashedEntry[] {
   if (kind === 'result') return [chain.event('Result', file)]
 
   const payload = createDataEntry(
-    kind === 'tally'
-      ? belenios.sizedTallyJson(voted, votedWeight, file)
-      : belenios.ownedDecryptionJson(owner, file),
+    kind === 'tally' ? sizedTallyJson(voted, votedWeight, file) : ownedDecryptionJson(owner, file),
   )
   const entries = [payload, chain.event(EVENT_OF[kind], payload.hash)]
 
@@ -237,10 +240,7 @@ function appendTallyingEvents(
 }
 
 /** Computes the head of a reviewed count's board from its event `EndBallots` and the accepted work. */
-export function headAfterReview(
-  record: ElectionRecord,
-  endOfBallots: belenios.BoardHead,
-): belenios.BoardHead {
+export function headAfterReview(record: ElectionRecord, endOfBallots: BoardHead): BoardHead {
   const chain = createEventChain(endOfBallots)
   for (const work of record.review?.accepted ?? [])
     if (work.outcome !== undefined) appendTallyingEvents(record, work, work.outcome.hash, chain)

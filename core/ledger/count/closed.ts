@@ -10,7 +10,7 @@
  *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
  *   C5  With `hasNoDeadline`, only the release makes an election due. Its deadline only ends C4.
  */
-import { exchangeIn } from '../../election/internal.ts'
+import { exchangeIn } from '../../election/exchange/exchange.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import {

@@ -1,13 +1,13 @@
 /** A trustee's partial decryption of the tally. The last one that is needed gives the result. */
 
-import { assert, ok, refuse, toHex, unwrap } from '../../base/index.ts'
-import {
-  decodePartialDecryption,
-  payloadHash,
-  verifyCheckedFactors,
-  verifyPartialDecryption,
-} from '../../election/index.ts'
-import { anyDecryptionJson } from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { toHex } from '../../base/bytes.ts'
+import { ok, refuse, unwrap } from '../../base/result.ts'
+import { payloadHash } from '../../election/archive/events.ts'
+import { decodePartialDecryption } from '../../election/formats/decryption-ssz.ts'
+import { anyDecryptionJson } from '../../election/formats/tally-json.ts'
+import { verifyCheckedFactors } from '../../election/proofs/factor-proof.ts'
+import { verifyPartialDecryption } from '../../election/tally/partial-decryption.ts'
 import { formatPlaceWithinBallot } from '../ballots/ballot.ts'
 import { PASSED } from '../checks.ts'
 import { finishTally, NO_FACTOR_PROOF } from '../mixing/mixing.ts'

@@ -11,23 +11,21 @@
  * A dishonest quorum could have certified any data. So if the data is contradictory, this module returns a
  * refusal and never fails an assertion.
  */
-import { type CodedError, equalBytes, isSameValue, ok, type Result, refuse } from '../../base/index.ts'
-import { encodePoint } from '../../crypto/index.ts'
-import {
-  type Counts,
-  computeResult,
-  decodeMemberKey,
-  decodePartialDecryption,
-  decodePublicPolynomial,
-  decodeTally,
-  decodeTrusteeCertificate,
-  decodeTrusteeKey,
-  electionKey,
-  type PartialDecryption,
-  verificationKeys,
-  verifyCheckedFactors,
-  verifyPartialDecryption,
-} from '../../election/index.ts'
+
+import { equalBytes } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { isSameValue } from '../../base/same-value.ts'
+import { encodePoint } from '../../crypto/group.ts'
+import { decodeTrusteeCertificate } from '../../election/dkg/certificate.ts'
+import { decodeMemberKey } from '../../election/dkg/member-key.ts'
+import { decodePublicPolynomial } from '../../election/dkg/polynomial.ts'
+import { decodeTrusteeKey, electionKey, verificationKeys } from '../../election/dkg/trustee-keys.ts'
+import { decodePartialDecryption } from '../../election/formats/decryption-ssz.ts'
+import { verifyCheckedFactors } from '../../election/proofs/factor-proof.ts'
+import { decodeTally } from '../../election/tally/encrypted-tally.ts'
+import { verifyPartialDecryption } from '../../election/tally/partial-decryption.ts'
+import { computeResult } from '../../election/tally/result.ts'
+import type { Counts, PartialDecryption } from '../../election/types.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'

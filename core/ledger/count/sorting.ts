@@ -8,8 +8,8 @@
  * decrypted all tickets of voters who voted on paper (tickets.ts).
  */
 
-import { assert } from '../../base/index.ts'
-import { nextEvent } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { nextEvent } from '../../election/archive/events.ts'
 import { beginTallying } from '../mixing/mixing.ts'
 import { revocationOf } from '../record/course.ts'
 import { isCancelledAfterCount } from '../record/status.ts'

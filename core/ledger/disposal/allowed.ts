@@ -1,5 +1,5 @@
 /** Decides from records whether a group can be disposed of. Clients use it to explain a refusal before a signature. */
-import { exchangeIn } from '../../election/internal.ts'
+import { exchangeIn } from '../../election/exchange/exchange.ts'
 import { MAX_TOTALS_MS } from '../limits.ts'
 import { lacksRequiredPaperTotals } from '../paper/paper-totals.ts'
 import { applies } from '../protocol-version.ts'

@@ -27,7 +27,10 @@
  * - The ledger cannot check a signer's evidence. A fraud stays hidden if no officer or validator holds in time.
  * - If all registrars and the administrator of an election have left, it cannot be disposed of.
  */
-import { assert, equalBytes, present, refuse } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { present } from '../../base/present.ts'
+import { refuse } from '../../base/result.ts'
 import { PASSED } from '../checks.ts'
 import { DISPOSAL_NOTICE_MS, MAX_BLOCK_DISPOSALS, MAX_NOTICE_GAP_MS } from '../limits.ts'
 import { disposalDueAt, isDisposed, listDisposalSignatures } from '../record/disposal.ts'

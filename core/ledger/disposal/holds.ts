@@ -4,7 +4,9 @@
  *
  * A transaction or measure names the number of its holder's holds so far, so it never works twice.
  */
-import { equalBytes, ok, present, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { present } from '../../base/present.ts'
+import { ok, refuse } from '../../base/result.ts'
 import { findReasonError, includesKey, PASSED } from '../checks.ts'
 import { convictionOf } from '../governance/evidence.ts'
 import { MAX_BLOCK_POINTS, MAX_HOLDS, MAX_HOLDS_PER_HOLDER } from '../limits.ts'

@@ -2,7 +2,8 @@
  * Says what a state has disposed of or removed, so that a node deletes it. The answer for a final transaction
  * only ever changes from kept to disposed.
  */
-import { equalBytes, memoize, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
 import { listSharablePieces, pieceNumbers } from '../drafts/pieces.ts'
 import { isDisposed } from '../record/disposal.ts'
 import { listKeptPieces, REMOVED_PIECE, removalsAt } from '../record/removals.ts'

@@ -44,9 +44,10 @@
  * Limit: a dealer that has seen the other members' coefficients can still fall silent, and so veto an
  * election key that it dislikes (test/claims.md, T17).
  */
-import { assert, concat, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import type { CeremonyContext } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, utf8 } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import type { CeremonyContext } from '../../election/dkg/types.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
 import { abbreviateNames, type Cause, createFailureCause, formatCauseInEnglish } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'

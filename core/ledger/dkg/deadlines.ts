@@ -20,7 +20,7 @@
  *   silent.
  * - Version 2 took effect in the middle of a step. That step keeps its deadline.
  */
-import { POINT_BYTES } from '../../crypto/index.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
 import * as limits from '../limits.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import type { BlockMoment, CeremonyStep, ElectionDraft, Parameters } from '../types.ts'

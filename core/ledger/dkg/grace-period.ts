@@ -11,7 +11,7 @@
  * From protocol version 5 on, the ceremony of a motion has a short grace period, because a hall waits. It
  * lasts a heartbeat and a round, so that one faulty proposer cannot have an honest trustee left out.
  */
-import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
+import { exchangeIn, exchangeUuid } from '../../election/exchange/exchange.ts'
 import { applies } from '../protocol-version.ts'
 import { exchangeFault } from '../record/exchange.ts'
 import { isMeetingMotion } from '../record/series.ts'

@@ -3,8 +3,9 @@
  * verify-proofs.ts their proofs.
  */
 
-import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { POINT_BYTES } from '../../crypto/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { ok, refuse } from '../../base/result.ts'
+import { POINT_BYTES } from '../../crypto/group.ts'
 import { PASSED } from '../checks.ts'
 import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
 import { allTrustees, describeTrustee, trusteePlace } from '../record/trustees.ts'
@@ -13,12 +14,20 @@ import type { ChangeLog } from '../state/image.ts'
 import { failOrAbandonElection, freezeIfReady } from '../state/lifecycle.ts'
 import { dropPendingRolls } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { ApplyContext, ApplyResult, CeremonySize, KindProofs, KindRules } from '../transactions/kind.ts'
-import { computePolynomialCombiningCost, costByCeremony, withElectionFound } from '../transactions/kind.ts'
+import {
+  type ApplyContext,
+  type ApplyResult,
+  type CeremonySize,
+  computePolynomialCombiningCost,
+  costByCeremony,
+  type KindProofs,
+  type KindRules,
+  withElectionFound,
+} from '../transactions/kind.ts'
 import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { CeremonyMember, CeremonyStep } from '../types.ts'
-import type { CeremonyOutcome } from './ceremony.ts'
 import {
+  type CeremonyOutcome,
   memberNumber,
   recordCeremonyContribution,
   restartCeremonyWithoutFaulty,

@@ -6,9 +6,17 @@
  * The ledger cannot check a share, because only the share's recipient can decrypt it. Instead, the ledger
  * checks all public data, and decides who is at fault when a recipient complains about a share.
  */
-import { assert, equalBytes, toHex } from '../../base/index.ts'
-import { encodePoint, type Point, sha256 } from '../../crypto/index.ts'
-import * as belenios from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { encodePoint, type Point } from '../../crypto/group.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { decodeTrusteeCertificate, verifyCertificate } from '../../election/dkg/certificate.ts'
+import { coefficientBytes, combinedCoefficients } from '../../election/dkg/coefficients.ts'
+import { decodeComplaint, judgeComplaint as judgeDispute } from '../../election/dkg/complaint.ts'
+import { decodeMemberKey, verifyMemberKey } from '../../election/dkg/member-key.ts'
+import { decodePublicPolynomial, verifyPublicPolynomial } from '../../election/dkg/polynomial.ts'
+import { decodeShare } from '../../election/dkg/share.ts'
+import { decodeTrusteeKey, verifyTrusteeKey } from '../../election/dkg/trustee-keys.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
 import { certificateOf, polynomialOf, trusteePlace } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
@@ -42,11 +50,11 @@ export function findTrusteeCertificateError(
   election: ElectionState,
   act: TransactionOf<'ceremonyCertificate'>,
 ): string | undefined {
-  const decoded = belenios.decodeTrusteeCertificate(act.certificate)
+  const decoded = decodeTrusteeCertificate(act.certificate)
   if (!decoded.ok) return decoded.error.detail
 
   const context = contextOf(election.record.draft, election.ceremony)
-  return belenios.verifyCertificate(context, authorMemberIndexOf(election, act) + 1, decoded.value)
+  return verifyCertificate(context, authorMemberIndexOf(election, act) + 1, decoded.value)
     ? undefined
     : 'the certificate is not signed by its own key for this attempt and number'
 }
@@ -59,22 +67,22 @@ export function findDealingError(
 ): string | undefined {
   const { record, ceremony } = election
   const number = authorMemberIndexOf(election, act)
-  const polynomial = belenios.decodePublicPolynomial(act.polynomial)
+  const polynomial = decodePublicPolynomial(act.polynomial)
   if (!polynomial.ok) return polynomial.error.detail
 
   const { commitment } = ceremonyMemberAt(ceremony, number)
-  const points = belenios.coefficientBytes(polynomial.value.coefficients)
+  const points = coefficientBytes(polynomial.value.coefficients)
   const opened = commitmentTo({ ...act, networkId }, points)
   if (commitment === undefined || !equalBytes(commitment, opened))
     return `the coefficients are not those it committed to (they give ${toHex(opened)})`
 
   const certificates = ceremony.members.map(certificateOf)
   const dealer = { context: contextOf(record.draft, ceremony), certificates, index: number + 1 }
-  const verified = belenios.verifyPublicPolynomial(dealer, polynomial.value)
+  const verified = verifyPublicPolynomial(dealer, polynomial.value)
   if (!verified.ok) return verified.error.detail
 
   for (const [i, share] of act.shares.entries()) {
-    const decoded = belenios.decodeShare(share)
+    const decoded = decodeShare(share)
     if (!decoded.ok) return `the share of member ${i + 1}: ${decoded.error.detail}`
   }
   return undefined
@@ -89,9 +97,9 @@ export function findMandatoryKeyError(
   const commitment = election.ceremony.mandatory[authorTrusteeIndexOf(election, act)]?.commitment
   assert(commitment !== undefined, 'a trustee commits to its key before it reveals the key')
 
-  const key = belenios.decodeTrusteeKey(act.key)
+  const key = decodeTrusteeKey(act.key)
   if (!key.ok) return key.error.detail
-  if (!belenios.verifyTrusteeKey(key.value))
+  if (!verifyTrusteeKey(key.value))
     return 'neutral, or the proof that the trustee knows the private key is wrong'
 
   const opened = commitmentTo({ ...act, networkId }, encodePoint(key.value.publicKey))
@@ -105,12 +113,12 @@ export function findKeyShareError(
 ): string | undefined {
   const { ceremony } = election
   const number = authorMemberIndexOf(election, act)
-  const decoded = belenios.decodeMemberKey(act.key)
+  const decoded = decodeMemberKey(act.key)
   if (!decoded.ok) return decoded.error.detail
 
   const certificate = certificateOf(ceremonyMemberAt(ceremony, number))
   const member = { certificate, index: number + 1, combined: combineCoefficients(ceremony) }
-  const verified = belenios.verifyMemberKey(member, decoded.value)
+  const verified = verifyMemberKey(member, decoded.value)
   return verified.ok ? undefined : verified.error.detail
 }
 
@@ -150,7 +158,7 @@ function combineCoefficients({ members }: Ceremony): readonly Point[] {
   const cached = combinedCache.get(first)
   if (cached?.dealings.every((dealing, i) => dealing === dealings[i])) return cached.points
 
-  const points = belenios.combinedCoefficients(members.map((member) => polynomialOf(member).coefficients))
+  const points = combinedCoefficients(members.map((member) => polynomialOf(member).coefficients))
   combinedCache.set(first, { dealings, points })
   return points
 }
@@ -161,7 +169,7 @@ function judgeComplaint(
   number: number,
 ): 'dealer' | 'complainer' | 'proof-invalid' | undefined {
   const dealer = ceremony.members[memberNumber(ceremony, place) ?? -1]
-  const [encrypted, proof] = [belenios.decodeShare(share), belenios.decodeComplaint(complaint)]
+  const [encrypted, proof] = [decodeShare(share), decodeComplaint(complaint)]
   if (dealer === undefined || !encrypted.ok || !proof.ok) return undefined
 
   const dispute = {
@@ -170,7 +178,7 @@ function judgeComplaint(
     index: number + 1,
     coefficients: polynomialOf(dealer).coefficients,
   }
-  return belenios.judgeComplaint(dispute, encrypted.value, proof.value)
+  return judgeDispute(dispute, encrypted.value, proof.value)
 }
 
 /** Returns the fault that a verified complaint proves (T18). */

@@ -1,5 +1,5 @@
 /** Keeps new drafts out of a group whose disposal is scheduled or done (rule D8 of disposal/disposal.ts). */
-import { present } from '../../base/index.ts'
+import { present } from '../../base/present.ts'
 import { findDisposedError } from '../record/disposal.ts'
 import { type Grouped, listNeighbours } from '../record/disposal-group.ts'
 import type { CheckContext } from '../transactions/kind.ts'

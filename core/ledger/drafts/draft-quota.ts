@@ -5,11 +5,11 @@
  * administrator has three limits: on the places of its live elections, on the places that it drafts per day,
  * and on the places that it ever drafts.
  */
-import { equalBytes, sumOf, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
 import * as limits from '../limits.ts'
 import { measureElectionQuotaCost, type SizedRecord } from '../record/quota-usage.ts'
-import type { State } from '../state/state.ts'
-import { liveElections } from '../state/state.ts'
+import { liveElections, type State } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 
 const DAY_MS = 86_400_000

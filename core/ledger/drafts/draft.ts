@@ -3,16 +3,14 @@
  * `new-draft.ts` checks the other rules.
  */
 
-import { fromUtf8, refuse, sumOf, toHex, utf8 } from '../../base/index.ts'
-import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
-import {
-  type AnyQuestion,
-  anyQuestionsJson,
-  choiceCount,
-  isNumbers,
-  isUuid,
-  parseAnyQuestions,
-} from '../../election/index.ts'
+import { fromUtf8, toHex, utf8 } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { refuse } from '../../base/result.ts'
+import { PUBLIC_KEY_BYTES } from '../../crypto/signatures.ts'
+import { anyQuestionsJson, parseAnyQuestions } from '../../election/formats/questions-json.ts'
+import { type AnyQuestion, isNumbers } from '../../election/question-types.ts'
+import { isUuid } from '../../election/setup/election.ts'
+import { choiceCount } from '../../election/setup/questions.ts'
 import { isIntegerIn, PASSED } from '../checks.ts'
 import * as limits from '../limits.ts'
 import { isListsOrNumbers } from '../record/questions-ssz.ts'

@@ -1,6 +1,6 @@
 /** Says which drafts can name the maker of their codes. roll/maker.ts has the rules for their rolls. */
-import { equalBytes } from '../../base/index.ts'
-import { exchangeUuid } from '../../election/internal.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { exchangeUuid } from '../../election/exchange/exchange.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { findNamedCodeMaker, isNamedCodeMaker } from '../record/maker.ts'
 import { isMeetingMotion, membershipOf, memberUuids } from '../record/series.ts'

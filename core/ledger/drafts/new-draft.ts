@@ -1,9 +1,15 @@
 /** Adds a new election. `draft.ts` has the rules for a draft that do not depend on the state. */
 
-import { equalBytes, groupBy, memoize, present, refuse, toHex, utf8 } from '../../base/index.ts'
-import { findLimitsError } from '../../election/budgets/index.ts'
-import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { CITY_FIELDS, ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
+import { equalBytes, toHex, utf8 } from '../../base/bytes.ts'
+import { groupBy } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { present } from '../../base/present.ts'
+import { refuse } from '../../base/result.ts'
+import { findLimitsError } from '../../election/budgets/limit-statement.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/exchange/exchange.ts'
+import { CITY_FIELDS } from '../../election/rules/parse-budget.ts'
+import { ENDING_PROVISIONS } from '../../election/rules/provisions.ts'
+import { findNewerForms } from '../../election/rules/version-5-forms.ts'
 import { findCopyError, findElectorateCopyError, findUnusedCopyError } from '../changes/copy.ts'
 import { PASSED } from '../checks.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
@@ -18,10 +24,10 @@ import { awaitsPaperCheck, listOriginals } from '../record/group.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
 import { isListsOrNumbers } from '../record/questions-ssz.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
-import type { FindElection } from '../state/election-state.ts'
 import {
   createDraftElectionState,
   createRecordFinder,
+  type FindElection,
   updateRoots,
   withElectionRecordFields,
 } from '../state/election-state.ts'

@@ -3,7 +3,8 @@
  * on a motion has those of its roster. They are compared seat by seat, with each seat's present holder.
  * From version 6 on a copy may name other trustees, because a lost outside trustee gets no successor.
  */
-import { equalBytes, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
 import { PASSED } from '../checks.ts'
 import { applies, type VersionedBlock } from '../protocol-version.ts'
 import { findCorrectedElection } from '../record/group.ts'

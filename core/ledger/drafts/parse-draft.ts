@@ -1,8 +1,8 @@
 /** Parses a draft from JSON, for clients. */
 
-import type { Result } from '../../base/index.ts'
-import { checkedJson, list, object, text, throwJsonError } from '../../base/json/index.ts'
-import { parseAnyQuestions } from '../../election/index.ts'
+import { checkedJson, list, object, text, throwJsonError } from '../../base/json/strict.ts'
+import type { Result } from '../../base/result.ts'
+import { parseAnyQuestions } from '../../election/formats/questions-json.ts'
 import { parseParty, parsePublicKey } from '../genesis.ts'
 import * as limits from '../limits.ts'
 import type { Rejection } from '../transactions/transaction.ts'

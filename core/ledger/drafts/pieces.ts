@@ -2,8 +2,14 @@
  * Tracks the pieces of the files that a companion names. A piece travels in a transaction and stays in its
  * block. The record holds only that transaction's id, by which clients ask for the piece.
  */
-import { assert, equalBytes, memoize, ok, refuse, sha256Hex, sumOf } from '../../base/index.ts'
-import { filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { ok, refuse } from '../../base/result.ts'
+import { sha256Hex } from '../../base/sha256.ts'
+import { filesOf } from '../../election/rules/appearance.ts'
+import { PIECE_BYTES } from '../../election/rules/limits.ts'
 import { PASSED } from '../checks.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { isDisposed } from '../record/disposal.ts'
@@ -17,8 +23,7 @@ import {
   withElectionRecordFields,
 } from '../state/election-state.ts'
 import type { FileRemoval } from '../state/measure.ts'
-import type { State } from '../state/state.ts'
-import { liveElections, nextHeightOf } from '../state/state.ts'
+import { liveElections, nextHeightOf, type State } from '../state/state.ts'
 import type { KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Pieces } from '../types.ts'

@@ -4,9 +4,12 @@
  * on the chain.
  */
 
-import { equalBytes, ok, refuse } from '../../base/index.ts'
-import type { Random } from '../../crypto/index.ts'
-import { dealReturnKey, findReturnKeyError, returnLinesError } from '../../election/return-codes/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { ok, refuse } from '../../base/result.ts'
+import type { Random } from '../../crypto/random.ts'
+import { dealReturnKey } from '../../election/return-codes/deal-key.ts'
+import { findReturnKeyError } from '../../election/return-codes/key.ts'
+import { returnLinesError } from '../../election/return-codes/lines.ts'
 import { PASSED } from '../checks.ts'
 import { contextOf } from '../dkg/ceremony.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
@@ -16,8 +19,12 @@ import { buildCurrentDraft, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
-import type { KindRules } from '../transactions/kind.ts'
-import { computePolynomialCombiningCost, costByCeremony, withElectionFound } from '../transactions/kind.ts'
+import {
+  computePolynomialCombiningCost,
+  costByCeremony,
+  type KindRules,
+  withElectionFound,
+} from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 

@@ -11,10 +11,9 @@
  * submitted for it. So the record alone shows which rules apply.
  */
 
-import { present } from '../../base/index.ts'
+import { present } from '../../base/present.ts'
 import { findLegacyPaperAgreement } from '../paper/paper-totals.ts'
-import type { VersionedBlock } from '../protocol-version.ts'
-import { applies } from '../protocol-version.ts'
+import { applies, type VersionedBlock } from '../protocol-version.ts'
 import { allTrustees } from '../record/trustees.ts'
 import {
   type ElectionEntry,

@@ -12,7 +12,9 @@
  * Waiting out the unused time for approvals would protect no party. The replacement of a validator keeps its
  * exact height, because the old key signs nothing from then on.
  */
-import { refuse, toHex } from '../../base/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
 import { PASSED } from '../checks.ts'
 import {
   type Amendment,
@@ -23,8 +25,7 @@ import {
 } from '../state/amendments.ts'
 import { type ChangeLog, encodeAmendmentsDbKey } from '../state/image.ts'
 import type { Amending, Office } from '../state/measure.ts'
-import type { State } from '../state/state.ts'
-import { nextGenesisOf, nextHeightOf, withStateInternals } from '../state/state.ts'
+import { nextGenesisOf, nextHeightOf, type State, withStateInternals } from '../state/state.ts'
 import type { ApplyContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { noticeBlocks } from './measure-rules.ts'

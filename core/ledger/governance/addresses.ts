@@ -12,7 +12,8 @@
  * - A4: All addresses keep the validator's peer id, because gossip knows validators by their peer ids.
  * - A5: A publication replaces the validator's last one. It leaves room for the amendment of an open motion.
  */
-import { assert, equalBytes } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
 import { PASSED } from '../checks.ts'
 import { isPeerMultiaddr } from '../genesis.ts'
 import { ADDRESS_INTERVAL_BLOCKS, MAX_MEASURE_BYTES } from '../limits.ts'

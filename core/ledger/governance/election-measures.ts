@@ -1,6 +1,6 @@
 /** Checks the measures that remove a file or lift a hold [M9]. disposal/measures.ts gives them their effect. */
-import { equalBytes, toHex } from '../../base/index.ts'
-import { filesOf } from '../../election/rules/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { filesOf } from '../../election/rules/appearance.ts'
 import { findReasonError } from '../checks.ts'
 import { companionOf } from '../record/companion.ts'
 import { findLiftingError } from '../record/disposal.ts'

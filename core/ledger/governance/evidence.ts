@@ -7,8 +7,9 @@
  * A convicted validator loses its vote in governance and can never get a seat again. The other validators
  * decide whether to remove it from the validator set.
  */
-import { equalBytes, refuse, toHex } from '../../base/index.ts'
-import { verifySignature } from '../../crypto/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
+import { verifySignature } from '../../crypto/signatures.ts'
 import { PASSED } from '../checks.ts'
 import { MAX_VALIDATORS } from '../limits.ts'
 import { hasBeenValidator } from '../state/amendments.ts'

@@ -27,7 +27,10 @@
  * Signatures contain the network id (T15). Validators can decide only the kinds of change that `Measure`
  * lists.
  */
-import { assert, equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { quorum } from '../../base/quorum.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
 import { PASSED } from '../checks.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
 import { applies, type Release, rulesOf } from '../protocol-version.ts'
@@ -40,13 +43,13 @@ import {
 } from '../state/governance-ssz.ts'
 import { type ChangeLog, encodeGovernanceDbKey } from '../state/image.ts'
 import { canTakeEffectEarly, type Measure } from '../state/measure.ts'
-import type { State } from '../state/state.ts'
 import {
   governance,
   nextHeightOf,
   nextValidatorsOf,
   nextVersionContextOf,
   protocolVersionAt,
+  type State,
   withStateInternals,
 } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'

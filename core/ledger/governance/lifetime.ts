@@ -1,5 +1,5 @@
 /** Measures how much a network has used of the limits that never free up (docs/reference/lifetime.md). */
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../base/bytes.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_EVER, MAX_QUOTA_EVER } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { computeDecidedGenesis } from '../state/offices.ts'

@@ -25,8 +25,9 @@
  * - Before protocol version 6, a decided change of offices cannot be overtaken. Until its height, its key
  *   cannot be removed, and a change of validators blocks all others.
  */
-import { equalBytes, refuse, toHex } from '../../base/index.ts'
-import { isStrictPublicKey } from '../../crypto/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
+import { isStrictPublicKey } from '../../crypto/signatures.ts'
 import { PASSED } from '../checks.ts'
 import { isPeerMultiaddr, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'

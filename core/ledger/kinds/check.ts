@@ -3,17 +3,23 @@
  * registrar, phase, and the kind's own. Signatures and proofs are verified afterwards (T09).
  */
 
-import { refuse, toHex } from '../../base/index.ts'
+import { toHex } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
 import { PASSED } from '../checks.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import { applies } from '../protocol-version.ts'
 import { registrarSeatOf } from '../record/registrars.ts'
 import { type ElectionEntry, requireLiveElection } from '../state/election-state.ts'
 import { predictElectionPhaseAt } from '../state/lifecycle.ts'
-import type { State } from '../state/state.ts'
-import { createElectionFinder, nextBlockRulesOf } from '../state/state.ts'
-import type { CheckContext, ElectionKind, StateContext } from '../transactions/kind.ts'
-import { checkKeyNotRemoved, isRecordOnlyKind, refuseUnknownElection } from '../transactions/kind.ts'
+import { createElectionFinder, nextBlockRulesOf, type State } from '../state/state.ts'
+import {
+  type CheckContext,
+  checkKeyNotRemoved,
+  type ElectionKind,
+  isRecordOnlyKind,
+  refuseUnknownElection,
+  type StateContext,
+} from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { isAuthoredTransaction, needsLongerTransactionEncoding } from '../transactions/transaction-ssz.ts'

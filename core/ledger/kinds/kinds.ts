@@ -2,7 +2,7 @@
  * Lists every kind of transaction: first in the order of an election's life, then those of the validators.
  */
 
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import { BALLOT } from '../ballots/ballot.ts'
 import { DRAFT_WITHDRAWAL, PLAN_CHANGE } from '../changes/requests.ts'
 import { PARTIAL_DECRYPTION } from '../count/decryption.ts'

@@ -3,8 +3,10 @@
  * flat byte arrays, because one object per ballot would use many times more memory than the board's data.
  */
 
-import { type CodedError, fromUtf8, getOrInsert, type Result, toHex } from '../../base/index.ts'
-import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
+import { fromUtf8, toHex } from '../../base/bytes.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import type { CodedError, Result } from '../../base/result.ts'
+import { MAX_COMPANION_BYTES } from '../../election/rules/limits.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
 import { decodeCeremony } from '../record/ceremony-ssz.ts'
 import { decodeRecord } from '../record/record.ts'

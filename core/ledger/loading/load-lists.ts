@@ -1,7 +1,7 @@
 /** Rebuilds one election's lists from its stored entries, and checks them against the roots in its record. */
 
-import { concat, equalBytes, toHex } from '../../base/index.ts'
-import { decodeTally } from '../../election/index.ts'
+import { concat, equalBytes, toHex } from '../../base/bytes.ts'
+import { decodeTally } from '../../election/tally/encrypted-tally.ts'
 import { checkDraftForm } from '../drafts/draft.ts'
 import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, ROLL_DEPTH } from '../limits.ts'
 import { unpackStrikeEntry } from '../paper/paper.ts'

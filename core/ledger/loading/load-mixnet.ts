@@ -3,10 +3,13 @@
  * record has only hashes of this data.
  */
 
-import { batchesOf, equalBytes } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import type { PartialDecryption } from '../../election/index.ts'
-import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { batchesOf } from '../../base/collections.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { decodeLongDecryption, decodeShuffle } from '../../election/mixnet/bytes.ts'
+import type { Shuffle } from '../../election/mixnet/shuffle.ts'
+import { isNumbers } from '../../election/question-types.ts'
+import type { PartialDecryption } from '../../election/types.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { extendPartsHash } from '../mixing/mixing.ts'
 import { collectSortedCiphertexts } from '../mixing/mixnet.ts'

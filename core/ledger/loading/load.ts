@@ -4,7 +4,9 @@
  * the last block. If any root differs, loading fails with `state-damaged`.
  */
 
-import { assert, type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { convictionOf } from '../governance/evidence.ts'
 import { genesisState, RELEASE } from '../kinds/release.ts'
 import { MAX_VALIDATORS } from '../limits.ts'

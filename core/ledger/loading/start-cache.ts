@@ -6,9 +6,10 @@
  * An item is used only for exactly those bytes, and the roots must still give the certified state root. So a
  * missing, old or damaged cache only costs time.
  */
-import { concat, equalBytes, refuse, utf8 } from '../../base/index.ts'
+import { concat, equalBytes, utf8 } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { MAX_ELECTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'

@@ -2,24 +2,20 @@
  * Does a trustee's slow work in a mixnet: shuffling, decrypting, and verifying other trustees' shuffles.
  * Nodes run these jobs on worker threads.
  */
-import { assert, bigEndian, concat } from '../../base/index.ts'
-import type { Random } from '../../crypto/index.ts'
-import {
-  type AnyElection,
-  createPartialDecryption,
-  decodeTally,
-  parseAnyElection,
-  proveFactors,
-} from '../../election/index.ts'
-import {
-  encodeLongDecryption,
-  encodeShuffle,
-  findShuffleError,
-  flatTally,
-  makeDecryption,
-  makeShuffle,
-  parseShuffle,
-} from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian, concat } from '../../base/bytes.ts'
+import type { Random } from '../../crypto/random.ts'
+import { parseAnyElection } from '../../election/formats/election-json.ts'
+import { encodeLongDecryption, encodeShuffle } from '../../election/mixnet/bytes.ts'
+import { makeShuffle } from '../../election/mixnet/create-shuffle.ts'
+import { makeDecryption } from '../../election/mixnet/proved-decryption.ts'
+import { flatTally } from '../../election/mixnet/rows.ts'
+import { parseShuffle } from '../../election/mixnet/shuffle.ts'
+import { findShuffleError } from '../../election/mixnet/verify-shuffle.ts'
+import { proveFactors } from '../../election/proofs/factor-proof.ts'
+import type { AnyElection } from '../../election/question-types.ts'
+import { decodeTally } from '../../election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../election/tally/partial-decryption.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
 import { type FlatRows, flatRows, insertMixedRows, isShuffleOf, splitRowsIntoCiphertexts } from './mixnet.ts'

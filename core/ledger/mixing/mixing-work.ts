@@ -3,9 +3,9 @@
  * and decryptions into transactions.
  */
 
-import { concatAll } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { FACTOR_PROOF_BYTES } from '../../election/limits.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { allTrustees, ownerOf, placeOfOwner, trusteePlace } from '../record/trustees.ts'
 import type { Mixnet } from '../state/election-state.ts'

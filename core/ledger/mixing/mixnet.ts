@@ -3,26 +3,23 @@
  * are not added up. The ledger keeps them until the election closes, and then the trustees shuffle them
  * (mixing.ts). The election's record has only their hashes, because the ciphertexts can take megabytes.
  */
-import { assert, concatAll } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import type { AnyElection } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { anyTallyJson } from '../../election/formats/tally-json.ts'
+import { CIPHERTEXT_BYTES } from '../../election/mixnet/record-list.ts'
+import { flatRow, sortRow, splitRow } from '../../election/mixnet/rows.ts'
+import type { Shuffle } from '../../election/mixnet/shuffle.ts'
+import { findQuestionShuffleError } from '../../election/mixnet/verify-shuffle.ts'
+import { replaceNumbersRows } from '../../election/numbers/tally.ts'
 import {
   type AnyBallot,
+  type AnyElection,
   type AnyQuestion,
-  type EncryptedTally,
   isNumbers,
   isNumbersAnswer,
-} from '../../election/index.ts'
-import type { Shuffle } from '../../election/internal.ts'
-import {
-  anyTallyJson,
-  CIPHERTEXT_BYTES,
-  findQuestionShuffleError,
-  flatRow,
-  replaceNumbersRows,
-  sortRow,
-  splitRow,
-} from '../../election/internal.ts'
+} from '../../election/question-types.ts'
+import type { EncryptedTally } from '../../election/types.ts'
 import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'

@@ -1,8 +1,10 @@
 /** Writes the archive's files of a reviewed count (review.ts) from their pieces, without whole texts. */
-import { concatAll, fromUtf8 } from '../../base/index.ts'
-import type { LongEntry } from '../../election/index.ts'
-import * as belenios from '../../election/internal.ts'
-import { CIPHERTEXT_BYTES } from '../../election/internal.ts'
+import { concatAll, fromUtf8 } from '../../base/bytes.ts'
+import type { LongEntry } from '../../election/archive/archive.ts'
+import { compactDecryption } from '../../election/mixnet/decryption-form.ts'
+import { CIPHERTEXT_BYTES, equalParts, type StoredBytes } from '../../election/mixnet/record-list.ts'
+import { type FlatTally, flatTally, sortRow } from '../../election/mixnet/rows.ts'
+import { decryptionText, resultText, shuffleText, tallyText } from '../../election/mixnet/texts.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { computeVerificationKey } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
@@ -20,20 +22,20 @@ export async function* loadReviewedFiles(
   const { questions } = record.draft
   const rows = countMixnetQuestions(record.draft)
 
-  const buildTally = (ciphertexts: belenios.StoredBytes): belenios.FlatTally =>
-    belenios.flatTally(questions, found.tally!, belenios.equalParts(ciphertexts, rows))
+  const buildTally = (ciphertexts: StoredBytes): FlatTally =>
+    flatTally(questions, found.tally!, equalParts(ciphertexts, rows))
   const formatFile = ({ kind, owner, outcome }: ReviewedWork, whole: Uint8Array): Iterable<Uint8Array> => {
-    if (kind === 'tally') return belenios.tallyText(questions, buildTally(whole))
-    if (kind === 'shuffle') return belenios.shuffleText(whole, rows)
-    if (kind === 'result') return belenios.resultText(questions, { counts: outcome!.counts, votes: whole })
+    if (kind === 'tally') return tallyText(questions, buildTally(whole))
+    if (kind === 'shuffle') return shuffleText(whole, rows)
+    if (kind === 'result') return resultText(questions, { counts: outcome!.counts, votes: whole })
     const key = computeVerificationKey(record.draft, ceremony, owner)
     // Zeros serve as the tally, because only the lengths of its rows matter.
     const tally = buildTally(createZeroBytes(rows * record.voted * CIPHERTEXT_BYTES))
-    return belenios.decryptionText(questions, tally, belenios.compactDecryption(election!, key, whole))
+    return decryptionText(questions, tally, compactDecryption(election!, key, whole))
   }
   const loadBytes = async (work: ReviewedWork): Promise<Uint8Array> =>
     work.kind === 'tally'
-      ? concatAll(collectRollOrderedCiphertexts(found).map(belenios.sortRow))
+      ? concatAll(collectRollOrderedCiphertexts(found).map(sortRow))
       : loadWork(work, load)
 
   for (const work of requireCountReview(record).accepted) {
@@ -50,7 +52,7 @@ export async function* loadReviewedFiles(
   }
 }
 
-function createZeroBytes(length: number): belenios.StoredBytes {
+function createZeroBytes(length: number): StoredBytes {
   return { length, subarray: (from, to) => new Uint8Array(to - from) }
 }
 

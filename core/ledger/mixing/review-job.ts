@@ -3,9 +3,14 @@
  * `run-review.ts` does the slow work on another thread, and `reviewedBy` reads its answer.
  */
 
-import { assert, bigEndian, present, unwrap } from '../../base/index.ts'
-import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
-import * as belenios from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian } from '../../base/bytes.ts'
+import { present } from '../../base/present.ts'
+import { unwrap } from '../../base/result.ts'
+import { FACTOR_PROOF_BYTES } from '../../election/limits.ts'
+import { factorsOfChunk } from '../../election/mixnet/decryption-form.ts'
+import { shuffledRows } from '../../election/mixnet/layout.ts'
+import { type StoredBytes, wholeOf } from '../../election/mixnet/record-list.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { outcomeCodec } from '../record/review-ssz.ts'
 import { requireElectionLists, type State } from '../state/state.ts'
@@ -27,7 +32,7 @@ export interface ReviewJob {
   /** The ciphertexts before the work. */
   readonly rows: FlatRows
   /** The joined parts of {@link reviewInput}. */
-  readonly input: belenios.StoredBytes
+  readonly input: StoredBytes
 }
 
 export interface Reviewed<Bytes = Uint8Array> {
@@ -62,7 +67,7 @@ export async function* reviewInput(
 ): AsyncGenerator<Uint8Array> {
   if (work.kind === 'result') {
     for (const { kind, pieces } of review!.accepted)
-      if (kind === 'decryption') for (const id of pieces) yield belenios.factorsOfChunk(await load(id))
+      if (kind === 'decryption') for (const id of pieces) yield factorsOfChunk(await load(id))
     return
   }
 
@@ -76,7 +81,7 @@ export function reviewJob(
   uuid: string,
   work: ReviewedWork,
   rows: FlatRows,
-  input: belenios.StoredBytes,
+  input: StoredBytes,
 ): ReviewJob {
   const found = requireElectionLists(state, uuid)
   assert(found?.election !== undefined, 'an election under review was opened')
@@ -97,7 +102,7 @@ export function reviewJob(
 
 /** Copies the ciphertexts out of a valid shuffle in compact form. */
 export function rowsAfter(shuffle: Uint8Array, rows: number): FlatRows {
-  return belenios.shuffledRows(shuffle, rows).map(belenios.wholeOf)
+  return shuffledRows(shuffle, rows).map(wholeOf)
 }
 
 export const LENGTH_BYTES = 4

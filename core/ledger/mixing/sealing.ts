@@ -2,15 +2,10 @@
  * Seals an election's online ballots if their count would be a disclosure, and takes that back. The trustees
  * count a sealed election as an empty one, so that its archive verifies. record/secrecy.ts has the rules.
  */
-import { assert, unwrap } from '../../base/index.ts'
-import {
-  decodeTally,
-  emptyTally,
-  encodeTally,
-  equalVoters,
-  type WeightGroup,
-  weightGroups,
-} from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { unwrap } from '../../base/result.ts'
+import { decodeTally, emptyTally, encodeTally } from '../../election/tally/encrypted-tally.ts'
+import { equalVoters, type WeightGroup, weightGroups } from '../../election/voters/secrecy.ts'
 import { applies } from '../protocol-version.ts'
 import { findBallotShortage } from '../record/preconditions.ts'
 import { mustStaySealed } from '../record/secrecy.ts'

@@ -2,9 +2,12 @@
  * Passes the turn from trustee to trustee, and notes accepted work and faults in an election's record. The
  * rules are the same whether blocks verify the work (mixing.ts) or validators review it (review.ts).
  */
-import { assert, present, sumOf } from '../../base/index.ts'
-import { nextEvent, ownedDecryptionJson, payloadHash, sizedTallyJson } from '../../election/index.ts'
-import { shuffleBytes } from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { sumOf } from '../../base/collections.ts'
+import { present } from '../../base/present.ts'
+import { nextEvent, ownedDecryptionJson, payloadHash } from '../../election/archive/events.ts'
+import { shuffleBytes } from '../../election/mixnet/bytes.ts'
+import { sizedTallyJson } from '../../election/tally/encrypted-tally.ts'
 import { FURTHER_MIXING_MS, MAX_MIXED, MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { neededOwners, placeOfOwner } from '../record/trustees.ts'

@@ -3,14 +3,16 @@
  *
  * Stored counts depend on the number of valid ballots, so the counts of two statements cannot be subtracted.
  */
-import { sumBigInts } from '../../base/index.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { listProjectLimits } from '../../election/budgets/limits.ts'
 import {
   type BudgetQuestion,
-  listProjectLimits,
   spreadProjectVotes,
   sumProjectVotes,
-} from '../../election/budgets/index.ts'
-import { choiceCount, isNumbers, type Question } from '../../election/index.ts'
+} from '../../election/budgets/project-votes.ts'
+import { isNumbers } from '../../election/question-types.ts'
+import { choiceCount } from '../../election/setup/questions.ts'
+import type { Question } from '../../election/types.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import type { ElectionRecord, PaperTotals } from '../types.ts'
 import { findTotalsError } from './paper-totals.ts'

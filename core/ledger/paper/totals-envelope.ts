@@ -6,12 +6,15 @@
  * The salt and the cipher's key are hashes of it. So one key can serve for different totals, and a published salt
  * opens none of the others.
  */
-import { concat, concatAll, equalBytes, tabulate, toBigEndian, utf8 } from '../../base/index.ts'
+import { concat, concatAll, equalBytes, toBigEndian, utf8 } from '../../base/bytes.ts'
+import { tabulate } from '../../base/lists.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { CCM_NONCE_BYTES, CCM_TAG_BYTES, decryptCcm, encryptCcm } from '../../crypto/ccm/index.ts'
-import { multiplySecret, pointOfKey, type Random, secretScalarOf, sha256 } from '../../crypto/index.ts'
-import { decodeShare, encodeShare } from '../../election/index.ts'
-import { decryptMessage, encryptMessage } from '../../election/internal.ts'
+import { CCM_NONCE_BYTES, CCM_TAG_BYTES, decryptCcm, encryptCcm } from '../../crypto/ccm/ccm.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import type { Random } from '../../crypto/random.ts'
+import { multiplySecret } from '../../crypto/secrets.ts'
+import { pointOfKey, secretScalarOf } from '../../crypto/signatures.ts'
+import { decodeShare, decryptMessage, encodeShare, encryptMessage } from '../../election/dkg/share.ts'
 import { MAX_REGISTRARS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { hashTotals, TOTALS_CODEC } from '../record/requests-ssz.ts'
 import { recordCodec } from '../schemas.ts'

@@ -1,7 +1,7 @@
 /**
  * Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures.
  */
-import { present } from '../../base/index.ts'
+import { present } from '../../base/present.ts'
 import { applies } from '../protocol-version.ts'
 import { countFullySignedStrikes } from '../record/course.ts'
 import { statusOf } from '../record/status.ts'

@@ -8,7 +8,7 @@
  * voter may have voted on paper, so the record counts it until it is made or retracted.
  */
 
-import { addTo } from '../../base/index.ts'
+import { addTo } from '../../base/collections.ts'
 import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
 import { anyRegistrarSeatOf, successionsOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'

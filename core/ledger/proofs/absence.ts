@@ -3,8 +3,9 @@
  * does not exist, that a ballot is not on a board, or that a credential is not on a roll. A client needs such
  * a proof from only one peer, because the proof cannot be forged.
  */
-import { equalBytes, present } from '../../base/index.ts'
-import type { RollEntry } from '../../election/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { present } from '../../base/present.ts'
+import type { RollEntry } from '../../election/types.ts'
 import { findBoardPosition } from '../state/election-state.ts'
 import { buildRollBranch, findRollLowerBound, rollEntryAt } from '../state/roll.ts'
 import {

@@ -6,7 +6,11 @@
  * only proved values.
  */
 
-import { assert, concatAll, equalBytes, memoize, ok, splitBytes } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll, equalBytes } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { ok } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, toAnnexedRecord } from '../record/annex.ts'

@@ -4,7 +4,10 @@
  * verified against one certified state root. If a query needs only some fields of the election's record, the
  * proof contains only those fields (outline.ts), so that it stays small.
  */
-import { getOrInsert, LruMap, memoize, present } from '../../base/index.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import { LruMap } from '../../base/lru-map.ts'
+import { memoize } from '../../base/memoize.ts'
+import { present } from '../../base/present.ts'
 import type { State } from '../state/state.ts'
 import type { AbsenceProof } from '../trees/id-trie.ts'
 import type { BoardProof, CountingProof, RecordProof } from '../types.ts'

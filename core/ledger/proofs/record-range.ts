@@ -3,7 +3,7 @@
  * records of a range of the list of elections, and the branches of the range's first and last record. The client
  * hashes the whole range itself. So it reaches the state root only if no change is left out or invented.
  */
-import { sumOf } from '../../base/index.ts'
+import { sumOf } from '../../base/collections.ts'
 import { encodeRecord } from '../record/record.ts'
 import { turnoutCodec, turnoutFieldsOf } from '../record/turnout.ts'
 import { buildRecordBranch, type State } from '../state/state.ts'

@@ -2,7 +2,7 @@
  * Selects the elections that a client needs at first, so that its first read does not grow with the network's
  * age. The state root covers no selection, so clients merge those of two peers. Reads only records.
  */
-import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/exchange/exchange.ts'
 import { companionOf } from '../record/companion.ts'
 import { listElectorateUuids } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'

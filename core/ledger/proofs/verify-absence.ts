@@ -1,5 +1,5 @@
 /** Verifies the proofs of `absence.ts` against a certified state root. It is safe to call with hostile input. */
-import { compareCredentials } from '../../election/index.ts'
+import { compareCredentials } from '../../election/voters/credential-order.ts'
 import { isIntegerIn } from '../checks.ts'
 import { isProvedOnRoll } from '../state/roll.ts'
 import { hashUuid, STATE_DEPTH, UUIDS_FIELD } from '../state/state.ts'

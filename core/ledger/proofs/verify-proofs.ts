@@ -1,7 +1,8 @@
 /** Verifies the proofs of `proofs.ts` and `consistency.ts`. The functions are safe to call with hostile input. */
 
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { equalBytes, ok } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { ok } from '../../base/result.ts'
 import { isIntegerIn } from '../checks.ts'
 import { BOARD_DEPTH, MAX_BALLOTS, ROLL_DEPTH } from '../limits.ts'
 import { ceremonyRoot, decodeCeremony } from '../record/ceremony-ssz.ts'

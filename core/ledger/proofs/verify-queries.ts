@@ -2,7 +2,9 @@
  * Verifies the proofs of `queries.ts` and `listing.ts`. The functions are safe to call with hostile input. They
  * return undefined if the proof shows that the election does not exist.
  */
-import { equalBytes, ok, present } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { present } from '../../base/present.ts'
+import { ok } from '../../base/result.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
 import { RECORD_FIELDS } from '../record/record.ts'
 import { encodeSszLengthChunk, type ProofResult, refuseProof } from '../trees/merkle.ts'

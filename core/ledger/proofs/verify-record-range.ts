@@ -1,5 +1,6 @@
 /** Verifies the proof of `record-range.ts`, for a client that keeps the root of each record. */
-import { concatAll, ok } from '../../base/index.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { ok } from '../../base/result.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
 import { hashElectionRecordCached } from '../record/field-roots.ts'
 import { decodeRecord } from '../record/record.ts'

@@ -4,9 +4,11 @@
  * keep their bytes, and receipts and lists of elections carry only the annex's root. Each part is hashed
  * once, however often the record changes.
  */
-import { type CodedError, ok, present, type Result, refuse } from '../../base/index.ts'
+
+import { present } from '../../base/present.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { MAX_COMPANION_BYTES, MAX_PIECES } from '../../election/rules/index.ts'
+import { MAX_COMPANION_BYTES, MAX_PIECES } from '../../election/rules/limits.ts'
 import { MAX_REGISTRARS } from '../limits.ts'
 import type { ElectionRecord, PaperDetails, PaperTotals, Pieces } from '../types.ts'
 import { memoizeByDraft } from './companion.ts'

@@ -1,5 +1,5 @@
 /** Finds the limits that an election's ballots must prove, from protocol version 7 on. */
-import { listProvedLimits, type ProvedLimit } from '../../election/budgets/index.ts'
+import { listProvedLimits, type ProvedLimit } from '../../election/budgets/limit-statement.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from './companion.ts'
 
 const NONE: readonly ProvedLimit[] = []

@@ -1,9 +1,11 @@
 /** Builds the Belenios election that a draft and its key define. */
 
-import { equalBytes, present } from '../../base/index.ts'
-import type { Point } from '../../crypto/index.ts'
-import { decodePoint } from '../../crypto/index.ts'
-import { type AnyElection, createAnyElection } from '../../election/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { present } from '../../base/present.ts'
+import type { Point } from '../../crypto/group.ts'
+import { decodePoint } from '../../crypto/points.ts'
+import { createAnyElection } from '../../election/formats/election-json.ts'
+import type { AnyElection } from '../../election/question-types.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 export function createElectionWithKey(draft: ElectionDraft, publicKey: Point): AnyElection {

@@ -2,7 +2,7 @@
  * Encodes a key ceremony in SSZ. An election's record contains only the ceremony's root. The full encoding
  * appears in the stored state and in responses to clients.
  */
-import { memoize } from '../../base/index.ts'
+import { memoize } from '../../base/memoize.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'

@@ -1,7 +1,7 @@
 /** Encodes requests for changes, and the two fields of a record that changes leave. */
-import { concat, equalBytes } from '../../base/index.ts'
+import { concat, equalBytes } from '../../base/bytes.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { MAX_SPARES } from '../../election/rules/index.ts'
+import { MAX_SPARES } from '../../election/rules/limits.ts'
 import * as limits from '../limits.ts'
 import { MAX_REGISTRARS, MAX_UUID_LENGTH } from '../limits.ts'
 import { hashesUpTo, optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'

@@ -2,15 +2,12 @@
  * Checks and reads a draft's companion. From protocol version 4 on, the companion travels in the draft's
  * transaction and stays in the record, so an election never exists without the companion that it names.
  */
-import { assert, memoize, present } from '../../base/index.ts'
-import {
-  type Companion,
-  decodeCompanion,
-  hasPublicBallots,
-  MAX_COMPANION_BYTES,
-  shownQuestion,
-  splitDescription,
-} from '../../election/rules/index.ts'
+import { assert } from '../../base/assert.ts'
+import { memoize } from '../../base/memoize.ts'
+import { present } from '../../base/present.ts'
+import { hasPublicBallots, shownQuestion } from '../../election/rules/budget-question.ts'
+import { type Companion, decodeCompanion, splitDescription } from '../../election/rules/companion.ts'
+import { MAX_COMPANION_BYTES } from '../../election/rules/limits.ts'
 import { MAX_DRAFT_BYTES, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'

@@ -2,8 +2,10 @@
  * Reads an election's times, voters and candidates as they are after all changes. Use these functions instead
  * of the times of the draft and the size of the roll.
  */
-import { memoize, toHex } from '../../base/index.ts'
-import type { Provisions } from '../../election/rules/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
+import type { Provisions } from '../../election/rules/provisions.ts'
 import { DEFAULT_COUNT_MS, DEFAULT_RELEASE_MS } from '../limits.ts'
 import type { MadeChange, PendingChange, Withdrawal } from '../types/changes.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'

@@ -2,8 +2,8 @@
  * Finds the elections that are held and disposed of together (rule D2 of disposal/disposal.ts). It reads only
  * records, so clients use it too. Every election of a group gives the same group.
  */
-import { equalBytes } from '../../base/index.ts'
-import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/exchange/exchange.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionRecord } from '../types.ts'
 import { memoizeByDraft } from './companion.ts'

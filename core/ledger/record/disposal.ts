@@ -1,5 +1,5 @@
 /** Reads an election's disposal and holds from its record. disposal/disposal.ts has the rules. */
-import { equalBytes, toHex } from '../../base/index.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
 import type { DisposalHold, DisposalSignature, ElectionRecord, WaitingRequest } from '../types.ts'
 import { supportersOf } from './course.ts'
 import { registrarsOf } from './registrars.ts'

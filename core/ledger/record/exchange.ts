@@ -4,9 +4,11 @@
  * devices need an exchange's public key before the exchange's roll is complete. The devices compute that key
  * from the ceremony, so that they need not trust a registrar.
  */
-import { equalBytes, sumOf, toHex } from '../../base/index.ts'
-import { type AnyElection, electionKey } from '../../election/index.ts'
-import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../election/internal.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { electionKey } from '../../election/dkg/trustee-keys.ts'
+import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../election/exchange/exchange.ts'
+import type { AnyElection } from '../../election/question-types.ts'
 import { MAX_EXCHANGES } from '../limits.ts'
 import { applies, draftedAt } from '../protocol-version.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts'

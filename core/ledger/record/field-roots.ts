@@ -3,8 +3,10 @@
  * taken from the election's record that was hashed last. That is only a cache: any record gives its own root.
  */
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
-import { assert, getOrInsert, isSameValue } from '../../base/index.ts'
-import type { SszSchema } from '../../base/ssz/index.ts'
+import { assert } from '../../base/assert.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import { isSameValue } from '../../base/same-value.ts'
+import type { SszSchema } from '../../base/ssz/codec.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { type AnnexedRecord, toAnnexedRecord } from './annex.ts'

@@ -3,7 +3,7 @@
  * series. They are the *members* of a *group*. A corrected copy with an accepted roll stands in the place of
  * its original.
  */
-import { toHex } from '../../base/index.ts'
+import { toHex } from '../../base/bytes.ts'
 import type { ElectionRecord } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
 import { provisionsOf } from './course.ts'

@@ -1,5 +1,5 @@
 /** Says which registrar a draft names as the maker of its codes. roll/maker.ts has the rules. */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { WithCompanion } from './companion.ts'
 import { provisionsOf } from './course.ts'

@@ -2,16 +2,11 @@
  * Checks and encodes the details of paper totals. With details, the totals account for every paper ballot in
  * every question, so a verdict can compute its majorities from them.
  */
-import { equalBytes, sumBigInts } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { sumBigInts } from '../../base/collections.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import {
-  type AnyQuestion,
-  type Counts,
-  isLists,
-  isNumbers,
-  type ListsQuestion,
-  type Question,
-} from '../../election/index.ts'
+import { type AnyQuestion, isLists, isNumbers, type ListsQuestion } from '../../election/question-types.ts'
+import type { Counts, Question } from '../../election/types.ts'
 import {
   MAX_CHOICES,
   MAX_PAPER_PILE_BYTES,

@@ -4,9 +4,9 @@
  * totals.
  */
 
-import { sumOf } from '../../base/index.ts'
+import { sumOf } from '../../base/collections.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import type { AnyQuestion } from '../../election/index.ts'
+import type { AnyQuestion } from '../../election/question-types.ts'
 import { isIntegerIn } from '../checks.ts'
 import { MAX_PAPER_PILE_BYTES, PILE_COUNT_BYTES } from '../limits.ts'
 import type { PaperPile } from '../types/paper.ts'

@@ -8,10 +8,12 @@
  * with a poll's certified records, or its archives, can verify that the electorates belong together and that
  * no electorate is missing.
  */
-import { bigEndian, concat, equalBytes, toHex, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { anyQuestionsJson, base58Digits, isUuid } from '../../election/index.ts'
-import { splitDescription } from '../../election/rules/index.ts'
+import { bigEndian, concat, equalBytes, toHex, utf8 } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { anyQuestionsJson } from '../../election/formats/questions-json.ts'
+import { splitDescription } from '../../election/rules/companion.ts'
+import { isUuid } from '../../election/setup/election.ts'
+import { base58Digits } from '../../election/voters/base58.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import type { AccompaniedDraft } from './companion.ts'

@@ -1,6 +1,6 @@
 /** Reads from a record what an election needs before it can freeze or be counted. */
 
-import { isNumbers } from '../../election/index.ts'
+import { isNumbers } from '../../election/question-types.ts'
 import { applies } from '../protocol-version.ts'
 import { type Cause, createFailureCause } from '../reasons.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'

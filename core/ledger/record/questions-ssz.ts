@@ -4,16 +4,11 @@
  * cut into chunks that fill the `answers` array. Such a question is marked by `min` = 1 and `max` = 0, a
  * combination that no homomorphic question can have.
  */
-import { equalBytes, utf8 } from '../../base/index.ts'
+import { equalBytes, utf8 } from '../../base/bytes.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import {
-  type AnyQuestion,
-  anyQuestionsJson,
-  isLists,
-  isNumbers,
-  type Question,
-  questionIn,
-} from '../../election/index.ts'
+import { anyQuestionsJson, questionIn } from '../../election/formats/questions-json.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../election/question-types.ts'
+import type { Question } from '../../election/types.ts'
 import * as limits from '../limits.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)

@@ -3,9 +3,11 @@
  * has used. `draft-quota.ts` enforces the limits.
  */
 
-import { present, sumOf, toHex, utf8 } from '../../base/index.ts'
-import { countDigits } from '../../election/budgets/index.ts'
-import { choiceCount } from '../../election/index.ts'
+import { toHex, utf8 } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { present } from '../../base/present.ts'
+import { countDigits } from '../../election/budgets/limit-statement.ts'
+import { choiceCount } from '../../election/setup/questions.ts'
 import type { ElectionRecord } from '../types.ts'
 import { provedLimitsOf } from './ballot-limits.ts'
 import { memoizeByDraft, type WithCompanion } from './companion.ts'

@@ -4,11 +4,13 @@
  */
 
 import type { ContainerType } from '@chainsafe/ssz'
-import { assert, bigEndian, refuse, toBigEndian } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { bigEndian, toBigEndian } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { SIGNATURE_BYTES } from '../../crypto/index.ts'
-import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
-import type { ReturnKey } from '../../election/return-codes/index.ts'
+import { SIGNATURE_BYTES } from '../../crypto/signatures.ts'
+import { FACTOR_PROOF_BYTES } from '../../election/limits.ts'
+import type { ReturnKey } from '../../election/return-codes/key.ts'
 import * as limits from '../limits.ts'
 import { hashesUpTo, optionalRecord, recordsUpTo } from '../schemas.ts'
 import type {

@@ -3,7 +3,7 @@
  * version 5 on, a seat can pass to a successor (requests/succession.ts).
  */
 
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
 import type { ElectionDraft, ElectionOffice, ElectionRecord, Party, Succession } from '../types.ts'
 
 type Seated = Pick<ElectionRecord, 'draft' | 'requests'>

@@ -3,9 +3,10 @@
  * amendment, so the proof of the governance shows it to clients. It names pieces by their hashes, and holds in
  * every file of every election, because elections share pieces.
  */
-import { concat, fromHex, memoize, toBigEndian, toHex, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { type FileReference, filesOf, pieceSizesOf } from '../../election/rules/index.ts'
+import { concat, fromHex, toBigEndian, toHex, utf8 } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { type FileReference, filesOf, pieceSizesOf } from '../../election/rules/appearance.ts'
 import type { Amendment } from '../state/amendments.ts'
 import type { FileRemoval } from '../state/measure.ts'
 import { companionOf, type WithCompanion } from './companion.ts'

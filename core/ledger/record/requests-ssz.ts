@@ -1,7 +1,8 @@
 /** Encodes the registrars' acts and requests, and the field `requests` of a record. */
-import { concat, equalBytes, memoize, utf8 } from '../../base/index.ts'
+import { concat, equalBytes, utf8 } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import * as limits from '../limits.ts'
 import { hashesUpTo, recordCodec, recordsUpTo } from '../schemas.ts'
 import type { PlanChange } from '../types/changes.ts'

@@ -3,9 +3,10 @@
  * field, and the individual rankings and grades in another.
  */
 
-import { assert } from '../../base/index.ts'
-import type { Counts } from '../../election/index.ts'
-import { type AnyResult, isNumbers } from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import type { AnyResult } from '../../election/formats/tally-json.ts'
+import { isNumbers } from '../../election/question-types.ts'
+import type { Counts } from '../../election/types.ts'
 import type { ElectionRecord } from '../types.ts'
 
 export function splitResult(result: AnyResult): {

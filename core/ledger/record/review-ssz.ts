@@ -1,7 +1,7 @@
 /** Defines the SSZ encoding of a record's `review`. */
 import * as ssz from '../../base/ssz/index.ts'
-import { SIGNATURE_BYTES } from '../../crypto/index.ts'
-import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
+import { SIGNATURE_BYTES } from '../../crypto/signatures.ts'
+import { FACTOR_PROOF_BYTES } from '../../election/limits.ts'
 import {
   MAX_TRANSACTION_BYTES,
   MAX_TRUSTEES,

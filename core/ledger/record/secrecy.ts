@@ -10,7 +10,7 @@
  * Remaining risks (docs/security/risks.md):
  * - Enough registrars can strike off all voters but one, and then accept the disclosure. They do so in public.
  */
-import { isDisclosure, type WeightGroup } from '../../election/index.ts'
+import { isDisclosure, type WeightGroup } from '../../election/voters/secrecy.ts'
 import { MAX_TOTALS_MS } from '../limits.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { WithCompanion } from './companion.ts'

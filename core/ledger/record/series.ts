@@ -8,10 +8,12 @@
  * stranger can take the uuid of a later motion, and the administrator cannot give a motion other trustees.
  * If a seat of a meeting gets a successor, later motions have that successor, but keep the id.
  */
-import { bigEndian, concat, toHex, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { base58Digits, isUuid } from '../../election/index.ts'
-import { choicesIn, type ElectionSeries, type PaperSeries } from '../../election/rules/index.ts'
+import { bigEndian, concat, toHex, utf8 } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { choicesIn } from '../../election/rules/choice.ts'
+import type { ElectionSeries, PaperSeries } from '../../election/rules/provisions.ts'
+import { isUuid } from '../../election/setup/election.ts'
+import { base58Digits } from '../../election/voters/base58.ts'
 import type { ElectionDraft } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
 

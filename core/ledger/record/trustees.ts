@@ -9,21 +9,20 @@
  *
  * A trustee that was left out of the ceremony has a place but no owner number.
  */
-import { assert, equalBytes, getOrInsert, memoize, toHex, unwrap } from '../../base/index.ts'
-import { type Point, pointToHex } from '../../crypto/index.ts'
-import {
-  canCombine,
-  decodeMemberKey,
-  decodePublicPolynomial,
-  decodeTrusteeCertificate,
-  decodeTrusteeKey,
-  electionKey,
-  type PublicPolynomial,
-  type TrusteeCertificate,
-  type TrusteeKind,
-  thresholdParameters,
-  verificationKeys,
-} from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { unwrap } from '../../base/result.ts'
+import { type Point, pointToHex } from '../../crypto/group.ts'
+import { decodeTrusteeCertificate } from '../../election/dkg/certificate.ts'
+import { decodeMemberKey } from '../../election/dkg/member-key.ts'
+import { thresholdParameters } from '../../election/dkg/messages.ts'
+import { decodePublicPolynomial } from '../../election/dkg/polynomial.ts'
+import { decodeTrusteeKey, electionKey, verificationKeys } from '../../election/dkg/trustee-keys.ts'
+import type { PublicPolynomial, TrusteeCertificate } from '../../election/dkg/types.ts'
+import { canCombine } from '../../election/tally/result.ts'
+import type { TrusteeKind } from '../../election/types.ts'
 import { type Cause, createFailureCause } from '../reasons.ts'
 import type { Ceremony, CeremonyMember, ElectionDraft, ElectionRecord, Party } from '../types.ts'
 

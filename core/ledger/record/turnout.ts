@@ -2,7 +2,9 @@
  * Defines an election's *turnout*: the fields of its record that ballots change. A block that changes nothing
  * else stores only these, and not the whole record with its draft (state/image.ts).
  */
-import { assert, copyWith, isSameValue } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { copyWith } from '../../base/copy-with.ts'
+import { isSameValue } from '../../base/same-value.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_RECORD_BYTES } from '../limits.ts'
 import { recordCodec } from '../schemas.ts'

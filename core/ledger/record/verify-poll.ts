@@ -1,5 +1,6 @@
 /** Makes the drafts of a poll (`poll.ts`), and verifies that certified records are one poll. No block depends on it. */
-import { assert, type CodedError, ok, type Result, refuse } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { AccompaniedDraft } from './companion.ts'

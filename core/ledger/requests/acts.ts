@@ -2,8 +2,10 @@
  * Decides from records alone whether the registrars can make an act. Clients use the same rules to explain a
  * refusal before a registrar signs. changes/allowed.ts has the table of statuses, and the changes of plans.
  */
-import { equalBytes, unreachable } from '../../base/index.ts'
-import { exchangeIn } from '../../election/internal.ts'
+
+import { unreachable } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { exchangeIn } from '../../election/exchange/exchange.ts'
 import { faultOfChange, findActStatusError } from '../changes/allowed.ts'
 import { includesKey } from '../checks.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'

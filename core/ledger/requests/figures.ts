@@ -3,8 +3,8 @@
  * Their signatures name the hash, so they are void once a figure changes. From protocol version 6 on, only acts of enough
  * registrars change them.
  */
-import { concat, toBigEndian, utf8 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { concat, toBigEndian, utf8 } from '../../base/bytes.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { agreedTotals } from '../paper/paper-totals.ts'
 import { applies } from '../protocol-version.ts'
 import { encodeRegistrarAct, TOTALS_CODEC } from '../record/requests-ssz.ts'

@@ -17,7 +17,10 @@
  * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to
  * the roll's steps and lapses at the opening; a request only retracts that signature.
  */
-import { assert, equalBytes, refuse, sumOf, toHex, unreachable } from '../../base/index.ts'
+import { assert, unreachable } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { refuse } from '../../base/result.ts'
 import { findActStatusError, isVoterChange } from '../changes/allowed.ts'
 import { applyPlanChange } from '../changes/effects.ts'
 import { findConcurrentRequestsError, maxRequestsPerRegistrar } from '../changes/requests.ts'

@@ -1,5 +1,5 @@
 /** Checks and applies a request that strikes off voters, by their credentials or their tickets. */
-import { refuse } from '../../base/index.ts'
+import { refuse } from '../../base/result.ts'
 import { MAX_STRIKE_RETRACTIONS, MAX_STRIKES } from '../limits.ts'
 import { applyCredentialStrikes, checkCredentialStrikes, sortAndChunkCredentials } from '../paper/paper.ts'
 import type { StrikeSigner } from '../paper/waiting-strikes.ts'

@@ -13,7 +13,8 @@
  * - The validators can take over all registrars' seats together with one registrar or the administrator.
  * - An election that has lost all its registrars and its administrator gets no successors.
  */
-import { assert, equalBytes } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
 import { administratorOf, buildCurrentDraft, registrarSeatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { withoutRollSignature } from '../roll/roll-signature.ts'

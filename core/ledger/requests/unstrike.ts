@@ -7,8 +7,8 @@
  *   U3  No signature can undo a later strike. A new request names the number of such acts so far, and a
  *       waiting one is dropped when another act takes back one of its voters.
  */
-import { toHex } from '../../base/index.ts'
-import { compareCredentials } from '../../election/index.ts'
+import { toHex } from '../../base/bytes.ts'
+import { compareCredentials } from '../../election/voters/credential-order.ts'
 import { MAX_STRIKES, MAX_UNSTRIKES } from '../limits.ts'
 import { findVoterUnstrikeError, unstrikeVoter } from '../paper/paper.ts'
 import { applies } from '../protocol-version.ts'

@@ -1,5 +1,5 @@
 /** Reads and updates the requests that wait in an election's record. */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
 import { mergeLapsedStrikeCounts } from '../paper/waiting-strikes.ts'
 import { supportersOf } from '../record/course.ts'
 import { registrarSeatOf } from '../record/registrars.ts'

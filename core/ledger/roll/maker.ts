@@ -14,7 +14,8 @@
  * By default, a draft names no maker. A named maker who is absent would stop the election, and naming one
  * rules out choosing log-ins after the draft.
  */
-import { equalBytes, refuse } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
 import { hasSignedSpares } from '../changes/spares.ts'
 import { PASSED } from '../checks.ts'
 import { findNamedCodeMaker, isNamedCodeMaker, lacksMakerSignature } from '../record/maker.ts'

@@ -1,6 +1,11 @@
 /** Takes the chunks in which a registrar publishes a roll. */
-import { addTo, equalBytes, memoize, ok, refuse, toHex } from '../../base/index.ts'
-import { encodePoint, findPointFaults, IDENTITY } from '../../crypto/index.ts'
+
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { addTo } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { ok, refuse } from '../../base/result.ts'
+import { encodePoint, IDENTITY } from '../../crypto/group.ts'
+import { findPointFaults } from '../../crypto/points.ts'
 import { PASSED } from '../checks.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'

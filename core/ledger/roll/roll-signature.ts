@@ -1,6 +1,8 @@
 /** Collects the registrars' signatures under a complete roll, and accepts the roll once it has enough. */
 
-import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { ok, refuse } from '../../base/result.ts'
 import { findCopyError, makeCopySucceedOriginal } from '../changes/copy.ts'
 import {
   checkSpareRollIndexes,
@@ -19,8 +21,14 @@ import { freezeIfReady } from '../state/lifecycle.ts'
 import { isRemovedFromOffice } from '../state/offices.ts'
 import { findCompleteRoll } from '../state/pending-roll.ts'
 import { removeStoredRollChunks, withSecrecy } from '../state/update.ts'
-import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
-import { computePolynomialCombiningCost, costByCeremony } from '../transactions/kind.ts'
+import {
+  type ApplyContext,
+  type ApplyResult,
+  type CheckContext,
+  computePolynomialCombiningCost,
+  costByCeremony,
+  type KindRules,
+} from '../transactions/kind.ts'
 import {
   checkTransactionStepNumber,
   computeExpectedStepNumber,

@@ -2,7 +2,8 @@
  * Cuts a Merkle list into pieces. Each piece has the values of one subtree, and its *digest* is the root of that
  * subtree. The digests give the list's root. A piece has no branch, so it stays valid while its values stay.
  */
-import { concatAll, tabulate } from '../../base/index.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { tabulate } from '../../base/lists.ts'
 import { hashListSubtree, type ListTree } from '../trees/list-tree.ts'
 import { encodeSszLengthChunk, hashLevels, hashPair, ROOT_BYTES } from '../trees/merkle.ts'
 

@@ -7,16 +7,10 @@
  * No peer states a size: the number and the maximum size of the pieces follow from certified counts. A plan is for
  * one header. A piece from an earlier height is accepted if it has not changed since.
  */
-import {
-  assert,
-  type CodedError,
-  equalBytes,
-  ok,
-  type Result,
-  refuse,
-  sumOf,
-  utf8,
-} from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, utf8 } from '../../base/bytes.ts'
+import { sumOf } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
 import { blockId } from '../blocks/block.ts'
 import { MAX_SNAPSHOT_PIECE_BYTES, PIECE_DEPTH } from '../limits.ts'
 import { applies, OLDEST_VERSION } from '../protocol-version.ts'

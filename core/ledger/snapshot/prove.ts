@@ -1,5 +1,6 @@
 /** Writes the pieces of a snapshot from a state in memory. So all nodes give the same bytes for one height. */
-import { concatAll, tabulate } from '../../base/index.ts'
+import { concatAll } from '../../base/bytes.ts'
+import { tabulate } from '../../base/lists.ts'
 import { PIECE_DEPTH } from '../limits.ts'
 import { summariseElection } from '../state/brief.ts'
 import { type ElectionEntry, requireElectionListsLoaded } from '../state/election-state.ts'

@@ -5,10 +5,14 @@
  * A section says how a node writes its pieces from the lists in memory, and how another node checks them and turns
  * them into entries of the image (state/image.ts). All other lists follow from these entries.
  */
-import { compact, concat, concatAll, equalBytes, splitBytes, tabulate } from '../../base/index.ts'
+
+import { concat, concatAll, equalBytes } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { compact, tabulate } from '../../base/lists.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { CIPHERTEXT_BYTES, encodeLongDecryption, encodeShuffle } from '../../election/internal.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { encodeLongDecryption, encodeShuffle } from '../../election/mixnet/bytes.ts'
+import { CIPHERTEXT_BYTES } from '../../election/mixnet/record-list.ts'
 import * as limits from '../limits.ts'
 import { findStoredMixing } from '../loading/load-mixnet.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'

@@ -3,7 +3,7 @@
  * so a peer's pieces can give a ballot another voter. Loading the lists finds that for each ballot that counts. For
  * the others, only the ballot itself tells.
  */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { rollEntryAt } from '../state/roll.ts'
 import { voterIndexAt } from '../state/voter-indexes.ts'

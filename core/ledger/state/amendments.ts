@@ -3,7 +3,11 @@
  * (*amendments*) to the genesis file. The file itself never changes, because its hash is the network id. The
  * amendments are stored in the state.
  */
-import { type CodedError, equalBytes, getOrInsert, memoize, ok, type Result } from '../../base/index.ts'
+
+import { equalBytes } from '../../base/bytes.ts'
+import { getOrInsert } from '../../base/collections.ts'
+import { memoize } from '../../base/memoize.ts'
+import { type CodedError, ok, type Result } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { includesKey } from '../checks.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES, MAX_AMENDMENTS_EVER } from '../limits.ts'

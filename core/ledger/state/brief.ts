@@ -2,7 +2,7 @@
  * Sums an election up for code that walks through all elections. After a start, a node decodes the record of
  * an ended election only when it is read (loading/start-cache.ts), and such a walk would read them all.
  */
-import { exchangeIn } from '../../election/internal.ts'
+import { exchangeIn } from '../../election/exchange/exchange.ts'
 import { closingOf } from '../record/course.ts'
 import { disposalDueAt, isDisposed } from '../record/disposal.ts'
 import { measureElectionQuotaCost } from '../record/quota-usage.ts'

@@ -9,8 +9,9 @@
  *
  * Only a node evicts. Executing a block keeps all lists, except those of an election that it disposes of.
  */
-import { assert, copyWith } from '../../base/index.ts'
-import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { copyWith } from '../../base/copy-with.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/exchange/exchange.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { canOpenOnlineBallots } from '../record/secrecy.ts'
 import { hasEnded, hasResult } from '../record/status.ts'

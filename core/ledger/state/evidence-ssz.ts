@@ -10,9 +10,11 @@
  * network (T15). The two contents are listed in ascending byte order, so that swapping them does not give a
  * second valid encoding.
  */
-import { assert, compareBytes, concat, memoize, utf8 } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { compareBytes, concat, utf8 } from '../../base/bytes.ts'
+import { memoize } from '../../base/memoize.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { SIGNATURE_BYTES } from '../../crypto/index.ts'
+import { SIGNATURE_BYTES } from '../../crypto/signatures.ts'
 import * as limits from '../limits.ts'
 
 /**

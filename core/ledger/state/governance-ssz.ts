@@ -1,5 +1,5 @@
 /** The encoding of the governance state: the open motions, and the decisions about the protocol version. */
-import { memoize } from '../../base/index.ts'
+import { memoize } from '../../base/memoize.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_GOVERNANCE_BYTES, MAX_MOTIONS, MAX_VALIDATORS } from '../limits.ts'
 import { optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'

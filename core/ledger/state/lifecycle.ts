@@ -3,10 +3,14 @@
  * other file changes a status. docs/specification/life.md draws the same table.
  */
 
-import { assert, copyWith, present } from '../../base/index.ts'
-import { encodePoint } from '../../crypto/index.ts'
-import type { Counts } from '../../election/index.ts'
-import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { copyWith } from '../../base/copy-with.ts'
+import { present } from '../../base/present.ts'
+import { encodePoint } from '../../crypto/group.ts'
+import { nextEvent } from '../../election/archive/events.ts'
+import { electionKey } from '../../election/dkg/trustee-keys.ts'
+import { emptyTally } from '../../election/tally/encrypted-tally.ts'
+import type { Counts } from '../../election/types.ts'
 import { applies } from '../protocol-version.ts'
 import {
   type Cause,

@@ -5,7 +5,8 @@
  * Other formats embed a measure as opaque bytes (its kind, then its body), so adding a kind of measure does
  * not change those formats.
  */
-import { concat, ok, refuse } from '../../base/index.ts'
+import { concat } from '../../base/bytes.ts'
+import { ok, refuse } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { PARAMETER_NAMES } from '../parameters.ts'

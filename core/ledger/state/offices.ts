@@ -1,5 +1,5 @@
 /** Says which keys still hold their office, for the rule that a removed key signs nothing, and whose they are. */
-import { equalBytes } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
 import { applies } from '../protocol-version.ts'
 import { registrarsOf } from '../record/registrars.ts'
 import type { ElectionOffice, ElectionRecord, Genesis, Party } from '../types.ts'

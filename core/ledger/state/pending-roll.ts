@@ -7,18 +7,13 @@
  * arrives, both for the Merkle tree and for Belenios' list of credentials. The last chunk then costs only
  * slightly more than any other chunk.
  */
-import {
-  assert,
-  equalBytes,
-  ok,
-  type Result,
-  type RunningSha256,
-  refuse,
-  runningSha256,
-  toHex,
-} from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import { compareCredentials, type HashedRoll, rollEntries } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { ok, type Result, refuse } from '../../base/result.ts'
+import { type RunningSha256, runningSha256 } from '../../base/sha256.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { compareCredentials } from '../../election/voters/credential-order.ts'
+import { type HashedRoll, rollEntries } from '../../election/voters/roll.ts'
 import { PASSED } from '../checks.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT, ROLL_CHUNKS_DEPTH } from '../limits.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'

@@ -5,7 +5,7 @@
  * The election's record stores the minute in which the latest ballot was cast, and the board position of the
  * first ballot in that period. The count for each voter can be derived from the board, so it is not stored.
  */
-import { addTo, sumOf } from '../../base/index.ts'
+import { addTo, sumOf } from '../../base/collections.ts'
 
 export const MINUTE_MS = 60_000
 

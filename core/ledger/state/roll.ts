@@ -10,8 +10,13 @@
  * The roll's root is the SSZ root of List[RollEntry{credential: Bytes32, weight: uint64}, 2^20].
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert, concat, sumBigInts, sumOf, toHex } from '../../base/index.ts'
-import { type AnyBallot, compareCredentials, isEncoded, type RollEntry } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, toHex } from '../../base/bytes.ts'
+import { sumBigInts, sumOf } from '../../base/collections.ts'
+import { isEncoded } from '../../election/ballots/tracker.ts'
+import type { AnyBallot } from '../../election/question-types.ts'
+import type { RollEntry } from '../../election/types.ts'
+import { compareCredentials } from '../../election/voters/credential-order.ts'
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
 import { encodeSszLengthChunk, hashLevel, hashPair, isProvedInList, ROOT_BYTES } from '../trees/merkle.ts'
 

@@ -19,10 +19,15 @@
  * - The root of `amendments` is all zeros as long as there are no amendments. With more than 512, the
  *   list's limit is 8,192.
  */
-import { assert, copyWith, equalBytes, isSameValue, memoize } from '../../base/index.ts'
-import { BYTES32, codecOf, listOf, type SszCodec } from '../../base/ssz/index.ts'
-import { sha256 } from '../../crypto/index.ts'
-import type { AnyBallot, AnyElection } from '../../election/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { copyWith } from '../../base/copy-with.ts'
+import { memoize } from '../../base/memoize.ts'
+import { isSameValue } from '../../base/same-value.ts'
+import { codecOf, type SszCodec } from '../../base/ssz/codec.ts'
+import { BYTES32, listOf } from '../../base/ssz/schema.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import type { AnyBallot, AnyElection } from '../../election/question-types.ts'
 import { isIntegerIn } from '../checks.ts'
 import {
   ELECTIONS_DEPTH,
@@ -32,8 +37,7 @@ import {
   MAX_VALIDATORS,
   MAX_VOTERS,
 } from '../limits.ts'
-import type { VersionedBlock, VersionRules } from '../protocol-version.ts'
-import { type Release, rulesOf } from '../protocol-version.ts'
+import { type Release, rulesOf, type VersionedBlock, type VersionRules } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { hashElectionRecordCached } from '../record/field-roots.ts'
 import { addQuotaUsage, type QuotaUsage } from '../record/quota-usage.ts'

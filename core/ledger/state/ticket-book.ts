@@ -3,7 +3,7 @@
  * list, in the order in which they were first named. An index maps each ticket to its position in the list.
  */
 import * as ssz from '../../base/ssz/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { includesKey } from '../checks.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
 import { recordCodec, recordsUpTo } from '../schemas.ts'

@@ -1,5 +1,5 @@
 /** Updates the parts of an election that several kinds of transaction change. */
-import { present } from '../../base/index.ts'
+import { present } from '../../base/present.ts'
 import { withReasonText } from '../record/ending-ssz.ts'
 import { isCancelledAfterCount } from '../record/status.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
@@ -17,8 +17,7 @@ import type {
   WholeAct,
 } from '../types.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from './election-state.ts'
-import type { ChangeLog } from './image.ts'
-import { encodeRollChunkDbKey } from './image.ts'
+import { type ChangeLog, encodeRollChunkDbKey } from './image.ts'
 import type { PendingRoll } from './pending-roll.ts'
 
 export function planChangesOrEmpty({ draft, changes }: ElectionRecord): Changes {

@@ -3,9 +3,13 @@
  * trustees. So trustees and auditors rely on the signatures in these transactions, and need not trust the
  * validators.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
-import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
-import { exchangeIn, flatRow, sortRow } from '../../election/internal.ts'
+
+import { equalBytes, toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { verifyAnyBallots } from '../../election/ballots/verify-ballot.ts'
+import { exchangeIn } from '../../election/exchange/exchange.ts'
+import { flatRow, sortRow } from '../../election/mixnet/rows.ts'
+import { type AnyBallot, type AnyElection, isNumbersAnswer } from '../../election/question-types.ts'
 import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'

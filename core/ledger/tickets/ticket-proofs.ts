@@ -9,39 +9,23 @@
  * noticed, because the sum no longer decrypts to a count. In a batch of tickets it would go unnoticed, and
  * would keep a voter from being struck off.
  */
-import {
-  assert,
-  type CodedError,
-  concat,
-  concatAll,
-  ok,
-  type Result,
-  refuse,
-  sha256Hex,
-  splitBytes,
-  unwrap,
-} from '../../base/index.ts'
-import { POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
-import {
-  type AnyElection,
-  createPartialDecryption,
-  type EncodedCiphertext,
-  type EncryptedTally,
-  type PartialDecryption,
-  verifyPartialDecryption,
-} from '../../election/index.ts'
-import {
-  combineDecryptions,
-  decodeLongDecryption,
-  decodeRow,
-  decodeShuffle,
-  encodeLongDecryption,
-  exchangedCredentials,
-  findShuffleError,
-  flatRow,
-  makeShuffle,
-  splitRow,
-} from '../../election/internal.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, concatAll } from '../../base/bytes.ts'
+import { splitBytes } from '../../base/collections.ts'
+import { type CodedError, ok, type Result, refuse, unwrap } from '../../base/result.ts'
+import { sha256Hex } from '../../base/sha256.ts'
+import { POINT_BYTES, type Point } from '../../crypto/group.ts'
+import type { Random } from '../../crypto/random.ts'
+import { exchangedCredentials } from '../../election/exchange/exchange.ts'
+import { decodeLongDecryption, decodeShuffle, encodeLongDecryption } from '../../election/mixnet/bytes.ts'
+import { makeShuffle } from '../../election/mixnet/create-shuffle.ts'
+import { flatRow, splitRow } from '../../election/mixnet/rows.ts'
+import { findShuffleError } from '../../election/mixnet/verify-shuffle.ts'
+import { decodeRow } from '../../election/numbers/tally.ts'
+import type { AnyElection } from '../../election/question-types.ts'
+import { createPartialDecryption, verifyPartialDecryption } from '../../election/tally/partial-decryption.ts'
+import { combineDecryptions } from '../../election/tally/result.ts'
+import type { EncodedCiphertext, EncryptedTally, PartialDecryption } from '../../election/types.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
 

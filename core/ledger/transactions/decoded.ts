@@ -5,8 +5,12 @@
  * part of handling a ballot. So a node decodes each transaction only once, when it arrives, and passes the
  * result on to the mempool, blocks and storage.
  */
-import { type CodedError, ok, type Result, toHex } from '../../base/index.ts'
-import { type AnyElection, ballotId, ballotIdOf, EncodedBallot } from '../../election/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result } from '../../base/result.ts'
+import { EncodedBallot } from '../../election/ballots/encoded-ballot.ts'
+import { ballotId, ballotIdOf } from '../../election/ballots/tracker.ts'
+import type { AnyElection } from '../../election/question-types.ts'
 import type { Transaction } from './transaction.ts'
 import {
   ballotOffsetOf,

@@ -1,6 +1,8 @@
 /** Signs transactions, and determines and verifies their authors. */
-import { assert, equalBytes, refuse } from '../../base/index.ts'
-import { publicKeyOf, type Signer, sign, verifySignature } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
+import { publicKeyOf, type Signer, sign, verifySignature } from '../../crypto/signatures.ts'
 import { PASSED } from '../checks.ts'
 import type { Checked, Transaction } from './transaction.ts'
 import {

@@ -23,7 +23,8 @@
  * A list of all executed transactions could not replace the steps, because an attacker could withhold a
  * transaction and send it much later.
  */
-import { equalBytes, refuse } from '../../base/index.ts'
+import { equalBytes } from '../../base/bytes.ts'
+import { refuse } from '../../base/result.ts'
 import { PASSED } from '../checks.ts'
 import { applies } from '../protocol-version.ts'
 import { registrarSeatOf } from '../record/registrars.ts'

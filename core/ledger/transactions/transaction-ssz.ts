@@ -17,17 +17,17 @@
  * fourth, for one that accepts disclosures.
  */
 
-import { assert, concat, ok, refuse, utf8 } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, utf8 } from '../../base/bytes.ts'
+import { ok, refuse } from '../../base/result.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { SIGNATURE_BYTES, sha256 } from '../../crypto/index.ts'
-import {
-  type AnyBallot,
-  ballotId,
-  decodeAnyBallot,
-  encodeAnyBallot,
-  type RollEntry,
-} from '../../election/index.ts'
-import { PIECE_BYTES } from '../../election/rules/index.ts'
+import { sha256 } from '../../crypto/hash.ts'
+import { SIGNATURE_BYTES } from '../../crypto/signatures.ts'
+import { ballotId } from '../../election/ballots/tracker.ts'
+import { decodeAnyBallot, encodeAnyBallot } from '../../election/formats/ballot-bytes.ts'
+import type { AnyBallot } from '../../election/question-types.ts'
+import { PIECE_BYTES } from '../../election/rules/limits.ts'
+import type { RollEntry } from '../../election/types.ts'
 import * as limits from '../limits.ts'
 import { COMPANION } from '../record/annex.ts'
 import { CHANGE_REASON, REQUEST, SPARES } from '../record/changes-ssz.ts'

@@ -2,9 +2,11 @@
  * Defines the transactions and their rejection codes. Only transactions and the passing of time change the
  * replicated state.
  */
-import type { CodedError, Result } from '../../base/index.ts'
-import type { AnyBallot, BallotReplacement, RollEntry } from '../../election/index.ts'
-import type { ReturnKey } from '../../election/return-codes/index.ts'
+import type { CodedError, Result } from '../../base/result.ts'
+import type { BallotReplacement } from '../../election/ballots/replacement.ts'
+import type { AnyBallot } from '../../election/question-types.ts'
+import type { ReturnKey } from '../../election/return-codes/key.ts'
+import type { RollEntry } from '../../election/types.ts'
 import type { Equivocation } from '../state/evidence-ssz.ts'
 import type { Measure } from '../state/measure.ts'
 import type { ChangeRequest, ElectionDraft, PaperTotals, Request, WorkOutcome } from '../types.ts'

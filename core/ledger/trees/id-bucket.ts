@@ -5,7 +5,8 @@
  * bytes in JavaScript. A `Uint8Array` would take 200 bytes more, and reading it would miss the CPU cache
  * twice more.
  */
-import { assert, TextBuffer } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { TextBuffer } from '../../base/text-buffer.ts'
 import { ROOT_BYTES } from './merkle.ts'
 
 /** The ids in ascending order, then their positions in four little-endian bytes each. */

@@ -12,8 +12,10 @@
  * children. Hashes are computed only when a root or a proof needs them. To show that an id is absent, a proof
  * gives the path down to the bucket where the id would be.
  */
-import { assert, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concat, equalBytes, utf8 } from '../../base/bytes.ts'
+import { writeSha256 } from '../../base/sha256.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import {
   BUCKET_TAG,
   countBucketIds,

@@ -10,7 +10,7 @@
  * to any other version, only the slots of the entries between both lengths are hashed again.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 import {
   copyHashedNode,
   copyNode,

@@ -10,7 +10,8 @@
  * would take 190 bytes per value.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert, groupBy } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { groupBy } from '../../base/collections.ts'
 import { copyHashedNode, HASHED, HASHED_WORDS, hashTrees, NodeWithRoot, ROOT_WORDS } from './list-nodes.ts'
 import { GROUP_DEPTH, type ListChanges, ListPage, PAGE_DEPTH } from './list-page.ts'
 import { encodeSszLengthChunk, hashLevels, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'

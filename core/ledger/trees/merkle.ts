@@ -3,8 +3,9 @@
  * lists the siblings from the leaf upwards, and each pair of nodes is hashed with SHA-256.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { type CodedError, concat, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
-import { sha256 } from '../../crypto/index.ts'
+import { concat, equalBytes } from '../../base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/result.ts'
+import { sha256 } from '../../crypto/hash.ts'
 import { isIntegerIn } from '../checks.ts'
 
 export type ProofResult<T = void> = Result<T, CodedError<'bad-proof'>>

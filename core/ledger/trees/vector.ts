@@ -2,7 +2,7 @@
  * An immutable vector, stored as a tree of arrays with up to 32 children each. Changing one element copies a
  * few short arrays and shares the rest.
  */
-import { assert } from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
 
 const BITS = 5
 const WIDTH: number = 1 << BITS

@@ -1,7 +1,8 @@
 /** Finds the trustees that must still decrypt the tickets of voters who voted on paper. */
 
-import { maxOf, sortNumbers } from '../../base/index.ts'
-import { exchangeUuid } from '../../election/internal.ts'
+import { maxOf } from '../../base/collections.ts'
+import { sortNumbers } from '../../base/lists.ts'
+import { exchangeUuid } from '../../election/exchange/exchange.ts'
 import { statusOf } from '../record/status.ts'
 import { type MissingDecryptions, missingDecryptions } from '../record/trustees.ts'
 import type { ElectionRecord, ElectionWithCeremony } from '../types.ts'

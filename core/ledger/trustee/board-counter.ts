@@ -15,38 +15,26 @@
  *   finalised that ballot or shuffle, and `fault` reports it.
  */
 
-import {
-  assert,
-  type CodedError,
-  concatAll,
-  equalBytes,
-  fromHex,
-  fromUtf8,
-  type Result,
-  sumBigInts,
-  toHex,
-  unique,
-} from '../../base/index.ts'
+import { assert } from '../../base/assert.ts'
+import { concatAll, equalBytes, fromHex, fromUtf8, toHex } from '../../base/bytes.ts'
+import { sumBigInts } from '../../base/collections.ts'
+import { unique } from '../../base/lists.ts'
+import type { CodedError, Result } from '../../base/result.ts'
+import { type ArchivePart, isNamedByHash } from '../../election/archive/read-archive.ts'
+import { followingEvent, parseOwned, parseSetup } from '../../election/archive/read-events.ts'
+import { tracker } from '../../election/ballots/tracker.ts'
+import { decodeAnyBallot, encodeAnyBallot } from '../../election/formats/ballot-bytes.ts'
+import { parseAnyBallot } from '../../election/formats/ballot-json.ts'
+import { CIPHERTEXT_BYTES } from '../../election/mixnet/record-list.ts'
+import { sortRow } from '../../election/mixnet/rows.ts'
 import {
   type AnyBallot,
   type AnyElection,
-  type ArchivePart,
-  addBallots,
-  type BoardHead,
-  decodeAnyBallot,
-  emptyTally,
-  encodeAnyBallot,
-  encodeTally,
-  followingEvent,
-  isNamedByHash,
   isNumbers,
   isNumbersAnswer,
-  parseAnyBallot,
-  parseOwned,
-  parseSetup,
-  tracker,
-} from '../../election/index.ts'
-import { CIPHERTEXT_BYTES, sortRow } from '../../election/internal.ts'
+} from '../../election/question-types.ts'
+import { addBallots, emptyTally, encodeTally } from '../../election/tally/encrypted-tally.ts'
+import type { BoardHead } from '../../election/types.ts'
 import { headAfterReview } from '../count/board.ts'
 import { isTrusteesShuffle } from '../mixing/mixing-work.ts'
 import type { FlatRows } from '../mixing/mixnet.ts'

@@ -3,7 +3,7 @@
  * registrars have not accepted. From protocol version 7 on, the ledger seals such ballots, so only a faulty quorum
  * brings them before a trustee. Before that version, the ledger does not read the registrars' acceptance.
  */
-import { equalVoters, weightGroups } from '../../election/index.ts'
+import { equalVoters, weightGroups } from '../../election/voters/secrecy.ts'
 import { applies } from '../protocol-version.ts'
 import { madeChanges } from '../record/course.ts'
 import {

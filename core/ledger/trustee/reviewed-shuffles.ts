@@ -3,7 +3,10 @@
  * their pieces, not from the archive. So a later check of the same election continues after the last verified
  * shuffle, and reads no ballot again.
  */
-import { LruMap, ok, refuse, toHex } from '../../base/index.ts'
+
+import { toHex } from '../../base/bytes.ts'
+import { LruMap } from '../../base/lru-map.ts'
+import { ok, refuse } from '../../base/result.ts'
 import { isTrusteesWork } from '../mixing/mixing-work.ts'
 import type { FlatRows } from '../mixing/mixnet.ts'
 import { type LoadPiece, loadWork, rowsAfter } from '../mixing/review-job.ts'

@@ -1,6 +1,9 @@
 /** Says in English which trustees an election waits for. Validators, commands and the API use these words. */
 
-import { compact, isoTime, setOf, shell } from '../../base/index.ts'
+import { setOf } from '../../base/collections.ts'
+import { isoTime } from '../../base/iso-time.ts'
+import { compact } from '../../base/lists.ts'
+import { shell } from '../../base/shell.ts'
 import { awaitedPlaces, awaitedTrustees, stepText } from '../dkg/ceremony.ts'
 import { awaitsValidators } from '../mixing/review.ts'
 import { awaitsTickets } from '../record/preconditions.ts'

@@ -1,6 +1,6 @@
 /** The types of blocks and their execution. */
-import type { CodedError } from '../../base/index.ts'
-import type { AnyBallot } from '../../election/index.ts'
+import type { CodedError } from '../../base/result.ts'
+import type { AnyBallot } from '../../election/question-types.ts'
 
 export interface BlockHeader {
   readonly networkId: Uint8Array

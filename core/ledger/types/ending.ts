@@ -1,5 +1,5 @@
 /** How an election of protocol version 5 comes to its end. */
-import type { BoardHead } from '../../election/index.ts'
+import type { BoardHead } from '../../election/types.ts'
 import type { Cause } from '../reasons.ts'
 import type { Withdrawal } from './changes.ts'
 import type { SealedBallots } from './paper.ts'

@@ -1,5 +1,5 @@
 /** The state of an election's mixnet. */
-import type { Counts } from '../../election/index.ts'
+import type { Counts } from '../../election/types.ts'
 
 /** A trustee's fault in the mixnet: the trustee missed its turn, or it published an invalid proof. */
 export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'

@@ -1,5 +1,5 @@
 /** The state of an election's votes on paper. */
-import type { Counts } from '../../election/index.ts'
+import type { Counts } from '../../election/types.ts'
 
 export interface SealedBallots {
   readonly ballots: number

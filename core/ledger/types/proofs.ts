@@ -1,5 +1,5 @@
 /** The types of Merkle proofs about the state. */
-import type { RollEntry } from '../../election/index.ts'
+import type { RollEntry } from '../../election/types.ts'
 
 export interface RecordProof {
   /** The SSZ encoding of the election record. */

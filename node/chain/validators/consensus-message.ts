@@ -2,12 +2,14 @@
  * Helpers that derive values from consensus messages: map keys for statements, and the id of the attached block.
  */
 
-import type { BlockId, Input, Message, Signed, State } from '../../../consensus/index.ts'
-import { encodeMessage } from '../../../consensus/index.ts'
-import { present } from '../../../core/base/index.ts'
-import { encodeReferring, type WholeBlock } from '../../../core/ledger/index.ts'
-import type { Topic } from '../../../network/index.ts'
-import { encodeEnvelope } from '../../../network/index.ts'
+import { encodeMessage } from '../../../consensus/message.ts'
+import type { State } from '../../../consensus/state.ts'
+import type { BlockId, Input, Message, Signed } from '../../../consensus/types.ts'
+import { present } from '../../../core/base/present.ts'
+import { encodeReferring } from '../../../core/ledger/blocks/compact-block.ts'
+import type { WholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
+import { encodeEnvelope } from '../../../network/messages/blocks.ts'
+import type { Topic } from '../../../network/types.ts'
 
 /** Returns a map key for a statement's signer and slot (height, round and kind). */
 export function signerAndSlotKey({ validator, statement: { height, round, kind } }: Signed): string {

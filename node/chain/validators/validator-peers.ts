@@ -1,9 +1,11 @@
 /** Tells which peers are validators' nodes. */
-import { decodeSigned, quorum, SIGNED_BYTES } from '../../../consensus/index.ts'
-import { memoize } from '../../../core/base/index.ts'
-import type { GenesisValidator } from '../../../core/ledger/index.ts'
-import { decodeEnvelope, type GossipValidators, type PeerName } from '../../../network/index.ts'
-import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
+import { decodeSigned, SIGNED_BYTES } from '../../../consensus/message.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import type { GenesisValidator } from '../../../core/ledger/types.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
+import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/peers/addresses.ts'
+import type { GossipValidators, PeerName } from '../../../network/types.ts'
 
 const peersAt = memoize((addresses: readonly string[]) =>
   selectDialableAddressesOfOnePeer(addresses).map(requirePeerIdInAddress),

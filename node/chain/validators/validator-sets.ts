@@ -7,15 +7,12 @@
  * seat there. So one last-signed record and one WAL guard all of them.
  */
 
-import type { Signed, ValidatorSet } from '../../../consensus/index.ts'
-import { equalBytes, memoize, toHex } from '../../../core/base/index.ts'
-import {
-  type Genesis,
-  genesisAt,
-  SETTLED_AHEAD,
-  type State,
-  validatorsAt,
-} from '../../../core/ledger/index.ts'
+import type { Signed, ValidatorSet } from '../../../consensus/types.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { genesisAt, SETTLED_AHEAD, validatorsAt } from '../../../core/ledger/state/amendments.ts'
+import type { State } from '../../../core/ledger/state/state.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
 import { judgeKey } from '../../home/key-standing.ts'
 import type { KeyHolder } from '../../keys/key-holder.ts'
 import type { CheckpointPin } from '../chain.ts'

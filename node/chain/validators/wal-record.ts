@@ -5,20 +5,14 @@
  */
 import type { ValueOf } from '@chainsafe/ssz'
 import { BooleanType, ByteListType, ContainerType, OptionalType, UintNumberType } from '@chainsafe/ssz'
-import { type AuthenticMessage, decodeMessage, encodeMessage, type Input } from '../../../consensus/index.ts'
-import {
-  type CodedError,
-  equalBytes,
-  fromHex,
-  ok,
-  present,
-  type Result,
-  refuse,
-  toHex,
-  utf8,
-} from '../../../core/base/index.ts'
-import { codec } from '../../../core/base/ssz/index.ts'
-import { MAX_WAL_RECORD_BYTES, type WriteAheadLog } from '../../../storage/index.ts'
+import { decodeMessage, encodeMessage } from '../../../consensus/message.ts'
+import type { AuthenticMessage, Input } from '../../../consensus/types.ts'
+import { equalBytes, fromHex, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { codec } from '../../../core/base/ssz/codec.ts'
+import { MAX_WAL_RECORD_BYTES } from '../../../storage/limits.ts'
+import type { WriteAheadLog } from '../../../storage/types.ts'
 
 /** An input of the consensus core, with the encoded block if no earlier record contains that block. */
 export interface WalRecord {

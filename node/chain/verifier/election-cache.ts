@@ -5,8 +5,8 @@
  * election's JSON again.
  */
 
-import { sumOf } from '../../../core/base/index.ts'
-import { type AnyElection, isHomomorphic } from '../../../core/election/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { type AnyElection, isHomomorphic } from '../../../core/election/question-types.ts'
 import { MAX_WORKER_ELECTIONS_BYTES } from './limits.ts'
 
 /**

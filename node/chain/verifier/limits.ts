@@ -1,5 +1,5 @@
 /** Limits of the threads that verify ballots. */
-import { assert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
 import { KIB, MIB } from '../../system/limits.ts'
 
 /**

@@ -18,12 +18,15 @@
  * code.
  */
 import type { Worker } from 'node:worker_threads'
-import { assert, equalBytes, ok, toHex } from '../../../core/base/index.ts'
-import type { AnyElection, BallotOutcome, BallotReplacement } from '../../../core/election/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { ok } from '../../../core/base/result.ts'
+import type { BallotReplacement } from '../../../core/election/ballots/replacement.ts'
+import type { BallotOutcome } from '../../../core/election/batch-verification/verify-accelerated.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
 import { NodeError } from '../../system/error.ts'
 import type { Logger } from '../../system/log/logger.ts'
-import type { VerificationPriority } from '../../system/meter.ts'
-import { type Meter, NO_METER } from '../../system/meter.ts'
+import { type Meter, NO_METER, type VerificationPriority } from '../../system/meter.ts'
 import { startThread } from '../../system/threads/start-thread.ts'
 import { VerifierElectionCache } from './election-cache.ts'
 import {

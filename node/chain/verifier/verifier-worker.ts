@@ -6,24 +6,20 @@
 
 import { getPriority, setPriority } from 'node:os'
 import { parentPort } from 'node:worker_threads'
-import { assert, unwrap } from '../../../core/base/index.ts'
-import { arithmetic } from '../../../core/crypto/index.ts'
-import { toLimitClaim, verifyLimitProofs } from '../../../core/election/budgets/index.ts'
-import type {
-  AnyElection,
-  BallotOutcome,
-  BallotReplacement,
-  SentBallot,
-} from '../../../core/election/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { type BallotReplacement, verifyReplacement } from '../../../core/election/ballots/replacement.ts'
+import { verifyAnyBallots } from '../../../core/election/ballots/verify-ballot.ts'
 import {
-  decodeAnyBallot,
-  isHomomorphic,
-  isJsonBallot,
-  parseAnyElection,
-  verifyAnyBallots,
-  verifyReplacement,
+  type BallotOutcome,
+  type SentBallot,
   verifySentBallots,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { toLimitClaim, verifyLimitProofs } from '../../../core/election/budgets/verify-limits.ts'
+import { decodeAnyBallot, isJsonBallot } from '../../../core/election/formats/ballot-bytes.ts'
+import { parseAnyElection } from '../../../core/election/formats/election-json.ts'
+import { type AnyElection, isHomomorphic } from '../../../core/election/question-types.ts'
 import { systemRandom } from '../../system/random.ts'
 import { VerifierElectionCache } from './election-cache.ts'
 import { WORKER_NICENESS } from './limits.ts'

@@ -4,24 +4,17 @@
  * no access to the ledger's state.
  */
 
-import { assert } from '../../../core/base/index.ts'
-import type { ProvedLimit } from '../../../core/election/budgets/index.ts'
-import {
-  type AnyBallot,
-  type AnyElection,
-  type BallotOutcome,
-  type BallotReplacement,
-  ballotId,
-} from '../../../core/election/index.ts'
-import {
-  beleniosElection,
-  type Decoded,
-  electionRecord,
-  encodedBallot,
-  type MixJob,
-  provedLimitsOf,
-  type State,
-} from '../../../core/ledger/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import type { BallotReplacement } from '../../../core/election/ballots/replacement.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { BallotOutcome } from '../../../core/election/batch-verification/verify-accelerated.ts'
+import type { ProvedLimit } from '../../../core/election/budgets/limit-statement.ts'
+import type { AnyBallot, AnyElection } from '../../../core/election/question-types.ts'
+import type { MixJob } from '../../../core/ledger/mixing/mix.ts'
+import { provedLimitsOf } from '../../../core/ledger/record/ballot-limits.ts'
+import { beleniosElection, electionRecord, type State } from '../../../core/ledger/state/state.ts'
+import type { Decoded } from '../../../core/ledger/transactions/decoded.ts'
+import { encodedBallot } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import type { VerificationPriority } from '../../system/meter.ts'
 
 /** A ballot's limit proof, with what it is about. */

@@ -6,15 +6,12 @@
  * make a dead validator look alive, or a running one look stopped, by sending a known pulse again. The receiver's
  * wall clock plays no part.
  */
-import { RateLimiter, toHex } from '../../../core/base/index.ts'
-import { verifySignature } from '../../../core/crypto/index.ts'
-import {
-  decodePulse,
-  encodePulse,
-  type PeerName,
-  type Pulse,
-  type ValidationResult,
-} from '../../../network/index.ts'
+
+import { toHex } from '../../../core/base/bytes.ts'
+import { RateLimiter } from '../../../core/base/rate-limiter.ts'
+import { verifySignature } from '../../../core/crypto/signatures.ts'
+import { decodePulse, encodePulse, type Pulse } from '../../../network/messages/pulse.ts'
+import type { PeerName, ValidationResult } from '../../../network/types.ts'
 import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { CommonDependencies } from '../../chain/chain.ts'
 import type { Publish } from '../../chain/validators/consensus-message.ts'

@@ -13,10 +13,11 @@
  *
  * A faulty validator can keep the network awake, which costs what a network without rests costs.
  */
-import { MAX_HEIGHT } from '../../../consensus/index.ts'
-import { computeHeartbeatMs, isGoverning, restsUntil, restTimesOf } from '../../../core/ledger/index.ts'
-import type { PeerName, Pulse, ValidationResult } from '../../../network/index.ts'
-import type { WriteAheadLog } from '../../../storage/index.ts'
+import { MAX_HEIGHT } from '../../../consensus/limits.ts'
+import { computeHeartbeatMs, isGoverning, restsUntil, restTimesOf } from '../../../core/ledger/blocks/idle.ts'
+import type { Pulse } from '../../../network/messages/pulse.ts'
+import type { PeerName, ValidationResult } from '../../../network/types.ts'
+import type { WriteAheadLog } from '../../../storage/types.ts'
 import type { CommittedBlock } from '../../chain/chain.ts'
 import type { ConsensusOptions, OwnSeat } from '../../chain/validators/validator-sets.ts'
 import { isVotingBarred } from '../../chain/validators/wal-record.ts'

@@ -1,6 +1,7 @@
 /** Makes the cards that need a private key (`../../home/card.ts`). */
-import { assert, toHex } from '../../../core/base/index.ts'
-import { publicKeyOf, sign } from '../../../core/crypto/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { publicKeyOf, sign } from '../../../core/crypto/signatures.ts'
 import {
   encodeCardSigningBytes,
   listCardPublicKeys,

@@ -3,11 +3,13 @@
  * passphrase. An encrypted key is bound to its purpose, so that it cannot replace another key (`keystore.ts`).
  */
 import { join } from 'node:path'
-import { present, utf8 } from '../../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
-import { requirePeerIdInAddress } from '../../../network/multiaddrs.ts'
-import { createPrivateDirectory } from '../../../storage/writes.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { PRIVATE_KEY_BYTES } from '../../../core/crypto/signatures.ts'
+import { requirePeerIdInAddress } from '../../../network/peers/addresses.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
+import { createPrivateDirectory } from '../../../storage/files.ts'
 import { encodeCard } from '../../home/card.ts'
 import {
   cardPath,

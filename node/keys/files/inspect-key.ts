@@ -1,8 +1,10 @@
 /** Opens a key file for a check of its home, and tells only the key's public name. */
-import { hasErrorCode, toHex } from '../../../core/base/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
-import { systemFiles } from '../../../storage/index.ts'
+
+import { toHex } from '../../../core/base/bytes.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
+import { systemFiles } from '../../../storage/files.ts'
 import type { KeyFile, KeyRole } from '../../home/home.ts'
 import type { NodeError } from '../../system/error.ts'
 import { MAX_KEY_FILE_BYTES } from '../limits.ts'

@@ -5,8 +5,10 @@
  * all, and new keys never overwrite old ones.
  */
 
-import { fromHex, toHex, unicodeText, utf8 } from '../../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
+import { fromHex, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unicodeText } from '../../../core/base/unicode.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { PRIVATE_KEY_BYTES } from '../../../core/crypto/signatures.ts'
 import type { KeyPurpose } from '../../home/home.ts'
 import { NodeError } from '../../system/error.ts'
 import { createFileAtomically } from '../../system/files/create-files.ts'

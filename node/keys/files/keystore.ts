@@ -19,19 +19,11 @@
 import { createCipheriv, createDecipheriv, type ScryptOptions, scrypt } from 'node:crypto'
 import { promisify } from 'node:util'
 import * as z from 'zod'
-import {
-  assert,
-  type CodedError,
-  concat,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-  unicodeJson,
-  unicodeText,
-  utf8,
-} from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { concat, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import { unicodeJson, unicodeText } from '../../../core/base/unicode.ts'
+import type { Random } from '../../../core/crypto/random.ts'
 import type { KeyPurpose } from '../../home/home.ts'
 import { hexSchema } from '../../system/files/json-files.ts'
 import {

@@ -3,8 +3,9 @@
  * it when its file is copied or encrypted. Real networks admit parties by their cards, and a marked key
  * cannot sign a card.
  */
-import { equalBytes, utf8 } from '../../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
+import { equalBytes, utf8 } from '../../../core/base/bytes.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { PRIVATE_KEY_BYTES } from '../../../core/crypto/signatures.ts'
 import { NodeError } from '../../system/error.ts'
 
 const MARK: Uint8Array = utf8('practice')

@@ -12,8 +12,10 @@
  */
 
 import * as z from 'zod'
-import { type CodedError, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
-import { PUBLIC_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { PUBLIC_KEY_BYTES } from '../../../core/crypto/signatures.ts'
 import { isValidPartyName } from '../../home/card.ts'
 import { hexSchema } from '../../system/files/json-files.ts'
 import {

@@ -14,19 +14,18 @@
  * sends a dealing or complaint only if its own daemon has executed the chain, or if its operator allows it.
  */
 
-import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  isDraft,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { LruMap } from '../../../core/base/lru-map.ts'
+import { ok, type Result, refuse } from '../../../core/base/result.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { isDraft } from '../../../core/ledger/record/status.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import type { DecryptionGate } from '../../safety/decryption-gate.ts'
 import type { GateBoard } from '../../safety/gate-board.ts'
 import { MAX_TRUSTEE_LANES } from '../../safety/limits.ts'
 import type { CeremonyRecord, DecryptionRecords } from '../../safety/trustee-decryptions.ts'
-import type { TrusteeDuty } from '../../safety/view-hashes.ts'
-import { hashCeremonyStepInputs, hashDraft } from '../../safety/view-hashes.ts'
+import { hashCeremonyStepInputs, hashDraft, type TrusteeDuty } from '../../safety/view-hashes.ts'
 import { JobLanes } from '../../system/job-lanes.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import type { DutyRejection, DutyResult } from '../trustee-port.ts'

@@ -3,15 +3,15 @@
  * the public keys and commitments that the trustee already has on the chain.
  */
 
-import { concat, equalBytes, ok, type Result, refuse } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../../core/crypto/index.ts'
-import {
-  type CeremonyKeys,
-  ceremonyKeys,
-  coefficientBytes,
-  coefficientPoints,
-} from '../../../core/election/index.ts'
-import { commitmentTo, type ElectionWithCeremony } from '../../../core/ledger/index.ts'
+import { concat, equalBytes } from '../../../core/base/bytes.ts'
+import { ok, type Result, refuse } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR, POINT_BYTES } from '../../../core/crypto/group.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { ceremonyKeys } from '../../../core/election/dkg/certificate.ts'
+import { coefficientBytes, coefficientPoints } from '../../../core/election/dkg/coefficients.ts'
+import type { CeremonyKeys } from '../../../core/election/dkg/types.ts'
+import { commitmentTo } from '../../../core/ledger/dkg/ceremony.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import { hashDraft } from '../../safety/view-hashes.ts'
 import { deriveMonthKey, formatMonth, type TrusteeKeys, timeToMonthNumber } from '../trustee-months.ts'
 import type { NoSecrets } from '../trustee-port.ts'

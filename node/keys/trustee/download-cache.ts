@@ -3,8 +3,8 @@
  * missing ones. A duty can need a thousand transactions, and each request to a peer can fail.
  */
 
-import { toHex } from '../../../core/base/index.ts'
-import type { Transaction } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { retainKeys } from '../../system/retain-keys.ts'
 import type { TrusteeIdentity } from './transactions.ts'
 

@@ -3,21 +3,14 @@
  * state of its key ceremony, and the trustee's public key.
  */
 
-import { assert, toHex } from '../../../core/base/index.ts'
-import {
-  awaitedPlaces,
-  awaitsFindings,
-  type CeremonyStep,
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  isDraft,
-  memberNumber,
-  neededOwners,
-  ownerOf,
-  statusOf,
-  type Transaction,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { awaitedPlaces, memberNumber } from '../../../core/ledger/dkg/ceremony.ts'
+import { awaitsFindings } from '../../../core/ledger/mixing/review.ts'
+import { isDraft, statusOf } from '../../../core/ledger/record/status.ts'
+import { neededOwners, ownerOf, trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { CeremonyStep, ElectionRecord, ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import type { GateBoard, OpenBatch } from '../../safety/gate-board.ts'
 import { hashDutyInputs, hashValuesToHex, type TrusteeDuty } from '../../safety/view-hashes.ts'
 import type { DueDuty } from '../trustee-port.ts'

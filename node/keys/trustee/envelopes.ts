@@ -3,22 +3,25 @@
  * envelopes only for the ballot that counts in the chain that this node has executed. It also does so after the
  * result, because a ballot of the last block needs its digits, too.
  */
-import { assert, equalBytes, LruMap, ok, refuse, toHex } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
-import { encodeAnyBallot } from '../../../core/election/index.ts'
-import { openReturnShare, proveShare } from '../../../core/election/return-codes/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { LruMap } from '../../../core/base/lru-map.ts'
+import { ok, refuse } from '../../../core/base/result.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { encodeAnyBallot } from '../../../core/election/formats/ballot-bytes.ts'
+import { openReturnShare, proveShare } from '../../../core/election/return-codes/key.ts'
+import { memberNumber } from '../../../core/ledger/dkg/ceremony.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
+import { hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
+import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import { areElectionListsEvicted } from '../../../core/ledger/state/eviction.ts'
 import {
-  areElectionListsEvicted,
   ballotThatCounts,
   beleniosElection,
-  type ElectionRecord,
   electionCeremony,
   electionRecord,
-  hasEndedWithoutResult,
-  isDisposed,
-  memberNumber,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { BallotArchive } from '../../chain/ballot-archive.ts'
 import type { Chain } from '../../chain/chain.ts'
 import type { Logger } from '../../system/log/logger.ts'

@@ -8,15 +8,15 @@
  * 4. Before a decryption, the rules allow it, and its record is on disk (`safety/decryption-gate.ts`).
  */
 
-import { AssertionFailure, assert, ok, refuse, toHex } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
-import {
-  type ElectionWithCeremony,
-  isPaused,
-  ownerOf,
-  statusOf,
-  withStep,
-} from '../../../core/ledger/index.ts'
+import { AssertionFailure, assert } from '../../../core/base/assert.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { ok, refuse } from '../../../core/base/result.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { isPaused } from '../../../core/ledger/mixing/attempts.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { ownerOf } from '../../../core/ledger/record/trustees.ts'
+import { withStep } from '../../../core/ledger/transactions/steps.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import type { Mixer } from '../../chain/verifier/verifier.ts'
 import { DecryptionGate } from '../../safety/decryption-gate.ts'
 import type { OpenBatch } from '../../safety/gate-board.ts'

@@ -1,5 +1,5 @@
 /** Holds the trustees' secrets of all key sets of a home (`../files/key-sets.ts`). */
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import type { KeySet } from '../key-set.ts'
 import type { TrusteeKeys } from '../trustee-months.ts'
 import type { TrusteeKeyHolder } from '../trustee-port.ts'

@@ -1,8 +1,8 @@
 /** A worker thread that runs one mixnet job, such as a shuffle, and then exits. */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
-import { adoptGenerators, knownGenerators } from '../../../core/election/internal.ts'
-import { type MixJob, mix } from '../../../core/ledger/index.ts'
+import { adoptGenerators, knownGenerators } from '../../../core/election/mixnet/generators.ts'
+import { type MixJob, mix } from '../../../core/ledger/mixing/mix.ts'
 import { WORKER_NICENESS } from '../../chain/verifier/limits.ts'
 import { reviveScratchBytes } from '../../system/files/scratch.ts'
 import { systemRandom } from '../../system/random.ts'

@@ -6,7 +6,8 @@
 
 import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
-import { CIPHERTEXT_BYTES, flatRows } from '../../../core/ledger/index.ts'
+import { CIPHERTEXT_BYTES } from '../../../core/election/mixnet/record-list.ts'
+import { flatRows } from '../../../core/ledger/mixing/mixnet.ts'
 import type { Mixer } from '../../chain/verifier/verifier.ts'
 import { collectUnderPressure } from '../../system/process/garbage-collection.ts'
 import { startThread } from '../../system/threads/start-thread.ts'

@@ -5,34 +5,30 @@
  * from the first part. The ledger allows a trustee to start over in this way.
  */
 
-import {
-  assert,
-  concatAll,
-  equalBytes,
-  ok,
-  type Result,
-  reasonOf,
-  toBigEndian,
-} from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { concatAll, equalBytes, toBigEndian } from '../../../core/base/bytes.ts'
+import { ok, type Result } from '../../../core/base/result.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { CIPHERTEXT_BYTES } from '../../../core/election/mixnet/record-list.ts'
+import { MAX_MIXING_PART_BYTES } from '../../../core/ledger/limits.ts'
+import type { MixJob } from '../../../core/ledger/mixing/mix.ts'
 import {
   type Announcement,
   announcementOf,
-  applies,
-  CIPHERTEXT_BYTES,
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  electionOf,
-  type FlatRows,
-  flatRows,
-  MAX_MIXING_PART_BYTES,
-  type MixJob,
-  type Publication,
-  type ReviewedWork,
   splitMixing,
   splitProvedDecryption,
-  type TransactionOf,
-  type Unsigned,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/mixing/mixing-work.ts'
+import { type FlatRows, flatRows } from '../../../core/ledger/mixing/mixnet.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type {
+  ElectionRecord,
+  ElectionWithCeremony,
+  Publication,
+  ReviewedWork,
+} from '../../../core/ledger/types.ts'
 import { PIECES_AT_ONCE } from '../../chain/limits.ts'
 import type { Mixer } from '../../chain/verifier/verifier.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../../safety/limits.ts'

@@ -1,9 +1,12 @@
 /** Seals the envelopes of return codes on a thread of its own, so that consensus never waits for them. */
 import type { Worker } from 'node:worker_threads'
-import { LruMap, unwrap } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
-import { decodeBallot, type Election, parseElection } from '../../../core/election/index.ts'
-import { makeEnvelopes } from '../../../core/election/return-codes/index.ts'
+import { LruMap } from '../../../core/base/lru-map.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { decodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
+import { makeEnvelopes } from '../../../core/election/return-codes/envelopes.ts'
+import { parseElection } from '../../../core/election/setup/election.ts'
+import type { Election } from '../../../core/election/types.ts'
 import { startThread } from '../../system/threads/start-thread.ts'
 import { MAX_SEALER_ELECTIONS } from './limits.ts'
 

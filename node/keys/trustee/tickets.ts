@@ -19,31 +19,19 @@
  * off in public.
  */
 
-import {
-  assert,
-  equalBytes,
-  isoTime,
-  ok,
-  type Result,
-  reasonOf,
-  refuse,
-  sha256Hex,
-  toBigEndian,
-  toHex,
-} from '../../../core/base/index.ts'
-import type { AnyBallot } from '../../../core/election/index.ts'
-import {
-  awaitedFor,
-  electionOf,
-  factorsIn,
-  openedCredentials,
-  ownerOf,
-  provenCiphertexts,
-  type Transaction,
-  type TransactionOf,
-  ticketRow,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { equalBytes, toBigEndian, toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { ok, type Result, refuse } from '../../../core/base/result.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import type { AnyBallot } from '../../../core/election/question-types.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { ownerOf, trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import { awaitedFor } from '../../../core/ledger/tickets/ticket-batches.ts'
+import { provenCiphertexts } from '../../../core/ledger/tickets/ticket-evidence.ts'
+import { factorsIn, openedCredentials, ticketRow } from '../../../core/ledger/tickets/ticket-proofs.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import type { Mixer } from '../../chain/verifier/verifier.ts'
 import { type DecryptionGate, listRegistrarSuccessions } from '../../safety/decryption-gate.ts'
 import type { OpenBatch } from '../../safety/gate-board.ts'

@@ -5,46 +5,34 @@
  * `safety/decryption-gate.ts` decide whether a transaction may be sent.
  */
 
-import { assert, equalBytes, ok, type Result, refuse } from '../../../core/base/index.ts'
-import { modOrder, type Random } from '../../../core/crypto/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { ok, type Result, refuse } from '../../../core/base/result.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { createCertificate, encodeTrusteeCertificate } from '../../../core/election/dkg/certificate.ts'
+import { polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import { createComplaint, encodeComplaint } from '../../../core/election/dkg/complaint.ts'
+import { createMemberKey, encodeMemberKey } from '../../../core/election/dkg/member-key.ts'
 import {
-  createCertificate,
-  createComplaint,
-  createMemberKey,
-  createPartialDecryption,
   createPublicPolynomial,
-  createShare,
-  createTrusteeKey,
-  decodeShare,
-  decodeTally,
-  encodeComplaint,
-  encodeMemberKey,
-  encodePartialDecryption,
   encodePublicPolynomial,
-  encodeTrusteeCertificate,
-  encodeTrusteeKey,
-  openShare,
-  polynomialAt,
-  proveFactors,
   verifyPublicPolynomial,
-} from '../../../core/election/index.ts'
-import {
-  allTrustees,
-  applies,
-  certificateOf,
-  contextOf,
-  type ElectionWithCeremony,
-  electionOf,
-  memberNumber,
-  polynomialOf,
-  proveShare,
-  sharesRoot,
-  signTransaction,
-  type Transaction,
-  type TransactionOf,
-  type Unsigned,
-  verifyAuthor,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/dkg/polynomial.ts'
+import { createShare, decodeShare, openShare } from '../../../core/election/dkg/share.ts'
+import { createTrusteeKey, encodeTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
+import { encodePartialDecryption } from '../../../core/election/formats/decryption-ssz.ts'
+import { proveFactors } from '../../../core/election/proofs/factor-proof.ts'
+import { decodeTally } from '../../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import { contextOf, memberNumber, proveShare, sharesRoot } from '../../../core/ledger/dkg/ceremony.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { allTrustees, certificateOf, polynomialOf } from '../../../core/ledger/record/trustees.ts'
+import { signTransaction, verifyAuthor } from '../../../core/ledger/transactions/sign.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import type { TrusteeDuty } from '../../safety/view-hashes.ts'
 import type { DutyRejection, DutyResult } from '../trustee-port.ts'
 import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../trustee-secrets.ts'

@@ -1,5 +1,6 @@
-import { type HeightReport, proposerOf } from '../../../consensus/index.ts'
-import { present } from '../../../core/base/index.ts'
+import { proposerOf } from '../../../consensus/quorum.ts'
+import type { HeightReport } from '../../../consensus/types.ts'
+import { present } from '../../../core/base/present.ts'
 import { isEveryCheckPassing, runHealthChecks } from '../health/checks.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, listOperatorTasks } from '../health/operator-tasks.ts'

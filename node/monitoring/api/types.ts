@@ -2,7 +2,7 @@
  * The responses at `httpListen`. docs/reference/openapi.json is generated from these types and their
  * comments.
  */
-import type { HeightReport } from '../../../consensus/index.ts'
+import type { HeightReport } from '../../../consensus/types.ts'
 import type { HealthCheck } from '../health/checks.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import type { OperatorTask } from '../health/operator-tasks.ts'

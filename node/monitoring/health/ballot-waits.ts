@@ -8,9 +8,10 @@
  *
  * The mempool and consensus only note times. This file reads them after each block, and keeps sums for each block.
  */
-import { proposerOf, quorum } from '../../../consensus/index.ts'
-import { addTo, objectFrom, present, sumOf } from '../../../core/base/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
+import { proposerOf, quorum } from '../../../consensus/quorum.ts'
+import { addTo, objectFrom, sumOf } from '../../../core/base/collections.ts'
+import { present } from '../../../core/base/present.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
 import type { CommittedBlock } from '../../chain/chain.ts'
 import type { ValidatorSets } from '../../chain/validators/validator-sets.ts'
 import type { ConsensusReactor } from '../../consensus/reactor.ts'

@@ -3,7 +3,8 @@
  * operator should act soon. If a check fails, clients should use another node.
  */
 
-import { durationText, present } from '../../../core/base/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { durationText } from '../../../core/base/text.ts'
 import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../../chain/verifier/limits.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
 import type { ClockDoubt } from '../../safety/clock-rule.ts'
@@ -19,8 +20,7 @@ import {
   MIN_DISK_BYTES,
   RESTING_HEALTH_INTERVAL_MS,
 } from './limits.ts'
-import type { ValidatorPresence, Vitals } from './vitals.ts'
-import { countHeard, listSilent } from './vitals.ts'
+import { countHeard, listSilent, type ValidatorPresence, type Vitals } from './vitals.ts'
 
 export type HealthCheckName =
   | 'sync'

@@ -4,16 +4,15 @@
  * with them. A node cannot know whether a silent validator is stopped or unreachable, so the texts say both.
  */
 
-import type { HeightReport } from '../../../consensus/index.ts'
-import { durationText } from '../../../core/base/index.ts'
+import type { HeightReport } from '../../../consensus/types.ts'
+import { durationText } from '../../../core/base/text.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
 import type { JudgedValidator, ValidatorState } from '../tolerance/validator-states.ts'
 import { formatNames } from '../tolerance/words.ts'
 import { describeClockDoubt, type HealthCheckName, listMachineWarnings, toSentence } from './checks.ts'
 import { describePastSlowHeight, type PastHeight } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from './limits.ts'
-import type { Vitals } from './vitals.ts'
-import { countHeard, listSilent } from './vitals.ts'
+import { countHeard, listSilent, type Vitals } from './vitals.ts'
 import { describeSlowWrites, type WaitCause, type WaitCauseCode } from './wait-cause.ts'
 
 export interface ConditionInputs {

@@ -1,5 +1,5 @@
 /** Says whether the web server is confined, and if not, why and what to do. */
-import { shell } from '../../../core/base/index.ts'
+import { shell } from '../../../core/base/shell.ts'
 import { isSystemdHome, systemdUnitNameOf } from '../../home/service.ts'
 import type { Confinement, Unconfined } from '../../system/sandbox/confinement.ts'
 

@@ -3,32 +3,30 @@
  * never rely on it.
  */
 
-import type { HeightReport } from '../../../consensus/index.ts'
-import { assert, present, toHex } from '../../../core/base/index.ts'
+import type { HeightReport } from '../../../consensus/types.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import { countDisposals } from '../../../core/ledger/disposal/subjects.ts'
+import { convictionOf } from '../../../core/ledger/governance/evidence.ts'
+import { lastChance } from '../../../core/ledger/governance/governance.ts'
+import { type LifetimeUsage, measureNetworkLifetimeUsage } from '../../../core/ledger/governance/lifetime.ts'
+import { type ElectionStatus, statusOf } from '../../../core/ledger/record/status.ts'
+import type { StatementSlot } from '../../../core/ledger/state/evidence-ssz.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
 import {
-  awaitedExchanges,
-  type CountAwaits,
-  convictionOf,
-  countDisposals,
-  type ElectionStatus,
   electionCeremony,
   governance,
-  type LifetimeUsage,
-  lastChance,
   listElectionBriefs,
   liveElections,
-  type Measure,
-  measureNetworkLifetimeUsage,
-  missingNames,
-  type Phase,
   type State,
-  type StatementSlot,
   stateRoot,
-  statusOf,
-  waitingText,
-} from '../../../core/ledger/index.ts'
-import type { DialFailure, Peer, Transport } from '../../../network/index.ts'
-import type { WriteAheadLog } from '../../../storage/index.ts'
+} from '../../../core/ledger/state/state.ts'
+import { awaitedExchanges } from '../../../core/ledger/trustee/awaited-tickets.ts'
+import { missingNames, waitingText } from '../../../core/ledger/trustee/waiting-text.ts'
+import type { CountAwaits, Phase } from '../../../core/ledger/types.ts'
+import type { DialFailure, Peer, Transport } from '../../../network/types.ts'
+import type { WriteAheadLog } from '../../../storage/types.ts'
 import type { Backfill, HistoryReport } from '../../backfill/backfill.ts'
 import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { Chain } from '../../chain/chain.ts'

@@ -1,6 +1,6 @@
 /** Times the node's durable writes: those of the database, the WAL and the last-signed record. */
-import { sumOf } from '../../../core/base/index.ts'
-import type { ChainDatabase } from '../../../storage/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import { MAX_TIMED_WRITES, MIN_SLOW_WRITES, SLOW_DISK_MS, SLOW_WRITE_MS, WAIT_WINDOW_MS } from './limits.ts'
 

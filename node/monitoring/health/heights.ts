@@ -3,8 +3,9 @@
  * validators delayed it. Logs the heights at which it was slow.
  */
 
-import { type HeightReport, proposerOf } from '../../../consensus/index.ts'
-import { durationText, listText } from '../../../core/base/index.ts'
+import { proposerOf } from '../../../consensus/quorum.ts'
+import type { HeightReport } from '../../../consensus/types.ts'
+import { durationText, listText } from '../../../core/base/text.ts'
 import type { CommittedBlock } from '../../chain/chain.ts'
 import type { ValidatorSets } from '../../chain/validators/validator-sets.ts'
 import type { ConsensusReactor } from '../../consensus/reactor.ts'

@@ -1,7 +1,7 @@
 /** Reads the facts in a home from which its operator's tasks follow (`operator-tasks.ts`). */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { present } from '../../../core/base/index.ts'
+import { present } from '../../../core/base/present.ts'
 import { isBackupGone } from '../../home/backup-presence.ts'
 import { checkpointPath } from '../../home/checkpoint.ts'
 import { dataPaths, listKeySetFiles, listKeySetNumbers, type PublicHome } from '../../home/home.ts'

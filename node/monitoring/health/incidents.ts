@@ -3,7 +3,7 @@
  * is remembered for a while, so that its alert fires and the operator still finds it.
  */
 
-import { present } from '../../../core/base/index.ts'
+import { present } from '../../../core/base/present.ts'
 import type { ClockFaults } from '../../safety/clock-check.ts'
 import type { ClosedPort } from '../../system/http/closed-port.ts'
 import { INCIDENT_MEMORY_MS } from '../../system/limits.ts'

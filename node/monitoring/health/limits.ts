@@ -1,5 +1,5 @@
 /** Thresholds and intervals of the health checks and of the operator's tasks. */
-import { assert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
 import { MAX_MEMPOOL_BYTES, MIN_WAITING_TRANSACTIONS } from '../../mempool/limits.ts'
 import { GIB } from '../../system/limits.ts'

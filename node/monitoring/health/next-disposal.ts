@@ -1,12 +1,9 @@
 /** Finds the disposal of which an operator should hear, because each validator can stop it. */
-import { collect, sortBy } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  disposalDueAt,
-  electionRecord,
-  listScheduledDisposals,
-  type State,
-} from '../../../core/ledger/index.ts'
+import { collect, sortBy } from '../../../core/base/lists.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { listScheduledDisposals } from '../../../core/ledger/disposal/subjects.ts'
+import { disposalDueAt } from '../../../core/ledger/record/disposal.ts'
+import { electionRecord, type State } from '../../../core/ledger/state/state.ts'
 
 export interface NextDisposal {
   /** The id of the election. */

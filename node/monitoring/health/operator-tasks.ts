@@ -7,8 +7,9 @@
  * and a peer cannot choose a command that the operator is told to run.
  */
 import { dirname } from 'node:path'
-import { durationText, listText, optionArgs, shell } from '../../../core/base/index.ts'
-import { applies } from '../../../core/ledger/index.ts'
+import { optionArgs, shell } from '../../../core/base/shell.ts'
+import { durationText, listText } from '../../../core/base/text.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
 import { formatShortBlockName } from '../../home/consent.ts'
 import type { HomeNotes, NotedBackup } from '../../home/notes.ts'
 import { buildPackageInstallCommand } from '../../home/service.ts'

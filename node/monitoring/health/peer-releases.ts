@@ -4,8 +4,10 @@
  * answer is the peer's own word, and only people act on it. A peer that lacks history is asked again until it has it.
  */
 import * as z from 'zod'
-import { fromJson, Mutex, present } from '../../../core/base/index.ts'
-import type { PeerName, Transport } from '../../../network/index.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
+import { Mutex } from '../../../core/base/mutex.ts'
+import { present } from '../../../core/base/present.ts'
+import type { PeerName, Transport } from '../../../network/types.ts'
 import { lacksHistory } from '../../state-sync/peer-history.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import { RELEASE_RETRY_MS } from './limits.ts'

@@ -7,10 +7,13 @@
  * because it shows that the connection is not the problem.
  */
 
-import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../../consensus/index.ts'
-import { present, toHex } from '../../../core/base/index.ts'
-import type { Genesis, Parameters } from '../../../core/ledger/index.ts'
-import type { PeerName } from '../../../network/index.ts'
+import { maxFaulty, quorum } from '../../../consensus/quorum.ts'
+import { timeoutMs } from '../../../consensus/state.ts'
+import type { StatementKind } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import type { Genesis, Parameters } from '../../../core/ledger/types.ts'
+import type { PeerName } from '../../../network/types.ts'
 import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { Chain } from '../../chain/chain.ts'
 import { isPeerOfValidator } from '../../chain/validators/validator-peers.ts'

@@ -1,7 +1,8 @@
 /** Counts events as they happen, for metrics. Labels name topics and protocols, never a peer (T38). */
-import { sumOf } from '../../../core/base/index.ts'
-import { NetworkError, type Transport } from '../../../network/index.ts'
-import type { ChainDatabase } from '../../../storage/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { Transport } from '../../../network/types.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
 import type { Chain } from '../../chain/chain.ts'
 import { BALLOT_STAGES, type BallotOrigin, type ConsensusStep, type Meter } from '../../system/meter.ts'
 import { WAIT_BOUNDS_MS } from '../health/limits.ts'

@@ -4,8 +4,10 @@
  */
 
 import type { Registry } from 'prom-client'
-import { memoize, present, sumOf } from '../../../core/base/index.ts'
-import { listElectionBriefs, type State } from '../../../core/ledger/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { present } from '../../../core/base/present.ts'
+import { listElectionBriefs, type State } from '../../../core/ledger/state/state.ts'
 import { measureResidentBytes } from '../../system/process/resident-memory.ts'
 import type { Clock, Timer } from '../../system/time/clock.ts'
 import { HISTORY_INTERVAL_MS, MAX_HISTORY_SAMPLES } from '../api/limits.ts'

@@ -5,14 +5,13 @@
  * that voters choose (T36).
  */
 
-import { sumOf } from '../../../core/base/index.ts'
-import type { ElectionBrief } from '../../../core/ledger/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import type { ElectionBrief } from '../../../core/ledger/state/brief.ts'
 import type { QueueFill } from '../../system/meter.ts'
 import { CONDITION_CODES } from '../health/conditions.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, listOperatorTasks, TASK_CODES, URGENCIES } from '../health/operator-tasks.ts'
-import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
-import { listSilent } from '../health/vitals.ts'
+import { listSilent, type ValidatorPresence, type Vitals } from '../health/vitals.ts'
 import type { Instruments } from './instruments.ts'
 
 export interface MetricsSnapshot {

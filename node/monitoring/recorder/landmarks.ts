@@ -2,7 +2,7 @@
  * Keeps the ids of some blocks of this run: all recent ones, and ever fewer of the older ones. All nodes keep the
  * same heights, so two support files share a block even if they were written hours apart.
  */
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { MAX_LANDMARKS_OF_A_LEVEL } from './limits.ts'
 
 export interface Landmark {

@@ -12,18 +12,11 @@
  *
  * Remaining risks: rows are not signed, and a known node can lie. Only operators and their scripts act on them.
  */
-import { equalBytes, toHex, utf8 } from '../../../core/base/index.ts'
-import {
-  decodeLinksRequest,
-  encodeLinksRequest,
-  type LinkRow,
-  MAX_LINK_ROWS,
-  MAX_LINKS,
-  MAX_PEER_NAME_BYTES,
-  NetworkError,
-  type PeerName,
-  type Transport,
-} from '../../../network/index.ts'
+import { equalBytes, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { MAX_LINK_ROWS, MAX_LINKS, MAX_PEER_NAME_BYTES } from '../../../network/limits.ts'
+import { decodeLinksRequest, encodeLinksRequest, type LinkRow } from '../../../network/messages/links.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { PeerName, Transport } from '../../../network/types.ts'
 import { requireWellFormed } from '../../rpc/election-queries.ts'
 import { createLinkedAbortController } from '../../system/linked-abort.ts'
 import { type Clock, sleep } from '../../system/time/clock.ts'

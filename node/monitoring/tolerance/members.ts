@@ -1,7 +1,8 @@
 /** Reads from the chain which nodes the validators run or ran, and which node has each trustee's key. */
-import { toHex } from '../../../core/base/index.ts'
-import type { Amended, GenesisValidator, Party } from '../../../core/ledger/index.ts'
-import type { PeerName } from '../../../network/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { Amended } from '../../../core/ledger/state/amendments.ts'
+import type { GenesisValidator, Party } from '../../../core/ledger/types.ts'
+import type { PeerName } from '../../../network/types.ts'
 import { peerOfValidator } from '../../chain/validators/validator-peers.ts'
 
 /** All keys are in hexadecimal. */

@@ -1,17 +1,11 @@
 /** Gives a node's report its failure tolerance, and says whether the node can be stopped or deleted. */
-import { equalBytes, toHex } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  electionCeremony,
-  type Genesis,
-  genesisAt,
-  governance,
-  isDraft,
-  liveElections,
-  type State,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
-import type { PeerName, Transport } from '../../../network/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { isDraft } from '../../../core/ledger/record/status.ts'
+import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import { genesisAt } from '../../../core/ledger/state/amendments.ts'
+import { electionCeremony, governance, liveElections, type State } from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
+import type { PeerName, Transport } from '../../../network/types.ts'
 import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { Chain } from '../../chain/chain.ts'
 import {

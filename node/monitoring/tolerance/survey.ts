@@ -14,26 +14,28 @@
  * exchange's key counts only while tickets wait for it.
  */
 
-import { present, quorum, toHex } from '../../../core/base/index.ts'
-import { exchangeUuidsWhile } from '../../../core/election/internal.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { present } from '../../../core/base/present.ts'
+import { quorum } from '../../../core/base/quorum.ts'
+import { exchangeUuidsWhile } from '../../../core/election/exchange/exchange.ts'
+import { exchangeFault } from '../../../core/ledger/record/exchange.ts'
+import { awaitsTickets } from '../../../core/ledger/record/preconditions.ts'
+import { hasResult } from '../../../core/ledger/record/status.ts'
 import {
   allTrustees,
-  awaitsTickets,
-  type ElectionRecord,
-  electionCeremony,
-  electionRecord,
-  exchangeFault,
-  type Genesis,
-  hasResult,
-  liveElections,
   type MissingDecryptions,
   missingDecryptions,
-  type Party,
+} from '../../../core/ledger/record/trustees.ts'
+import {
+  electionCeremony,
+  electionRecord,
+  liveElections,
   type State,
-} from '../../../core/ledger/index.ts'
-import type { LinkRow, PeerName } from '../../../network/index.ts'
-import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
-import { listSilent } from '../health/vitals.ts'
+} from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord, Genesis, Party } from '../../../core/ledger/types.ts'
+import type { LinkRow } from '../../../network/messages/links.ts'
+import type { PeerName } from '../../../network/types.ts'
+import { listSilent, type ValidatorPresence, type Vitals } from '../health/vitals.ts'
 import { MAX_RELAYS } from './limits.ts'
 import type { Members } from './members.ts'
 import type { Survey, SurveyedElection, SurveyedKey, SurveyedServer } from './tolerance.ts'

@@ -15,8 +15,10 @@
  *
  * Remaining risk: a node's list of its links is not signed, so a dishonest node can make the figure too high.
  */
-import { quorum, toHex } from '../../../core/base/index.ts'
-import type { Party } from '../../../core/ledger/index.ts'
+
+import { toHex } from '../../../core/base/bytes.ts'
+import { quorum } from '../../../core/base/quorum.ts'
+import type { Party } from '../../../core/ledger/types.ts'
 import { MAX_FAILURE_SETS } from './limits.ts'
 
 export interface SurveyedServer {

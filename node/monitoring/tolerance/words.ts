@@ -1,5 +1,5 @@
 /** Puts a tolerance into the sentences that the dashboard, `status`, `top` and `governance` show. */
-import { listText } from '../../../core/base/index.ts'
+import { listText } from '../../../core/base/text.ts'
 import { MAX_DESCRIBED_ELECTIONS, MAX_NAMES } from './limits.ts'
 import type { GoalTolerance, Tolerance } from './tolerance.ts'
 

@@ -1,4 +1,5 @@
-import { type DurableFiles, StorageError } from '../../../storage/index.ts'
+import { StorageError } from '../../../storage/errors.ts'
+import type { DurableFiles } from '../../../storage/types.ts'
 
 export interface ClosableFiles extends DurableFiles {
   /** Refuses all further changes, and waits for those that have begun. */

@@ -1,6 +1,6 @@
 /** Creates and moves the files of commands, so that they survive a power cut (`durable-writes.ts`). */
 import { dirname } from 'node:path'
-import { hasErrorCode } from '../../../core/base/index.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
 import { NodeError } from '../error.ts'
 import {
   type FileSystem,

@@ -1,8 +1,8 @@
 /** Creates directories so that a power cut leaves either the whole directory or none. */
 import { mkdtemp, readdir, stat } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { hasErrorCode } from '../../../core/base/index.ts'
-import { createDirectoryDurably, removeRecursively } from '../../../storage/writes.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
+import { createDirectoryDurably, removeRecursively } from '../../../storage/files.ts'
 import { NodeError } from '../error.ts'
 import { type FileSystem, REAL_FILE_SYSTEM, syncDirectory } from './durable-writes.ts'
 import { listFolder } from './folders.ts'

@@ -11,8 +11,8 @@ import { randomUUID } from 'node:crypto'
 import { constants, copyFile, type FileHandle, link, open, rename, rmdir, unlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { hasErrorCode } from '../../../core/base/index.ts'
-import { writeAllBytes } from '../../../storage/writes.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
+import { writeAllBytes } from '../../../storage/files.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
 export interface FileSystem {

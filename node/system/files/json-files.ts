@@ -1,7 +1,7 @@
 /** Encodes and loads the small JSON files of a home. */
 import * as z from 'zod'
-import { fromJson, utf8 } from '../../../core/base/index.ts'
-import type { DurableFiles } from '../../../storage/index.ts'
+import { fromJson, utf8 } from '../../../core/base/bytes.ts'
+import type { DurableFiles } from '../../../storage/types.ts'
 
 /** Encodes a value as JSON with a final newline. Without `indent`, it is one line. */
 export function encodeJsonFile(content: object, indent?: number): Uint8Array {

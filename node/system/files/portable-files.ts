@@ -5,8 +5,8 @@
 
 import { rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { type DurableFiles, systemFiles } from '../../../storage/index.ts'
-import { createPrivateDirectory } from '../../../storage/writes.ts'
+import { createPrivateDirectory, systemFiles } from '../../../storage/files.ts'
+import type { DurableFiles } from '../../../storage/types.ts'
 import { replaceFileAtomically } from './durable-writes.ts'
 
 export const portableFiles: DurableFiles = {

@@ -4,8 +4,8 @@
  */
 import { readSync } from 'node:fs'
 import { open, rm, writeFile } from 'node:fs/promises'
-import { concatAll } from '../../../core/base/index.ts'
-import type { StoredBytes } from '../../../core/election/internal.ts'
+import { concatAll } from '../../../core/base/bytes.ts'
+import type { StoredBytes } from '../../../core/election/mixnet/record-list.ts'
 
 /** Joins the parts, and keeps them until `use` has settled. */
 export type ScratchSpace = <T>(

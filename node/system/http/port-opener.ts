@@ -1,5 +1,5 @@
 /** Opens the ports for pages, ACME and metrics. A validator needs none of them, so no failure stops it. */
-import { reasonOf } from '../../../core/base/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
 import { PORT_RETRY_MS } from '../limits.ts'
 import { requireListenAddress } from '../listen-address.ts'
 import type { WriteLog } from '../log/levels.ts'

@@ -7,7 +7,7 @@
  */
 
 import { constants, fstatSync, openSync, writeSync } from 'node:fs'
-import { hasErrorCode } from '../../../core/base/index.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
 import { LOG_RETRY_MS, MAX_LOG_BACKLOG_BYTES } from '../limits.ts'
 import { type Clock, systemClock, type Timer } from '../time/clock.ts'
 

@@ -1,6 +1,6 @@
 /** Converts any error into a one-line message, an error code and an exit code. */
 
-import { reasonOf } from '../../../core/base/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
 import { hasStableCode } from '../error.ts'
 
 /**

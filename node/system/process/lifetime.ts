@@ -1,8 +1,8 @@
 /** Handles how a long-running service, such as a daemon, stops or fails. */
 
-import { shell } from '../../../core/base/index.ts'
-import { NetworkError, type NetworkErrorCode } from '../../../network/index.ts'
-import { StorageError, type StorageErrorCode } from '../../../storage/index.ts'
+import { shell } from '../../../core/base/shell.ts'
+import { NetworkError, type NetworkErrorCode } from '../../../network/network-error.ts'
+import { StorageError, type StorageErrorCode } from '../../../storage/errors.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import type { Logger } from '../log/logger.ts'
 import { systemClock } from '../time/clock.ts'

@@ -6,7 +6,7 @@
  */
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
-import { equalBytes } from '../../../core/base/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
 
 /**
  * Test input for the native library: 37 pairs of tree nodes. That number is odd, and larger than the number

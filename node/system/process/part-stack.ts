@@ -4,7 +4,8 @@
  */
 
 import { addAbortListener } from 'node:events'
-import { ignoreError, reasonOf } from '../../../core/base/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { NodeError } from '../error.ts'
 import { PART_STOP_MS } from '../limits.ts'
 import type { Logger } from '../log/logger.ts'

@@ -1,6 +1,6 @@
 /** Tells systemd that a daemon is ready. Node.js has no sockets of the needed kind, so a program does it. */
 import { execFile } from 'node:child_process'
-import { reasonOf } from '../../../core/base/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
 import { NodeError } from '../error.ts'
 
 /** Maximum number of attempts to notify systemd. Each fails if a busy systemd takes over 5 seconds. */

@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import BUNDLED from 'moment-timezone/data/packed/latest.json' with { type: 'json' }
-import { assert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
 
 /** Returns how many milliseconds a zone's clocks are ahead of UTC. */
 type Offsets = (ms: number) => number

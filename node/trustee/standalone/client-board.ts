@@ -12,29 +12,28 @@
  * an administrator with many or large drafts cannot hold up another administrator's elections.
  */
 
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult, type ClientError } from '../../../client/error.ts'
+import { ELECTIONS_PAGE_MIN } from '../../../client/limits.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { summariseSubmission } from '../../../client/voting/submit.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { LruMap } from '../../../core/base/lru-map.ts'
+import type { Result } from '../../../core/base/result.ts'
+import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { isLastCounting } from '../../../core/ledger/record/exchange.ts'
 import {
-  asResult,
-  type CertifiedElection,
-  type Client,
-  type ClientError,
-  ELECTIONS_PAGE_MIN,
-  summariseSubmission,
-} from '../../../client/index.ts'
-import { assert, equalBytes, LruMap, type Result, toHex } from '../../../core/base/index.ts'
-import { exchangeUuid } from '../../../core/election/internal.ts'
-import {
-  closingOf,
-  decodeTransaction,
-  type ElectionRecord,
   hasEnded,
   hasResult,
   isDraft,
-  isLastCounting,
-  type Party,
   statusOf,
-  trusteePlace,
   type WithStatus,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/record/status.ts'
+import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord, Party } from '../../../core/ledger/types.ts'
 import type { OpenBatch } from '../../safety/gate-board.ts'
 import { NodeError } from '../../system/error.ts'
 import { retainKeys } from '../../system/retain-keys.ts'

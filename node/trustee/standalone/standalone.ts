@@ -9,22 +9,19 @@
  */
 
 import { join } from 'node:path'
-import {
-  type Client,
-  type ClientConnection,
-  type ClientOptions,
-  checkpointHeadOrGenesis,
-  type connect,
-  createRecount,
-  PsephosError,
-  type TrustRoot,
-  wrapReader,
-} from '../../../client/index.ts'
-import { Mutex } from '../../../core/base/index.ts'
-import type { ElectionRecord, WeightFacts } from '../../../core/ledger/index.ts'
-import { isWebSocket } from '../../../network/multiaddrs.ts'
-import { openLevelDatabase } from '../../../storage/index.ts'
-import { createPrivateDirectory } from '../../../storage/writes.ts'
+import { createRecount } from '../../../client/archive/recount.ts'
+import { type Client, wrapReader } from '../../../client/connection/client.ts'
+import type { ClientConnection, connect } from '../../../client/connection/connect.ts'
+import { PsephosError } from '../../../client/error.ts'
+import { checkpointHeadOrGenesis } from '../../../client/light/checkpoint.ts'
+import type { ClientOptions } from '../../../client/light/options.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { Mutex } from '../../../core/base/mutex.ts'
+import type { WeightFacts } from '../../../core/ledger/trustee/held-count.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { isWebSocket } from '../../../network/peers/addresses.ts'
+import { createPrivateDirectory } from '../../../storage/files.ts'
+import { openLevelDatabase } from '../../../storage/level-database.ts'
 import { createVerifierPool } from '../../chain/verifier/verifier-pool.ts'
 import { loadCheckpointRoot } from '../../home/checkpoint.ts'
 import { dataPaths, homeKeyFiles } from '../../home/home.ts'

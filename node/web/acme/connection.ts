@@ -1,7 +1,7 @@
 /** Connects to a certificate authority. The node supplies the roots and the addresses, which need its files. */
 import type { AgentOptions } from 'node:https'
-import { reasonOf } from '../../../core/base/index.ts'
-import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { FAMILY_ATTEMPT_MS } from '../../../network/limits.ts'
 import { ACME_ADVICE, type Broker } from '../../web-link/messages.ts'
 import { lookUpHost } from '../lookup.ts'
 import { AcmeError } from './error.ts'

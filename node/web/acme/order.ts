@@ -4,7 +4,7 @@
  */
 import { Agent } from 'node:https'
 import { axios, Client, crypto, type Order } from 'acme-client'
-import { reasonOf } from '../../../core/base/index.ts'
+import { reasonOf } from '../../../core/base/text.ts'
 import type { AcmeSettings } from '../../home/pages-settings.ts'
 import { ACME_ADVICE } from '../../web-link/messages.ts'
 import type { AuthorityConnection } from './connection.ts'

@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import type { IncomingMessage } from 'node:http'
 import { get } from 'node:https'
 import * as z from 'zod'
-import { fromJson } from '../../../core/base/index.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
 import type { AuthorityConnection } from './connection.ts'
 import { AUTHORITY_SILENCE_MS, MAX_RESPONSE_BYTES } from './limits.ts'
 

@@ -2,7 +2,8 @@
  * Gets the certificate of the pages by ACME, and renews it in the background. A failure is logged and
  * counted, and never thrown: the node goes on, with the old certificate if it has one.
  */
-import { assert, reasonOf } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { reasonOf } from '../../../core/base/text.ts'
 import type { HomeNotes } from '../../home/notes.ts'
 import {
   type AcmeSettings,

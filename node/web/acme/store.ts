@@ -7,7 +7,7 @@
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
-import { fromJson } from '../../../core/base/index.ts'
+import { fromJson } from '../../../core/base/bytes.ts'
 import { MAX_TEXT_LENGTH } from '../../web-link/limits.ts'
 import type { AcmeEntry, Broker, DatedCertificate } from '../../web-link/messages.ts'
 import {

@@ -5,10 +5,15 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { type Client, type ClientError, connect, wrapReader } from '../../../client/index.ts'
-import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
-import { parseGenesis } from '../../../core/ledger/index.ts'
-import { CLIENT_ONLY, type HttpResponder, type Protocol, type Transport } from '../../../network/index.ts'
+import { type Client, wrapReader } from '../../../client/connection/client.ts'
+import { connect } from '../../../client/connection/connect.ts'
+import type { ClientError } from '../../../client/error.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { type Result, unwrap } from '../../../core/base/result.ts'
+import { parseGenesis } from '../../../core/ledger/genesis.ts'
+import type { HttpResponder } from '../../../network/http/responses.ts'
+import { CLIENT_ONLY } from '../../../network/http/transport.ts'
+import type { Protocol, Transport } from '../../../network/types.ts'
 import { API_CLIENT } from '../../web-link/messages.ts'
 
 /** A value that the client library read, with the node's raw responses that prove the value. */

@@ -1,7 +1,7 @@
 /** The responses of the HTTP API about blocks, validators and ballots. `types.ts` has their addresses. */
-import type { FinalTransaction, MeasureSummary } from '../../../client/api.ts'
-import type { Standing } from '../../../client/index.ts'
-import type { ElectionStatus, TransactionKind } from '../../../core/ledger/index.ts'
+import type { FinalTransaction, MeasureSummary, Standing } from '../../../client/api.ts'
+import type { ElectionStatus } from '../../../core/ledger/record/status.ts'
+import type { TransactionKind } from '../../../core/ledger/transactions/transaction.ts'
 
 /** Proves a header. */
 export interface HeaderCertificate {

@@ -3,23 +3,25 @@
  * says how to verify these answers.
  */
 import { setImmediate as pause } from 'node:timers/promises'
-import {
-  asResult,
-  ballotIdOf,
-  changesValidatorSet,
-  decodeSignedHead,
-  describeTransaction,
-  encodeSignedHead,
-  lastHeightOfMotion,
-  type SignedHead,
-  type Standing,
-  summariseMeasure,
-  type VerifiedBlock,
-} from '../../../client/index.ts'
-import { assert, isoTime, present, quorum, toBase64, toHex, unwrap } from '../../../core/base/index.ts'
-import { tracker as trackerOf } from '../../../core/election/index.ts'
-import { decodeTransaction, statusOf } from '../../../core/ledger/index.ts'
-import { type CertifiedHead, decodeCertifiedResponse, encodeIds } from '../../../network/index.ts'
+import type { Standing } from '../../../client/api.ts'
+import { asResult } from '../../../client/error.ts'
+import { lastHeightOfMotion, summariseMeasure } from '../../../client/governance/measure-summary.ts'
+import { changesValidatorSet, decodeSignedHead, encodeSignedHead } from '../../../client/light/light-block.ts'
+import { ballotIdOf } from '../../../client/queries/ballots.ts'
+import { describeTransaction } from '../../../client/queries/block-transactions.ts'
+import type { VerifiedBlock } from '../../../client/queries/blocks.ts'
+import type { SignedHead } from '../../../client/types.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { toBase64, toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { present } from '../../../core/base/present.ts'
+import { quorum } from '../../../core/base/quorum.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { tracker as trackerOf } from '../../../core/election/ballots/tracker.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { type CertifiedHead, decodeCertifiedResponse } from '../../../network/messages/queries.ts'
+import { encodeIds } from '../../../network/messages/transactions.ts'
 import { TRANSACTIONS_PER_SLICE } from '../limits.ts'
 import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
 import type {

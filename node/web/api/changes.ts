@@ -1,21 +1,15 @@
 /** The fields of the HTTP API about changes of plans. An election that goes as drafted has only its times. */
-import { signingKeys } from '../../../client/changes/index.ts'
-import { describeDisposal } from '../../../client/index.ts'
-import { isoTime, present, toHex } from '../../../core/base/index.ts'
-import {
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  type ElectionSummary,
-  isRoster,
-  latestCountStartOf,
-  type MadeAct,
-  madeChanges,
-  membershipOf,
-  openingOf,
-  type PlanChange,
-  successionsOf,
-} from '../../../core/ledger/index.ts'
+import { signingKeys } from '../../../client/changes/agreed-acts.ts'
+import { describeDisposal } from '../../../client/queries/api-disposal.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { present } from '../../../core/base/present.ts'
+import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { closingOf, latestCountStartOf, madeChanges, openingOf } from '../../../core/ledger/record/course.ts'
+import { successionsOf } from '../../../core/ledger/record/registrars.ts'
+import { isRoster, membershipOf } from '../../../core/ledger/record/series.ts'
+import type { ElectionRecord, MadeAct, PlanChange } from '../../../core/ledger/types.ts'
 import type { ApiAgreedAct, ChangeFields, CourseFields, EndingFields, PlanFields } from './types.ts'
 
 /** Returns the times that now apply, and the fields that qualify the status. */

@@ -7,9 +7,10 @@
  */
 import { finished } from 'node:stream/promises'
 import { constants, createGzip } from 'node:zlib'
-import { createSemaphore } from '../../../client/index.ts'
-import { assert } from '../../../core/base/index.ts'
-import { encodeUuid, NetworkError } from '../../../network/index.ts'
+import { createSemaphore } from '../../../client/rpc/semaphore.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { encodeUuid } from '../../../network/messages/queries.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import type { HttpCall } from '../connections/call.ts'
 import { DATA_HEADERS } from '../headers.ts'
 import { MAX_COMPRESSED_CHUNKS } from '../limits.ts'

@@ -5,21 +5,20 @@
  * because `EventSource` gives up after a refusal.
  */
 
-import { PsephosError } from '../../../client/index.ts'
+import type { NetworkEvent } from '../../../client/api/events.ts'
+import { PsephosError } from '../../../client/error.ts'
 import {
   advanceCursor,
-  type EventBatch,
   type EventCursor,
-  type EventFeed,
   type EventSelection,
   FIRST_CURSOR,
   formatCursor,
   isBeforeCursor,
   type NamedEvent,
-  type NetworkEvent,
   selectEvents,
   trimCursor,
-} from '../../../client/records/index.ts'
+} from '../../../client/records/event-cursor.ts'
+import type { EventBatch, EventFeed } from '../../../client/records/event-feed.ts'
 import { RequestQueue } from '../../system/request-queue.ts'
 import type { HttpCall } from '../connections/call.ts'
 import { DATA_HEADERS } from '../headers.ts'

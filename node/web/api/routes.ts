@@ -4,18 +4,16 @@
  */
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import {
-  archiveStatusOf,
-  asResult,
-  type CertifiedElection,
-  countGroup,
-  type GroupResult,
-  noBoardText,
-  requireResult,
-} from '../../../client/index.ts'
-import { groupTable } from '../../../client/records/index.ts'
-import { csvLine, utf8 } from '../../../core/base/index.ts'
-import { isDisposed } from '../../../core/ledger/index.ts'
+import { noBoardText } from '../../../client/archive/export.ts'
+import { asResult } from '../../../client/error.ts'
+import type { GroupResult } from '../../../client/queries/group-result.ts'
+import { countGroup, requireResult } from '../../../client/queries/results.ts'
+import { archiveStatusOf } from '../../../client/records/archive-status.ts'
+import { groupTable } from '../../../client/records/result-rows.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { csvLine } from '../../../core/base/csv.ts'
+import { isDisposed } from '../../../core/ledger/record/disposal.ts'
 import { RequestQueue } from '../../system/request-queue.ts'
 import { computeEtag } from '../files.ts'
 import { DATA_HEADERS } from '../headers.ts'

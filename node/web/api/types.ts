@@ -3,20 +3,17 @@
  * comments. Releases may add fields and values, but must never remove one.
  */
 import type { ElectionDisposal } from '../../../client/api.ts'
-import type { CountJson } from '../../../client/counting/index.ts'
-import type { ArchiveStatus } from '../../../client/index.ts'
-import type { DecisionField } from '../../../client/verdict/index.ts'
-import type { AnyQuestion, proofsJson } from '../../../core/election/index.ts'
-import type { Companion, ElectionRules, Provisions } from '../../../core/election/rules/index.ts'
-import type {
-  Cause,
-  CountAwaits,
-  ElectionOffice,
-  ElectionStatus,
-  Lot,
-  Phase,
-  PlanChange,
-} from '../../../core/ledger/index.ts'
+import type { CountJson } from '../../../client/counting/view-types.ts'
+import type { ArchiveStatus } from '../../../client/records/archive-status.ts'
+import type { DecisionField } from '../../../client/verdict/json.ts'
+import type { proofsJson } from '../../../core/election/audit/proofs-file.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
+import type { Cause } from '../../../core/ledger/reasons.ts'
+import type { ElectionStatus } from '../../../core/ledger/record/status.ts'
+import type { CountAwaits, ElectionOffice, Lot, Phase, PlanChange } from '../../../core/ledger/types.ts'
 import type {
   ApiCertificate,
   BallotDetails,

@@ -1,36 +1,36 @@
 /** Builds the JSON responses of the HTTP API (`api/`). `types.ts` describes their fields. */
 
+import { factorProofsOf } from '../../../client/archive/proofs.ts'
+import { groupDecision } from '../../../client/queries/group-decision.ts'
+import type { CountedMember, GroupResult } from '../../../client/queries/group-result.ts'
 import {
-  type CertifiedElection,
-  type CountedMember,
-  factorProofsOf,
-  type GroupResult,
   publishedPollFigures,
   recordFigures,
   turnoutFigures,
-  turnoutOf,
-  type VoteAmounts,
-} from '../../../client/index.ts'
-import { groupDecision } from '../../../client/records/index.ts'
-import { countJson, type DecidedElection, decide } from '../../../client/verdict/index.ts'
-import { assert, isoTime, present, toBase64 } from '../../../core/base/index.ts'
-import { proofsJson } from '../../../core/election/index.ts'
-import { exchangesAmong } from '../../../core/election/internal.ts'
-import { splitDescription } from '../../../core/election/rules/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  type ElectionSummary,
-  electorateUuid,
-  eligibleOf,
-  missingNames,
-  pollIdIn,
-  seriesIdIn,
-  shownDraft,
-  statusOf,
-  waitingText,
-} from '../../../core/ledger/index.ts'
-import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
+} from '../../../client/queries/record-figures.ts'
+import { turnoutOf } from '../../../client/result/model.ts'
+import type { VoteAmounts } from '../../../client/result/rows.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import { countJson } from '../../../client/verdict/json.ts'
+import type { DecidedElection } from '../../../client/verdict/types.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { toBase64 } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { present } from '../../../core/base/present.ts'
+import { proofsJson } from '../../../core/election/audit/proofs-file.ts'
+import { exchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
+import { splitDescription } from '../../../core/election/rules/companion.ts'
+import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
+import { companionOf, shownDraft } from '../../../core/ledger/record/companion.ts'
+import { eligibleOf } from '../../../core/ledger/record/course.ts'
+import { electorateUuid } from '../../../core/ledger/record/poll.ts'
+import { pollIdIn } from '../../../core/ledger/record/poll-id.ts'
+import { seriesIdIn } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { missingNames, waitingText } from '../../../core/ledger/trustee/waiting-text.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { encodeElectionsRequest, encodeUuid } from '../../../network/messages/queries.ts'
 import { buildCertifiedProofJson, certifiedHeightOf } from './chain.ts'
 import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type { ApiCertificate } from './chain-types.ts'

@@ -13,7 +13,7 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2'
 import type { TLSSocket } from 'node:tls'
-import { createTinyChunkLimiter } from '../../../network/index.ts'
+import { createTinyChunkLimiter } from '../../../network/http/server-limits.ts'
 import type { ConnectionControl } from '../../system/http/server-closer.ts'
 import {
   type ConnectionLimits,

@@ -17,8 +17,8 @@
  * - Clients that keep all 8,192 connections busy make a node with TLS use about 800 MB more memory.
  */
 import type { Socket } from 'node:net'
-import { assert } from '../../../core/base/index.ts'
-import { hostOfIp } from '../../../network/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { hostOfIp } from '../../../network/sockets/connection-pruning.ts'
 import { type ConnectionLimits, CROWDED_SHARE, MAX_HOST_SHARE } from '../limits.ts'
 import { type CallHandler, type CallWire, HttpCall } from './call.ts'
 import { WebConnection } from './connection.ts'

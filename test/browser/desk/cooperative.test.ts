@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { awaitsCount, hasResult } from '../../../core/ledger/index.ts'
+import { awaitsCount, hasResult } from '../../../core/ledger/record/status.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireChromium } from '../../support/browser/chromium.ts'
 import {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { profileOf } from '../../../apps/desk/store/draft.ts'
-import { utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { openTab } from '../../support/browser/clerk.ts'

@@ -2,7 +2,7 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
-import { startDesk } from '../../../apps/desk/index.ts'
+import { startDesk } from '../../../apps/desk/server.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { openTab } from '../../support/browser/clerk.ts'

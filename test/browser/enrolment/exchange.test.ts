@@ -5,10 +5,14 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import type { Page } from 'playwright-core'
-import { letterLink } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { exchangeUuid } from '../../../core/election/internal.ts'
+import { letterLink } from '../../../client/voting/letter-link.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import {
+  createCredential,
+  credentialSecret,
+  publicCredential,
+} from '../../../core/election/voters/credentials.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireChromium } from '../../support/browser/chromium.ts'
 import type { SkipPagesTo } from '../../support/browser/clock.ts'

@@ -1,7 +1,7 @@
 /** The built pages on a site whose peers answer from a test's chain. */
-import { toHex } from '../../../core/base/index.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
-import { loadSiteFiles } from '../../../node/web/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { loadSiteFiles } from '../../../node/web/files.ts'
 import type { WebPeer } from '../../support/client/web-peers.ts'
 import type { TestChain } from '../../support/ledger/ledger-builders.ts'
 import { type LoopbackSite, serve } from '../site.ts'

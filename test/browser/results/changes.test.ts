@@ -1,7 +1,8 @@
 /** Changed plans, ballot papers and a meeting on the observers' page. Peers answer from the test's chain. */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
-import { companionOf, memberUuid } from '../../../core/ledger/index.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { assertLanguages } from '../../support/browser/screen.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'

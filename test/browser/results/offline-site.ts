@@ -1,5 +1,5 @@
 /** The built pages on a site without a network: its nodes do not exist. */
-import { loadSiteFiles } from '../../../node/web/index.ts'
+import { loadSiteFiles } from '../../../node/web/files.ts'
 import { type LoopbackSite, serve } from '../site.ts'
 
 /** Serves the pages with the headers of the product that matter to scripts. */

@@ -1,8 +1,10 @@
 /** Pictures, statements and a random order in each kind of question, on a telephone. No node is needed. */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
-import { unwrap } from '../../../core/base/index.ts'
-import { decodePicture, encodeBooklet, referenceTo } from '../../../core/election/files/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodeBooklet } from '../../../core/election/files/booklet.ts'
+import { decodePicture } from '../../../core/election/files/picture.ts'
+import { referenceTo } from '../../../core/election/files/pieces.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { atHeading, axeViolations, markupErrors } from '../../support/browser/screen.ts'
 import { aLogo, aPortrait } from '../../support/ledger/appearance.ts'

@@ -1,8 +1,9 @@
 /** A ballot with each kind of budget, from the voters' page through the test of the device to a real node. */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { letterLink, verifyChallenge } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { verifyChallenge } from '../../../client/voting/challenge.ts'
+import { letterLink } from '../../../client/voting/letter-link.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { anHourAgo, openAtPresent } from '../../support/browser/past.ts'
 import { atHeading } from '../../support/browser/screen.ts'

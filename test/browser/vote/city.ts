@@ -2,14 +2,15 @@
 import { trialQuestion } from '../../../apps/desk/pages/trial/draft.ts'
 import { compress } from '../../../apps/office/importing/drafts/appearance/convert.ts'
 import { paint } from '../../../apps/office/importing/drafts/appearance/scale.ts'
-import type { TrialElection } from '../../../apps/pages/index.ts'
-import { memoize, tabulate, unwrap } from '../../../core/base/index.ts'
-import { decodePicture, encodeBooklet, referenceTo } from '../../../core/election/files/index.ts'
-import {
-  type BudgetBallot,
-  type BudgetRule,
-  buildBudgetQuestion,
-} from '../../../core/election/rules/index.ts'
+import type { TrialElection } from '../../../apps/pages/trial/file.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodeBooklet } from '../../../core/election/files/booklet.ts'
+import { decodePicture } from '../../../core/election/files/picture.ts'
+import { referenceTo } from '../../../core/election/files/pieces.ts'
+import { buildBudgetQuestion } from '../../../core/election/rules/budget-question.ts'
+import type { BudgetBallot, BudgetRule } from '../../../core/election/rules/types.ts'
 import type { LoopbackSite } from '../site.ts'
 import { CLUB } from './club.ts'
 import { serveTrial } from './trial-site.ts'

@@ -1,7 +1,7 @@
 /** The election of a club with each kind of question that is no ordinary choice. */
 import { trialQuestion } from '../../../apps/desk/pages/trial/draft.ts'
-import type { TrialFile } from '../../../apps/pages/index.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
+import type { TrialFile } from '../../../apps/pages/trial/file.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
 
 export const CODE = 'TRiAL-7nKw4p-Hx9Qd-m3VbYe'
 const UUID = 'CLubEect1oN234'

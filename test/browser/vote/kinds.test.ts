@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Browser, Locator, Page } from 'playwright-core'
-import type { TrialFile } from '../../../apps/pages/index.ts'
+import type { TrialFile } from '../../../apps/pages/trial/file.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { assertScreen, assertVotersScreen, atHeading, markupErrors } from '../../support/browser/screen.ts'
 import { requireBuild } from '../../support/processes/processes.ts'

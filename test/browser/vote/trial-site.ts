@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { TrialFile } from '../../../apps/pages/index.ts'
+import type { TrialFile } from '../../../apps/pages/trial/file.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import { type LoopbackSite, policyOf, type StaticFiles, serve } from '../site.ts'
 

@@ -4,14 +4,12 @@ import { strict as assert } from 'node:assert'
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { unwrap } from '../../../core/base/index.ts'
-import { createCredential } from '../../../core/election/index.ts'
-import {
-  companionOf,
-  decodeTransaction,
-  missingPieces,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createCredential } from '../../../core/election/voters/credentials.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { missingPieces } from '../../../core/ledger/record/preconditions.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aCouncil,

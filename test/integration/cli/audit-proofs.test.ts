@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { encodeProofsFile } from '../../../core/election/index.ts'
+import { encodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDecryptedRanking, proofsOf } from '../../support/election/false-factors.ts'
 import { runCommand } from '../../support/processes/command-line.ts'

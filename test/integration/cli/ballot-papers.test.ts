@@ -4,9 +4,11 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { requireSameTerms } from '../../../apps/office/network/queries/papers.ts'
-import type { ElectionGroup } from '../../../client/index.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
-import { companionOf, memberUuid, seriesId, type Transaction } from '../../../core/ledger/index.ts'
+import type { ElectionGroup } from '../../../client/queries/group.ts'
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   countPapers,
   generated,

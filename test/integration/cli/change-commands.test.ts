@@ -1,15 +1,12 @@
 /** Changes of plans, by the commands of administrators and registrars. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { isoTime } from '../../../core/base/index.ts'
-import {
-  closingOf,
-  companionOf,
-  type ElectionDraft,
-  memberUuid,
-  pollDrafts,
-  withdrawalsOf,
-} from '../../../core/ledger/index.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { closingOf, withdrawalsOf } from '../../../core/ledger/record/course.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import {
   agreed,
   aRequest,

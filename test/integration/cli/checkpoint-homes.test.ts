@@ -3,13 +3,10 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { giveCheckpoint } from '../../../apps/office/founding/checkpoint.ts'
 import { trustOf } from '../../../apps/office/network/connection.ts'
-import {
-  type Checkpoint,
-  encodeCheckpointFile,
-  parseAndVerifyCheckpoint,
-  presentId,
-} from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../client/light/checkpoint-file.ts'
+import { presentId } from '../../../client/light/present-id.ts'
+import type { Checkpoint } from '../../../client/types.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { checkpointPath, saveCheckpoint } from '../../../node/home/checkpoint.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'

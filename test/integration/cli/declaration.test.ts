@@ -2,11 +2,14 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { zipSync } from 'fflate'
-import { DESK_LANGUAGES } from '../../../apps/locales/index.ts'
+import { DESK_LANGUAGES } from '../../../apps/locales/languages.ts'
 import { compareResults } from '../../../apps/office/documents/report/result-facts.ts'
-import { recordFigures } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { genesisFile, memberUuid, pollDrafts, statusOf } from '../../../core/ledger/index.ts'
+import { recordFigures } from '../../../client/queries/record-figures.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   aClosedMayor,

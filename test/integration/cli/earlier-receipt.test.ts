@@ -1,8 +1,8 @@
 /** `psephos vote --receipt`, repeated after a ballot with return codes became final. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { verifyReceipt } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { verifyReceipt } from '../../../client/voting/receipt.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, publicIn } from '../../support/client/voters-with-codes.ts'

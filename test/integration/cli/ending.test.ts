@@ -3,18 +3,14 @@
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
-import {
-  type ElectionDraft,
-  isCancelledAfterCount,
-  pollDrafts,
-  provisionsOf,
-  resultFigures,
-  statusOf,
-  undecidedStrikes,
-  withdrawalsOf,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import { provisionsOf, withdrawalsOf } from '../../../core/ledger/record/course.ts'
+import { isCancelledAfterCount, statusOf } from '../../../core/ledger/record/status.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import { resultFigures } from '../../../core/ledger/requests/figures.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import * as c from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { decryptBy } from '../../support/ledger/endings.ts'

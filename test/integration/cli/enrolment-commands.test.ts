@@ -6,15 +6,15 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { enrolmentLine, readEnrolments } from '../../../apps/office/register/codes/enrolments-file.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import {
   createCredential,
-  createEnrolment,
   credentialSecret,
-  enrolmentTexts,
-  parsePublicCredentials,
   publicCredential,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { createEnrolment, enrolmentTexts } from '../../../core/election/voters/enrolment.ts'
+import { parsePublicCredentials } from '../../../core/election/voters/roll.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'

@@ -1,14 +1,14 @@
 /** Elections with an exchange: the commands against peers on real connections, whose chain is the test's. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import {
-  createCredential,
-  publicCredential,
-  publicCredentialsJson,
-  type RollEntry,
-} from '../../../core/election/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import { type ElectionDraft, elections, exchangeFault, type Transaction } from '../../../core/ledger/index.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { createCredential, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
+import { exchangeFault } from '../../../core/ledger/record/exchange.ts'
+import { elections } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'

@@ -3,25 +3,23 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fromHex, toHex, utf8 } from '../../../core/base/index.ts'
-import {
-  checkTransaction,
-  genesisAt,
-  genesisFile,
-  governance,
-  listRemovedFiles,
-  NEWEST_VERSION,
-  OLDEST_VERSION,
-  type Party,
-  type RejectionCode,
-  standingHoldsOf,
-  transactionId,
-  verifyTransaction,
-} from '../../../core/ledger/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
-import { encodeCard, SILENT } from '../../../node/index.ts'
+import { fromHex, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { listRemovedFiles } from '../../../core/ledger/disposal/subjects.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { checkTransaction, verifyTransaction } from '../../../core/ledger/kinds/check.ts'
+import { NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { standingHoldsOf } from '../../../core/ledger/record/disposal.ts'
+import { genesisAt } from '../../../core/ledger/state/amendments.ts'
+import { governance } from '../../../core/ledger/state/state.ts'
+import type { RejectionCode } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Party } from '../../../core/ledger/types.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
+import { encodeCard } from '../../../node/home/card.ts'
+import { createHome, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { watchHandOvers } from '../../../node/keys/hand-over.ts'
-import { createHome, deriveTrusteePublicKey, loadHomeWithKeys } from '../../../node/keys/index.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'

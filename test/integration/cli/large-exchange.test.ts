@@ -1,8 +1,10 @@
 /** An exchange whose count validators review, as they do for many voters from protocol version 4 on. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { compareCredentials, publicCredentialsJson } from '../../../core/election/index.ts'
-import { createExchangeBallot, exchangeUuid } from '../../../core/election/internal.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
+import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aVoterOn } from '../../support/client/voters-with-codes.ts'

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { readHolders } from '../../../apps/office/register/codes/credentials-file.ts'
 import { readRegisterFile } from '../../../apps/office/register/codes/register.ts'
 import { readPeople } from '../../../apps/office/register/turnout/registered-list.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 

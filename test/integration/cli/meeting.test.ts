@@ -5,17 +5,13 @@ import { MOTION_CREDENTIALS_MAX } from '../../../apps/office/base/limits.ts'
 import { attachCompanion } from '../../../apps/office/importing/drafts/translations.ts'
 import { requestId } from '../../../apps/office/network/queries/request-status.ts'
 import { requireRoom } from '../../../apps/office/register/codes/motion-rolls.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  closingOf,
-  companionOf,
-  madeChanges,
-  mayHoldCount,
-  memberUuid,
-  openRequests,
-  provisionsOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { openRequests } from '../../../core/ledger/changes/allowed.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { closingOf, madeChanges, provisionsOf } from '../../../core/ledger/record/course.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { mayHoldCount } from '../../../core/ledger/trustee/held-count.ts'
 import { agreeOn } from '../../support/ledger/endings.ts'
 import {
   aChain,

@@ -1,7 +1,8 @@
 /** What clerks do by commands while a trustee's institution changes its keys. */
 import { strict as assert } from 'node:assert'
-import { equalBytes, isoTime, toHex } from '../../../core/base/index.ts'
-import { electionCeremony } from '../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import * as end from '../../support/ledger/endings.ts'

@@ -1,7 +1,7 @@
 /** What commands say about an election whose count is on hold. */
 import assert from 'node:assert/strict'
-import type { ElectionSeries } from '../../../core/election/rules/index.ts'
-import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, COPY, openWithCodes, withCodes } from '../../support/client/voters-with-codes.ts'

@@ -5,13 +5,11 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readList } from '../../../apps/office/importing/tables/read.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  checkTransaction,
-  genesisFile,
-  undecidedStrikes,
-  verifyTransaction,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { checkTransaction, verifyTransaction } from '../../../core/ledger/kinds/check.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { saveKey } from '../../../node/keys/files/key-files.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'

@@ -2,8 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import type { ElectionDecision } from '../../../client/api/decision.ts'
-import { addFigures, recordFigures, turnoutOf } from '../../../client/index.ts'
-import type { ElectionRules } from '../../../core/election/rules/index.ts'
+import { addFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { turnoutOf } from '../../../client/result/model.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aDraftWith, COMPANION } from '../../support/ledger/companions.ts'
 import {

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { html } from '../../../apps/office/base/format/html.ts'
 import { dropStatements, sharedStatements } from '../../../apps/office/documents/report/statements.ts'
-import { memberUuid } from '../../../core/ledger/index.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   ADA,

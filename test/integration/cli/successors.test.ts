@@ -2,14 +2,12 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  buildCurrentDraft,
-  companionOf,
-  electorateUuid,
-  missingPieces,
-  type OfficeChange,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { electorateUuid } from '../../../core/ledger/record/poll.ts'
+import { missingPieces } from '../../../core/ledger/record/preconditions.ts'
+import { buildCurrentDraft } from '../../../core/ledger/record/registrars.ts'
+import type { OfficeChange } from '../../../core/ledger/state/measure.ts'
 import { aCouncil, saveCouncilFiles } from '../../support/ledger/appearance.ts'
 import { agreed, frozenWith } from '../../support/ledger/changes.ts'
 import { aFileRemoval, enact } from '../../support/ledger/disposals.ts'

@@ -1,8 +1,8 @@
 /** Results with uncertain ballots or a tied ranking, by the commands of registrars and voters. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { ballotName } from '../../../client/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
+import { ballotName } from '../../../client/queries/ballot-name.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
 import { aCountedMotion, aLateList, aTiedRanking } from '../../support/client/uncertain-scenes.ts'
 import { aVote } from '../../support/ledger/changes.ts'
 import { agreeOn, CANCEL, declaring } from '../../support/ledger/endings.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createCredential } from '../../../core/election/index.ts'
+import { createCredential } from '../../../core/election/voters/credentials.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'

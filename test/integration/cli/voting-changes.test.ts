@@ -1,8 +1,10 @@
 /** The voters' commands after changes of plans, and with several ballot papers. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { joinReceipts, RECEIPTS_MAX, splitReceipts } from '../../../client/index.ts'
-import { genesisFile, memberUuid } from '../../../core/ledger/index.ts'
+import { RECEIPTS_MAX } from '../../../client/limits.ts'
+import { joinReceipts, splitReceipts } from '../../../client/voting/receipt-file.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {

@@ -1,15 +1,10 @@
 /** The Arithmetic port's adapters, and what is the kernel's alone. */
 import { strict as assert } from 'node:assert'
-import { concatAll, equalBytes, toHex } from '../../../core/base/index.ts'
-import {
-  encodePoint,
-  GENERATOR,
-  type GroupArithmetic,
-  MAX_BATCH_POINTS,
-  modOrder,
-  ORDER,
-} from '../../../core/crypto/index.ts'
+import { concatAll, equalBytes, toHex } from '../../../core/base/bytes.ts'
+import type { GroupArithmetic } from '../../../core/crypto/arithmetic.ts'
+import { encodePoint, GENERATOR, modOrder, ORDER } from '../../../core/crypto/group.ts'
 import { COMMITMENTS_AT_ONCE, MAX_KEY_TABLES, POINTS_AT_ONCE } from '../../../core/crypto/kernel/limits.ts'
+import { MAX_BATCH_POINTS } from '../../../core/crypto/limits.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
 import { passesSelfTest } from '../../../core/crypto/self-test.ts'
 import { arithmeticSuite, times } from '../../support/contract/arithmetic-suite.ts'

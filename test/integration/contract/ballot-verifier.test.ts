@@ -1,12 +1,14 @@
 /** Both verifiers of ballots, and what only threads can do. */
 
 import { strict as assert } from 'node:assert'
-import { AssertionFailure, sumOf } from '../../../core/base/index.ts'
-import { type Election, encodeAnyBallot } from '../../../core/election/index.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { encodeAnyBallot } from '../../../core/election/formats/ballot-bytes.ts'
+import type { Election } from '../../../core/election/types.ts'
 import { MAX_OVERTAKING_BATCHES, MAX_THREAD_DEATHS } from '../../../node/chain/verifier/limits.ts'
 import type { BallotJob } from '../../../node/chain/verifier/verifier.ts'
 import { createVerifierPool } from '../../../node/chain/verifier/verifier-pool.ts'
-import { SILENT } from '../../../node/index.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { type Meter, NO_METER } from '../../../node/system/meter.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { testBallotVerifier } from '../../support/contract/ballot-verifier-suite.ts'

@@ -1,10 +1,11 @@
 /** Every implementation of the operations on long lists of points gives the results of noble. */
 import { strict as assert } from 'node:assert'
-import { createPlainBulk } from '../../../core/crypto/bulk.ts'
+import { bulkFor, createPlainBulk } from '../../../core/crypto/bulk.ts'
 import { plainBulkSecrets, publicWork } from '../../../core/crypto/bulk-secrets.ts'
-import { bulkFor, encodePoints, GENERATOR, MAX_BULK_PAIRS, ORDER } from '../../../core/crypto/index.ts'
+import { encodePoints, GENERATOR, ORDER } from '../../../core/crypto/group.ts'
 import { SUMS_AT_ONCE } from '../../../core/crypto/kernel/limits.ts'
 import { startBulkSecrets } from '../../../core/crypto/kernel/start.ts'
+import { MAX_BULK_PAIRS } from '../../../core/crypto/limits.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
 import { wordAt } from '../../../core/election/mixnet/record-list.ts'
 import { bulkSuite, checkSums, someScalars, timesG } from '../../support/contract/bulk-suite.ts'

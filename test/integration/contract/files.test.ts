@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { createMemoryFiles, systemFiles } from '../../../storage/index.ts'
-import { createDirectoryDurably } from '../../../storage/writes.ts'
+import { createDirectoryDurably, systemFiles } from '../../../storage/files.ts'
+import { createMemoryFiles } from '../../../storage/memory-files.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { filesSuite } from '../../support/contract/files-suite.ts'
 

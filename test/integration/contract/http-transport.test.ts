@@ -6,16 +6,13 @@ import { createServer, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
+import { decodeForm, RESPONSE_TYPE } from '../../../network/http/form.ts'
+import { encodeStreamedHttpBody } from '../../../network/http/responses.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
-import {
-  buildProtocolUrlPath,
-  decodeForm,
-  encodeStreamedHttpBody,
-  NetworkError,
-  PROTOCOL_LIMITS,
-  RESPONSE_TYPE,
-  type Transport,
-} from '../../../network/index.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import { buildProtocolUrlPath } from '../../../network/protocol-ids.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { Transport } from '../../../network/types.ts'
 import { collect, failsWith } from '../../support/contract/transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(3)

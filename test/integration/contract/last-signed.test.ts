@@ -1,5 +1,6 @@
 import { join } from 'node:path'
-import { createMemoryLastSigned, type LastSigned, openLastSigned } from '../../../storage/index.ts'
+import { createMemoryLastSigned, openLastSigned } from '../../../storage/last-signed.ts'
+import type { LastSigned } from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { lastSignedSuite } from '../../support/contract/last-signed-suite.ts'
 

@@ -1,6 +1,6 @@
 /** The adapters of `SecretSums`, and what is the kernel's alone. */
 import { strict as assert } from 'node:assert'
-import { GENERATOR, multiply, ORDER, precompute } from '../../../core/crypto/index.ts'
+import { GENERATOR, multiply, ORDER, precompute } from '../../../core/crypto/group.ts'
 import { GIVEN_AT_ONCE, SECRET_TABLES, SUMS_AT_ONCE } from '../../../core/crypto/kernel/limits.ts'
 import { startSecretSums } from '../../../core/crypto/kernel/start.ts'
 import { plainSecretSums, type SecretSum, type SecretSums } from '../../../core/crypto/plain-secrets.ts'

@@ -9,13 +9,10 @@ import { mock } from 'node:test'
 import { tcp } from '@libp2p/tcp'
 import { createClientTransport } from '../../../client/connection/connect.ts'
 import { createLibp2pNode } from '../../../network/hosts/libp2p-node.ts'
-import {
-  createLibp2pTransport,
-  derivePeerName,
-  IDENTIFY_TIMEOUT_MS,
-  type Libp2pOptions,
-  type Libp2pTransport,
-} from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import { IDENTIFY_TIMEOUT_MS } from '../../../network/limits.ts'
+import type { Libp2pOptions, Libp2pTransport } from '../../../network/peers/host.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import { networkIdHexPrefix } from '../../../network/protocol-ids.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { tcp } from '@libp2p/tcp'
-import { quorum } from '../../../consensus/index.ts'
-import { utf8 } from '../../../core/base/index.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
 import { createGossip, createGossipService } from '../../../network/hosts/gossip.ts'
 import { createLibp2pHost } from '../../../network/hosts/libp2p-host.ts'
-import { derivePeerName, type GossipValidators, type Transport } from '../../../network/index.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
+import type { GossipValidators, Transport } from '../../../network/types.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 
 const networkId = new Uint8Array(32).fill(5)

@@ -6,13 +6,10 @@ import 'node:http'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { mock } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
-import {
-  createLibp2pTransport,
-  LATE_ANSWER_MS,
-  type Libp2pTransport,
-  PING_INTERVAL_MS,
-  type Topic,
-} from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import { LATE_ANSWER_MS, PING_INTERVAL_MS } from '../../../network/limits.ts'
+import type { Libp2pTransport } from '../../../network/peers/host.ts'
+import type { Topic } from '../../../network/types.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 
 const TOPICS: readonly Topic[] = ['transactions', 'consensus', 'pulses']

@@ -8,27 +8,21 @@ import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createGossipService } from '../../../network/hosts/gossip.ts'
 import { createLibp2pNode } from '../../../network/hosts/libp2p-node.ts'
-import {
-  createLibp2pTransport,
-  derivePeerName,
-  type Libp2pOptions,
-  type Libp2pTransport,
-  MAX_BATCH_BYTES,
-  type NetworkError,
-  type PeerName,
-  PROTOCOL_LIMITS,
-  type Protocol,
-  SCORE_THRESHOLD,
-  type Transport,
-} from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
 import {
   BROKEN_FRAME_POINTS,
   GOSSIP_CHECK_MS,
+  MAX_BATCH_BYTES,
   READ_AHEAD_BYTES,
+  SCORE_THRESHOLD,
   STREAM_BUFFER_BYTES,
 } from '../../../network/limits.ts'
-import type { Libp2pNode } from '../../../network/peers/host.ts'
+import type { NetworkError } from '../../../network/network-error.ts'
+import type { Libp2pNode, Libp2pOptions, Libp2pTransport } from '../../../network/peers/host.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import { protocolId, topicName } from '../../../network/protocol-ids.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { PeerName, Protocol, Transport } from '../../../network/types.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { afterSteps, collect, eventually, failsWith } from '../../support/contract/transport-suite.ts'
 

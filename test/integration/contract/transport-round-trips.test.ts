@@ -3,7 +3,8 @@
  * for one more.
  */
 import assert from 'node:assert/strict'
-import { createLibp2pTransport, type Transport } from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import type { Transport } from '../../../network/types.ts'
 import { collect } from '../../support/contract/transport-suite.ts'
 import { fewestTrips, type TripCounter } from '../../support/network/far-away.ts'
 

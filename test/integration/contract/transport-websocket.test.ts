@@ -1,6 +1,7 @@
 /** Dialling WebSockets. */
 import assert from 'node:assert/strict'
-import { createLibp2pTransport, type NetworkError } from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import type { NetworkError } from '../../../network/network-error.ts'
 import { failsWith } from '../../support/contract/transport-suite.ts'
 
 describe('libp2p over WebSockets transport', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Transport } from '../../../network/index.ts'
+import type { Transport } from '../../../network/types.ts'
 import { instrumentTransport } from '../../../node/monitoring/metrics/events.ts'
 import { Instruments } from '../../../node/monitoring/metrics/instruments.ts'
 import { libp2p } from '../../support/contract/transport-libp2p.ts'

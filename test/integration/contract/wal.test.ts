@@ -1,5 +1,6 @@
 import { join } from 'node:path'
-import { createMemoryWal, openWal, type WriteAheadLog } from '../../../storage/index.ts'
+import type { WriteAheadLog } from '../../../storage/types.ts'
+import { createMemoryWal, openWal } from '../../../storage/wal.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { walSuite } from '../../support/contract/wal-suite.ts'
 

@@ -5,9 +5,19 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { bigEndian, concatAll, fromHex, sha256Hex, toBigEndian, unwrap } from '../../../core/base/index.ts'
-import { decodeCurvePoint, IDENTITY, type Point, writeCoordinates } from '../../../core/crypto/group.ts'
-import { encodePoint, GENERATOR, modOrder, ORDER } from '../../../core/crypto/index.ts'
+import { bigEndian, concatAll, fromHex, toBigEndian } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
+import {
+  decodeCurvePoint,
+  encodePoint,
+  GENERATOR,
+  IDENTITY,
+  modOrder,
+  ORDER,
+  type Point,
+  writeCoordinates,
+} from '../../../core/crypto/group.ts'
 import type { WideFunctions } from '../../../core/crypto/kernel/kinds.ts'
 import { createKernelMemory } from '../../../core/crypto/kernel/memory.ts'
 import { createKernel } from '../../../core/crypto/kernel/select-build.ts'

@@ -3,9 +3,12 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { utf8 } from '../../../core/base/index.ts'
-import { choicesIn } from '../../../core/election/rules/index.ts'
-import { companionOf, elections, memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { choicesIn } from '../../../core/election/rules/choice.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import { elections } from '../../../core/ledger/state/state.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import {
   countPapers,
   generated,

@@ -6,7 +6,7 @@ import { ElectionFolder, storedRegisterPath } from '../../../apps/desk/store/ele
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { mailLogOf, serverFile } from '../../../apps/desk/store/mail.ts'
 import { makePrivateDirectory } from '../../../apps/office/base/files/read-write.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon, voted } from '../../support/desk/ending.ts'
 import { SECOND } from '../../support/desk/registrar.ts'

@@ -3,20 +3,16 @@
 import { strict as assert } from 'node:assert'
 import { readGroupForActs } from '../../../apps/office/acts/requests/subjects.ts'
 import { requestId } from '../../../apps/office/network/queries/request-status.ts'
-import { currentRecords, type ElectionGroup, PsephosError, readWholeGroup } from '../../../client/index.ts'
-import {
-  type ChangeRequest,
-  closingOf,
-  companionOf,
-  elections,
-  MAX_CHANGE_REASON_BYTES,
-  openRequests,
-  provisionsOf,
-  statusOf,
-  waitingRequestsOf,
-  wholeRequest,
-  withdrawalsOf,
-} from '../../../core/ledger/index.ts'
+import { PsephosError } from '../../../client/error.ts'
+import { currentRecords, type ElectionGroup, readWholeGroup } from '../../../client/queries/group.ts'
+import { openRequests } from '../../../core/ledger/changes/allowed.ts'
+import { MAX_CHANGE_REASON_BYTES } from '../../../core/ledger/limits.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { closingOf, provisionsOf, withdrawalsOf } from '../../../core/ledger/record/course.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { waitingRequestsOf, wholeRequest } from '../../../core/ledger/requests/waiting.ts'
+import { elections } from '../../../core/ledger/state/state.ts'
+import type { ChangeRequest } from '../../../core/ledger/types.ts'
 import { WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,

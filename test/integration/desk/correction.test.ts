@@ -6,14 +6,11 @@ import { join } from 'node:path'
 import { withReachableOpening } from '../../../apps/desk/model/changes/correction.ts'
 import { correctionReason } from '../../../apps/office/acts/requests/announcement.ts'
 import { reasonError } from '../../../apps/office/acts/requests/requests.ts'
-import {
-  type ElectionRecord,
-  elections,
-  isCorrectedElectionCopy,
-  madeChanges,
-  statusOf,
-  votersOnPaper,
-} from '../../../core/ledger/index.ts'
+import { madeChanges, votersOnPaper } from '../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { elections } from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { type PapersScene, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,

@@ -1,8 +1,9 @@
 /** A clerk drafts a city's budget at the desk. */
 import assert from 'node:assert/strict'
 import { type DraftContent, finishedQuestions } from '../../../apps/desk/store/draft.ts'
-import { tabulate, utf8 } from '../../../core/base/index.ts'
-import type { BudgetRule } from '../../../core/election/rules/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import type { BudgetRule } from '../../../core/election/rules/types.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { wholeForm } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, allFields, anEditor, wrongFields } from '../../support/desk/draft-editor.ts'

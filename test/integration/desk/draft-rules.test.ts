@@ -10,7 +10,7 @@ import {
   type RuleFields,
 } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { companionOf } from '../../../core/ledger/index.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { beginDraft, DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { allFields, formFor, wrongFields } from '../../support/desk/draft-editor.ts'

@@ -1,9 +1,10 @@
 /** The steps of a draft, their suggestions, the town's profile and translations. */
 
 import { strict as assert } from 'node:assert'
-import { splitTelephone } from '../../../client/index.ts'
-import { MAX_SPARES } from '../../../core/election/rules/index.ts'
-import { companionOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { splitTelephone } from '../../../client/queries/telephone.ts'
+import { MAX_SPARES } from '../../../core/election/rules/limits.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import {
   atADesk,
   type DeskBrowser,

@@ -1,17 +1,14 @@
 /** The end of an election at the desk: the release, the lot, the declaration, and successors. */
 import { strict as assert } from 'node:assert'
 import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  buildCurrentDraft,
-  companionOf,
-  pollDrafts,
-  pollIdIn,
-  provisionsOf,
-  registrarsOf,
-  statusOf,
-  undecidedStrikes,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { pollIdIn } from '../../../core/ledger/record/poll-id.ts'
+import { buildCurrentDraft, registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import {
   atADesk,
   type DeskBrowser,

@@ -9,14 +9,11 @@ import {
   type ElectionSnapshot,
   tasksOf,
 } from '../../../apps/desk/model/tasks/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  electionCeremony,
-  elections,
-  preparedElection,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { preparedElection } from '../../../core/ledger/record/exchange.ts'
+import { electionCeremony, elections } from '../../../core/ledger/state/state.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'

@@ -2,8 +2,8 @@
 
 import { strict as assert } from 'node:assert'
 import { PAGES } from '../../../apps/desk/pages/index.ts'
-import { createFormat } from '../../../client/format/index.ts'
-import { utf8 } from '../../../core/base/index.ts'
+import { createFormat } from '../../../client/format/format.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'

@@ -1,7 +1,7 @@
 /** The page on which the clerk signs the list that follows from the exchange. */
 
 import { strict as assert } from 'node:assert'
-import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'

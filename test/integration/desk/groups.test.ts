@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
 import { entriesOf } from '../../../apps/desk/model/listing.ts'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
-import type { ElectionSummary } from '../../../core/ledger/index.ts'
+import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraftAtTheDesk,

@@ -1,6 +1,8 @@
 /** One click strikes off, signs the paper totals and releases the count. The second registrar uses commands. */
 import { strict as assert } from 'node:assert'
-import { agreedTotals, undecidedStrikes, votersOnPaper } from '../../../core/ledger/index.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { votersOnPaper } from '../../../core/ledger/record/course.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskReply, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'

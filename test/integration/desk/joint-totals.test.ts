@@ -1,6 +1,7 @@
 /** Two registrars each type the totals of several ballot papers once. */
 import { strict as assert } from 'node:assert'
-import { agreedTotals, type PaperTotals } from '../../../core/ledger/index.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import type { PaperTotals } from '../../../core/ledger/types.ts'
 import { withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskBrowser, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'

@@ -5,16 +5,14 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../core/election/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  membershipOf,
-  memberUuid,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { membershipOf, memberUuid } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { type SkipTo, withSkippingClock } from '../../support/basics/shifted-clock.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import {

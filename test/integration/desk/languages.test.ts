@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { textsFor, votersTexts } from '../../../apps/desk/languages.ts'
 import { TEXTS as ENGLISH, type Texts } from '../../../apps/locales/compiled/desk.ts'
-import { DESK_LANGUAGES, LANGUAGES } from '../../../apps/locales/index.ts'
+import { DESK_LANGUAGES, LANGUAGES } from '../../../apps/locales/languages.ts'
 import { atADesk, requestPage } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 

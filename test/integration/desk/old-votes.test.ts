@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { base58Digits } from '../../../core/election/index.ts'
+import { base58Digits } from '../../../core/election/voters/base58.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
 import { addOldElections } from '../../support/ledger/many-drafts.ts'

@@ -5,13 +5,10 @@ import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { mail } from '../../../apps/desk/model/tasks/mail.ts'
 import type { ElectionSnapshot } from '../../../apps/desk/model/tasks/task.ts'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  electorateUuid,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { electorateUuid } from '../../../core/ledger/record/poll.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import { openWithCodes } from '../../support/client/voters-with-codes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'

@@ -3,15 +3,14 @@
 import { strict as assert } from 'node:assert'
 import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import {
   createCredential,
-  createPaperCode,
   credentialSecret,
-  paperCodeText,
   publicCredential,
-} from '../../../core/election/index.ts'
-import { undecidedStrikes } from '../../../core/ledger/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { createPaperCode, paperCodeText } from '../../../core/election/voters/paper-code.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'

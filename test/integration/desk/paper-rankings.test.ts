@@ -8,8 +8,8 @@ import { differencesTable, type LabelledNumbers } from '../../../apps/desk/pages
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../apps/office/base/limits.ts'
 import { statedTotals } from '../../../apps/office/network/queries/totals-status.ts'
-import { utf8 } from '../../../core/base/index.ts'
-import { agreedTotals } from '../../../core/ledger/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon } from '../../support/desk/ending.ts'
 import {

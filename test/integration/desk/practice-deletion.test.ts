@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { startDesk } from '../../../apps/desk/index.ts'
+import { startDesk } from '../../../apps/desk/server.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
 
 describe('the overview of the practice', () => {

@@ -1,7 +1,7 @@
 /** What the desk tells a clerk about imported projects and their rules. */
 import assert from 'node:assert/strict'
 import { fieldsIn } from '../../../apps/desk/store/draft.ts'
-import { utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { anEditor, wrongFields } from '../../support/desk/draft-editor.ts'
 

@@ -1,8 +1,10 @@
 /** Paper is reconciled before the count: at the first registrar's desk, and by the second one's commands. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import { isCancelledAfterCount, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { isCancelledAfterCount } from '../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,

@@ -6,15 +6,14 @@ import { join } from 'node:path'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { loadReturnSecrets, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import {
-  createBallot,
-  credentialSecret,
-  publicCredential,
-  type Question,
-} from '../../../core/election/index.ts'
-import { computeDigits, isKeyOf } from '../../../core/election/return-codes/index.ts'
-import { provisionsOf } from '../../../core/ledger/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { isKeyOf } from '../../../core/election/return-codes/deal-key.ts'
+import { computeDigits } from '../../../core/election/return-codes/digits.ts'
+import type { Question } from '../../../core/election/types.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import { WRONG_TRUSTEE } from '../../support/client/web-peers.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {

@@ -1,7 +1,7 @@
 /** A code that is revoked on one ballot paper must not stay valid on the corrected copy of another. */
 import { strict as assert } from 'node:assert'
 import { dirname, join } from 'node:path'
-import { provisionsOf } from '../../../core/ledger/index.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import type { PapersScene } from '../../support/desk/ballot-papers.ts'
 import { correctPaper, registerOf, withOpenPapers } from '../../support/desk/corrections.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'

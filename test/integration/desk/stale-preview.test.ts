@@ -1,9 +1,9 @@
 /** Two windows of one desk: the second changes what the first is about to sign. */
 
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { publicCredentialsJson } from '../../../core/election/index.ts'
-import { elections } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
+import { elections } from '../../../core/ledger/state/state.ts'
 import { atADesk, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'

@@ -1,7 +1,7 @@
 /** A registrar signs no roll of an election whose files the desk cannot show. */
 
 import { strict as assert } from 'node:assert'
-import { utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'

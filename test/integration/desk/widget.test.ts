@@ -1,6 +1,6 @@
 /** The two lines that put a vote on the office's web site. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aChain, aGenesis, anOpenElection, keyOf } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'

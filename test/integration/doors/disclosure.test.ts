@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { agreedTotals } from '../../../core/ledger/index.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
 import { anElection, EQUAL_WEIGHTS, ones, range } from '../../support/client/secrecy-scenes.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskReply, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'

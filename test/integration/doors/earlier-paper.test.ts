@@ -5,23 +5,23 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Plan } from '../../../apps/office/library/api.ts'
 import { enrolmentLine } from '../../../apps/office/register/codes/enrolments-file.ts'
-import { isoTime, present, toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { present } from '../../../core/base/present.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { groupOf } from '../../../core/election/exchange/exchange.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
 import {
-  createBallot,
   createCredential,
-  createEnrolment,
   credentialSecret,
   publicCredential,
-} from '../../../core/election/index.ts'
-import { groupOf } from '../../../core/election/internal.ts'
-import type { Provisions } from '../../../core/election/rules/index.ts'
-import {
-  checkTransaction,
-  countFullySignedStrikes,
-  type ElectionDraft,
-  provisionsOf,
-  undecidedStrikes,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { createEnrolment } from '../../../core/election/voters/enrolment.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { countFullySignedStrikes, provisionsOf } from '../../../core/ledger/record/course.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { type PapersScene, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
 import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'

@@ -7,8 +7,9 @@ import {
   type Plan,
   Registrar,
 } from '../../../apps/office/library/office.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'

@@ -7,17 +7,17 @@ import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { type CastState, readCastStates } from '../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readFacts } from '../../../apps/enrolment/serving/facts.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import type { Client, Entry, PreparedLogIn } from '../../../client/index.ts'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import {
-  ballotId,
-  compareCredentials,
-  credentialSecret,
-  publicCredential,
-  type RollEntry,
-} from '../../../core/election/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
-import { openLevelDatabase } from '../../../storage/index.ts'
+import type { PreparedLogIn } from '../../../client/api/enrolment.ts'
+import type { Entry } from '../../../client/api/enrolment-messages.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
+import { openLevelDatabase } from '../../../storage/level-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { PERSON_BURST } from '../../../apps/enrolment/limits.ts'
 import { TRIAL_STATE } from '../../../apps/enrolment/log-in/log-in-state.ts'
-import type { Entry } from '../../../client/index.ts'
+import type { Entry } from '../../../client/api/enrolment-messages.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import {
   anIdentityProvider,

@@ -3,13 +3,10 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
 import { mock } from 'node:test'
-import {
-  type HttpResponder,
-  MAX_CAST_WAIT_MS,
-  MAX_HOLD_MS,
-  NetworkError,
-  type Protocol,
-} from '../../../network/index.ts'
+import type { HttpResponder } from '../../../network/http/responses.ts'
+import { MAX_CAST_WAIT_MS, MAX_HOLD_MS } from '../../../network/limits.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { Protocol } from '../../../network/types.ts'
 import { SUBMISSION_PATIENCE_MS } from '../../../node/mempool/limits.ts'
 import { QUEUE_PATIENCE_MS } from '../../../node/system/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'

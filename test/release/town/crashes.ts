@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs'
-import { lockFileOf } from '../../../apps/desk/index.ts'
+import { lockFileOf } from '../../../apps/desk/instance-lock.ts'
 import { OperatorConsent } from '../../../node/home/consent.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { allFields } from '../../support/desk/draft-editor.ts'

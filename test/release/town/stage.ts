@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ElectionStatus } from '../../../core/ledger/index.ts'
+import type { ElectionStatus } from '../../../core/ledger/record/status.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import {
   HERE,

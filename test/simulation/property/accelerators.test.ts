@@ -1,15 +1,12 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { unwrap } from '../../../core/base/index.ts'
-import { GENERATOR } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
 import { acceleratorBytes } from '../../../core/election/batch-verification/accelerator.ts'
-import {
-  accelerateBallot,
-  type Ballot,
-  type Election,
-  verifyBallot,
-  verifySentBallots,
-} from '../../../core/election/index.ts'
+import { verifySentBallots } from '../../../core/election/batch-verification/verify-accelerated.ts'
+import type { Ballot, Election } from '../../../core/election/types.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   anAcceleratedBallot,

@@ -4,31 +4,25 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { fromUtf8, toHex, utf8 } from '../../../core/base/index.ts'
-import { type GroupArithmetic, sha256 } from '../../../core/crypto/index.ts'
+import { fromUtf8, toHex, utf8 } from '../../../core/base/bytes.ts'
+import type { GroupArithmetic } from '../../../core/crypto/arithmetic.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
+import { EncodedBallot } from '../../../core/election/ballots/encoded-ballot.ts'
+import { ballotId, ballotIdOf } from '../../../core/election/ballots/tracker.ts'
+import { verifyAnyBallots, verifyBallots } from '../../../core/election/ballots/verify-ballot.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
 import {
   ballotPlan,
   concatBallotValues,
   isRecord,
   planBallots,
 } from '../../../core/election/batch-verification/batch-plan.ts'
-import {
-  accelerateBallot,
-  type Ballot,
-  ballotId,
-  ballotIdOf,
-  ballotJson,
-  decodeAnyBallot,
-  type Election,
-  EncodedBallot,
-  encodeAnyBallot,
-  encodeBallot,
-  parseBallot,
-  verifyAnyBallots,
-  verifyBallots,
-  verifySentBallots,
-} from '../../../core/election/index.ts'
+import { verifySentBallots } from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { decodeAnyBallot, encodeAnyBallot } from '../../../core/election/formats/ballot-bytes.ts'
+import { ballotJson, parseBallot } from '../../../core/election/formats/ballot-json.ts'
+import { encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
+import type { Ballot, Election } from '../../../core/election/types.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { seeded } from '../../support/election/builders.ts'
 import {

@@ -3,8 +3,11 @@ import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { readRankings } from '../../../apps/office/counting/ballots/read.ts'
 import { formatBallotsBlt, formatBallotsCsv } from '../../../apps/office/counting/ballots/write.ts'
-import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
-import { countBallots, MISTAKES } from '../../../core/election/counting/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { csvLine } from '../../../core/base/csv.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { countBallots } from '../../../core/election/counting/count.ts'
+import { MISTAKES } from '../../../core/election/counting/preferences.ts'
 
 const ODD_NAMES = [
   'Ward',

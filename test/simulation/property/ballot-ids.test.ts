@@ -1,19 +1,18 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { unwrap } from '../../../core/base/index.ts'
-import { type GroupArithmetic, ORDER, sha256 } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { GroupArithmetic } from '../../../core/crypto/arithmetic.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { createKernelArithmetic } from '../../../core/crypto/kernel/kernel-arithmetic.ts'
 import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
 import { createKernelMemory } from '../../../core/crypto/kernel/memory.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
+import { EncodedBallot } from '../../../core/election/ballots/encoded-ballot.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
 import { ballotPlan, isRecord } from '../../../core/election/batch-verification/batch-plan.ts'
-import {
-  ballotId,
-  ballotJson,
-  decodeBallot,
-  EncodedBallot,
-  encodeBallot,
-} from '../../../core/election/index.ts'
+import { ballotJson } from '../../../core/election/formats/ballot-json.ts'
+import { decodeBallot, encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { aBallot, anElection, aVoter } from '../../support/election/builders.ts'
 import { aCase, DAMAGE } from '../../support/election/random-ballots.ts'

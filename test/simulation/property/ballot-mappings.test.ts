@@ -3,7 +3,9 @@ import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { BALLOT_MAPPING, type BallotMapping } from '../../../apps/office/counting/ballots/mapping.ts'
 import { readRankings } from '../../../apps/office/counting/ballots/read.ts'
-import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { csvLine } from '../../../core/base/csv.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 
 const NAMES = ['Ann', 'Ward', 'Total', 'Lund, Bo', 'Blank', '李', 'Mel', 'Cy']

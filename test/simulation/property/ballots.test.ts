@@ -1,19 +1,17 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { equalBytes, unwrap } from '../../../core/base/index.ts'
-import { GENERATOR, linearCombination, multiply, ORDER } from '../../../core/crypto/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR, multiply, ORDER } from '../../../core/crypto/group.ts'
+import { linearCombination } from '../../../core/crypto/points.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
+import { ballotJson, parseBallot } from '../../../core/election/formats/ballot-json.ts'
+import { decodeBallot, encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
 import { isWellFormed } from '../../../core/election/formats/json.ts'
-import {
-  ballotJson,
-  createBallot,
-  decodeBallot,
-  encodeBallot,
-  parseBallot,
-  parseElection,
-  parseQuestions,
-  type Question,
-  verifyBallot,
-} from '../../../core/election/index.ts'
+import { parseElection } from '../../../core/election/setup/election.ts'
+import { parseQuestions } from '../../../core/election/setup/questions.ts'
+import type { Question } from '../../../core/election/types.ts'
 import { ANY_CHARACTER } from '../../support/basics/any-character.ts'
 import { aBallot, anElection, aVoter, seeded } from '../../support/election/builders.ts'
 

@@ -1,10 +1,13 @@
 /** Compares verdicts, which know only sums, with a count of the single ballots. */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import type { ElectionFigures } from '../../../client/index.ts'
-import { decide, decisionJson } from '../../../client/verdict/index.ts'
-import { BASE_PARTS, type BudgetRule, parseRules } from '../../../core/election/rules/index.ts'
-import { fundProjects } from '../../../core/election/verdict/index.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../client/verdict/json.ts'
+import { BASE_PARTS } from '../../../core/election/rules/keywords.ts'
+import { parseRules } from '../../../core/election/rules/parse.ts'
+import type { BudgetRule } from '../../../core/election/rules/types.ts'
+import { fundProjects } from '../../../core/election/verdict/funding.ts'
 
 const ANSWERS = [0, 1, 2, 3]
 const BALLOT = fc.record({

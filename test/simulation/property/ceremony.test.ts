@@ -1,32 +1,34 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { unwrap } from '../../../core/base/index.ts'
-import { GENERATOR, IDENTITY, modOrder, multiply, ORDER } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR, IDENTITY, modOrder, multiply, ORDER } from '../../../core/crypto/group.ts'
 import {
-  combinedCoefficients,
-  createComplaint,
-  createMemberKey,
-  createShare,
-  decodeComplaint,
-  decodeMemberKey,
-  decodePublicPolynomial,
-  decodeShare,
   decodeTrusteeCertificate,
-  electionKey,
-  encodeComplaint,
-  encodeMemberKey,
-  encodePublicPolynomial,
-  encodeShare,
   encodeTrusteeCertificate,
-  judgeComplaint,
-  openShare,
-  polynomialAt,
-  thresholdParameters,
   verifyCertificate,
+} from '../../../core/election/dkg/certificate.ts'
+import { combinedCoefficients, polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import {
+  createComplaint,
+  decodeComplaint,
+  encodeComplaint,
+  judgeComplaint,
+} from '../../../core/election/dkg/complaint.ts'
+import {
+  createMemberKey,
+  decodeMemberKey,
+  encodeMemberKey,
   verifyMemberKey,
+} from '../../../core/election/dkg/member-key.ts'
+import { thresholdParameters } from '../../../core/election/dkg/messages.ts'
+import {
+  decodePublicPolynomial,
+  encodePublicPolynomial,
   verifyPublicPolynomial,
-  verifyTrustees,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/dkg/polynomial.ts'
+import { createShare, decodeShare, encodeShare, openShare } from '../../../core/election/dkg/share.ts'
+import { electionKey } from '../../../core/election/dkg/trustee-keys.ts'
+import { verifyTrustees } from '../../../core/election/dkg/verify-trustees.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { seeded } from '../../support/election/builders.ts'
 import {

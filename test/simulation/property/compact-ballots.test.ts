@@ -8,10 +8,11 @@ import {
   VectorCompositeType,
 } from '@chainsafe/ssz'
 import * as fc from 'fast-check'
-import { equalBytes } from '../../../core/base/index.ts'
-import { ORDER } from '../../../core/crypto/index.ts'
-import { type Ballot, decodeBallot, encodeBallot } from '../../../core/election/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { decodeBallot, encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../../../core/election/limits.ts'
+import type { Ballot } from '../../../core/election/types.ts'
 
 /** docs/specification/transactions.md's compact form, by the library alone. */
 const PROOF = new ContainerType({ challenge: new UintBigintType(32), response: new UintBigintType(32) })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { maxFaulty } from '../../../consensus/index.ts'
+import { maxFaulty } from '../../../consensus/quorum.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { babbler } from '../../support/consensus/adversaries/babbler.ts'
 import { equivocator, type SharedMemory } from '../../support/consensus/adversaries/equivocator.ts'

@@ -1,26 +1,12 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import {
-  decodeCertificate,
-  decodeEvidence,
-  decodeMessage,
-  decodeSigned,
-  decodeStatement,
-  encodeCertificate,
-  encodeEvidence,
-  encodeMessage,
-  encodeSigned,
-  encodeStatement,
-  MAX_HEIGHT,
-  MAX_ROUND,
-  MAX_VALIDATORS,
-  type Message,
-  type Signed,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-} from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { decodeCertificate, encodeCertificate } from '../../../consensus/certificate.ts'
+import { decodeEvidence, encodeEvidence } from '../../../consensus/evidence.ts'
+import { MAX_HEIGHT, MAX_ROUND, MAX_VALIDATORS } from '../../../consensus/limits.ts'
+import { decodeMessage, decodeSigned, encodeMessage, encodeSigned } from '../../../consensus/message.ts'
+import { decodeStatement, encodeStatement, statementBytes } from '../../../consensus/statement.ts'
+import type { Message, Signed, StatementKind, StatementOf } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { NETWORK } from '../../support/consensus/builders.ts'
 
 /** Plain objects only, as decoders give them. */

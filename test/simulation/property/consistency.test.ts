@@ -1,10 +1,12 @@
 /** That boards only grow: proved for every pair of sizes, and shown to be false wherever it is (T25). */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { type BoardSize, type GrowthProof, verifyExtends } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { BOARD_DEPTH } from '../../../core/ledger/limits.ts'
+import type { BoardSize, GrowthProof } from '../../../core/ledger/proofs/consistency.ts'
+import { verifyExtends } from '../../../core/ledger/proofs/verify-proofs.ts'
 import {
   buildListBranch,
   buildListFromValues,

@@ -15,17 +15,13 @@ import { dueTasks } from '../../../apps/desk/model/tasks/index.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { vacanciesOf } from '../../../apps/office/acts/succession.ts'
 import { chooseExpiry } from '../../../apps/office/network/queries/later-decisions.ts'
-import type { CertifiedElection } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  type ChangeRequest,
-  companionOf,
-  electionCeremony,
-  memberUuid,
-  type PlanChange,
-  resolveUnstrikeAct,
-  seriesId,
-} from '../../../core/ledger/index.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import { resolveUnstrikeAct } from '../../../core/ledger/requests/unstrike.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { ChangeRequest, PlanChange } from '../../../core/ledger/types.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk, type DeskScene } from '../../support/desk/desk.ts'

@@ -8,23 +8,23 @@ import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../core/election/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { closingOf, madeChanges } from '../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../core/ledger/record/series.ts'
 import {
-  checkTransaction,
-  closingOf,
-  type ElectionRecord,
-  electionCeremony,
   hasEnded,
   isBeforeClosing,
   isDraft,
-  isRoster,
   isUpcoming,
-  madeChanges,
   statusOf,
   takesBallots,
-} from '../../../core/ledger/index.ts'
-import { elections } from '../../../core/ledger/state/state.ts'
+} from '../../../core/ledger/record/status.ts'
+import { electionCeremony, elections } from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { byDepth, IS_DEEP } from '../../support/basics/depth.ts'
 import { type SkipTo, withSkippingClock } from '../../support/basics/shifted-clock.ts'
 import {

@@ -1,19 +1,16 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
+import { writeArchive } from '../../../core/election/archive/archive.ts'
+import { compareArchives } from '../../../core/election/archive/compare.ts'
+import { readArchive } from '../../../core/election/archive/read-archive.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import { decodeTrusteeKey, encodeTrusteeKey, trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
+import { parseTrustees } from '../../../core/election/dkg/verify-trustees.ts'
 import {
-  auditArchive,
-  compareArchives,
   decodePartialDecryption,
-  decodeTally,
-  decodeTrusteeKey,
   encodePartialDecryption,
-  encodeTally,
-  encodeTrusteeKey,
-  parseTrustees,
-  readArchive,
-  trusteesJson,
-  writeArchive,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/formats/decryption-ssz.ts'
+import { decodeTally, encodeTally } from '../../../core/election/tally/encrypted-tally.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { SIX_CIPHERTEXTS } from '../../support/election/builders.ts'
 import { memoizedVerifier } from '../../support/election/memoized-verifier.ts'

@@ -1,20 +1,16 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { concat, unwrap } from '../../../core/base/index.ts'
-import { ORDER } from '../../../core/crypto/index.ts'
-import {
-  accelerateBallot,
-  addBallots,
-  type Ballot,
-  ballotId,
-  decodeAnyBallot,
-  EncodedBallot,
-  emptyTally,
-  encodeAnyBallot,
-  encodeBallot,
-  encodeTally,
-  verifyAnyBallots,
-} from '../../../core/election/index.ts'
+import { concat } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { EncodedBallot } from '../../../core/election/ballots/encoded-ballot.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { verifyAnyBallots } from '../../../core/election/ballots/verify-ballot.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
+import { decodeAnyBallot, encodeAnyBallot } from '../../../core/election/formats/ballot-bytes.ts'
+import { encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
+import { addBallots, emptyTally, encodeTally } from '../../../core/election/tally/encrypted-tally.ts'
+import type { Ballot } from '../../../core/election/types.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { aBallot, anElection, aVoter } from '../../support/election/builders.ts'
 import { aCase, DAMAGE } from '../../support/election/random-ballots.ts'

@@ -4,28 +4,18 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import {
-  type Evidence,
-  MAX_HEIGHT,
-  MAX_ROUND,
-  type Signed,
-  type Statement,
-  statementBytes,
-  type ValidatorSet,
-  verifyEvidence,
-} from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import {
-  checkTransaction,
-  convictions,
-  decodeTransaction,
-  encodeTransaction,
-  STATEMENT_CONTENT_BYTES,
-  type Transaction,
-  verifyTransaction,
-} from '../../../core/ledger/index.ts'
+import { verifyEvidence } from '../../../consensus/evidence.ts'
+import { MAX_HEIGHT, MAX_ROUND } from '../../../consensus/limits.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Evidence, Signed, Statement, ValidatorSet } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { convictions } from '../../../core/ledger/governance/evidence.ts'
+import { checkTransaction, verifyTransaction } from '../../../core/ledger/kinds/check.ts'
+import { STATEMENT_CONTENT_BYTES } from '../../../core/ledger/limits.ts'
 import { encodeEquivocationStatements } from '../../../core/ledger/state/evidence-ssz.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { buildEvidenceTransaction } from '../../../node/consensus/evidence.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChain, inputsOf, keyOf, signAs } from '../../support/ledger/ledger-builders.ts'

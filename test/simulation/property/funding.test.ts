@@ -1,13 +1,14 @@
 /** Holds the count of a budget, and its test for uncertain ballots, to plain counts that try everything. */
 import { strict as assert } from 'node:assert'
-import { present, sumOf, tabulate } from '../../../core/base/index.ts'
-import { listMarksFaults, type ProjectMarks } from '../../../core/election/budgets/index.ts'
-import {
-  type BudgetBallot,
-  type BudgetRule,
-  findFundingConflict,
-} from '../../../core/election/rules/index.ts'
-import { type BudgetVerdict, decideBudget, isBudgetFirm } from '../../../core/election/verdict/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { present } from '../../../core/base/present.ts'
+import { listMarksFaults, type ProjectMarks } from '../../../core/election/budgets/marks.ts'
+import { findFundingConflict } from '../../../core/election/rules/parse-budget.ts'
+import type { BudgetBallot, BudgetRule } from '../../../core/election/rules/types.ts'
+import { decideBudget } from '../../../core/election/verdict/budget.ts'
+import { isBudgetFirm } from '../../../core/election/verdict/budget-margins.ts'
+import type { BudgetVerdict } from '../../../core/election/verdict/budget-types.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { drawing, shuffled } from '../../support/counting/random-ballots.ts'
 import { aBudget } from '../../support/election/budgets.ts'

@@ -5,15 +5,13 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  executeBlock,
-  governance,
-  type Measure,
-  type Transaction,
-  type TransactionOf,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import { governance } from '../../../core/ledger/state/state.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval, NEXT_RELEASE } from '../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, commit, inputsOf, type TestChain } from '../../support/ledger/ledger-builders.ts'

@@ -1,8 +1,8 @@
 /** The commitment to a set of ids against one made plainly, and proofs that an id is not in it. */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { compareBytes, concat, toHex, utf8 } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { compareBytes, concat, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import {
   type AbsenceProof,
   EMPTY_TRIE,

@@ -1,9 +1,8 @@
 /** Keystores of any key under any passphrase, and what is left of them after a change. */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { unwrap } from '../../../core/base/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import type { KeyPurpose } from '../../../node/home/home.ts'
-import { systemRandom } from '../../../node/index.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -11,6 +10,7 @@ import {
   normalisePassphrase,
 } from '../../../node/keys/files/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 
 const key = fc.uint8Array({ minLength: 32, maxLength: 32 })
 const passphrase = fc.string({ unit: 'grapheme', minLength: 8, maxLength: 40 }).map(normalisePassphrase)

@@ -5,18 +5,17 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { coefficientPoints, encodeTrusteeCertificate } from '../../../core/election/index.ts'
-import {
-  allTrustees,
-  type CeremonyFaultKind,
-  decodeTransaction,
-  encodeTransaction,
-  executeBlock,
-  stateRoot,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodeTrusteeCertificate } from '../../../core/election/dkg/certificate.ts'
+import { coefficientPoints } from '../../../core/election/dkg/coefficients.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
 import { decodeCeremony, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
+import { allTrustees } from '../../../core/ledger/record/trustees.ts'
+import { stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { CeremonyFaultKind } from '../../../core/ledger/types.ts'
 import type { CeremonyAttempt } from '../../support/ledger/ceremony-builders.ts'
 import {
   certificateOf,

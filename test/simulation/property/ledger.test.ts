@@ -5,17 +5,14 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { equalBytes, toHex, unwrap } from '../../../core/base/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
-import {
-  decodeTransaction,
-  encodeTransaction,
-  executeBlock,
-  proveCounting,
-  stateRoot,
-  type Transaction,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import { proveCounting } from '../../../core/ledger/proofs/proofs.ts'
+import { stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   aBallot,
   aChain,

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import * as fc from 'fast-check'
-import { concatAll, equalBytes, toHex } from '../../../core/base/index.ts'
+import { concatAll, equalBytes, toHex } from '../../../core/base/bytes.ts'
 import {
   buildVoterIndexes,
   NO_VOTERS,

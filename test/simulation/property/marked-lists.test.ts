@@ -8,7 +8,8 @@ import { openColumns } from '../../../apps/office/importing/voters/open-columns.
 import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { matchColumns } from '../../../apps/office/register/turnout/matched-columns.ts'
 import { electorateOf, matchPaperList } from '../../../apps/office/register/turnout/paper-list.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 
 interface Column {

@@ -1,7 +1,49 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import type { Result } from '../../../core/base/index.ts'
-import * as network from '../../../network/index.ts'
+import type { Result } from '../../../core/base/result.ts'
+import { MAX_BLOCKS_PER_REQUEST } from '../../../network/limits.ts'
+import {
+  decodeBlocksRequest,
+  decodeCertifiedBlock,
+  decodeEnvelope,
+  decodeLightBlock,
+  decodeLightRequest,
+  decodeReached,
+  decodeReachedRequest,
+  decodeStatementRequest,
+  decodeStatus,
+  encodeBlocksRequest,
+  encodeCertifiedBlock,
+  encodeEnvelope,
+  encodeLightBlock,
+  encodeLightRequest,
+  encodeReached,
+  encodeReachedRequest,
+  encodeStatementRequest,
+  encodeStatus,
+} from '../../../network/messages/blocks.ts'
+import {
+  decodeBallotRequest,
+  decodeCertifiedResponse,
+  decodeElectionsRequest,
+  decodeEnvelopesRequest,
+  decodeGrowthRequest,
+  decodeUuid,
+  encodeBallotRequest,
+  encodeCertifiedResponse,
+  encodeElectionsRequest,
+  encodeEnvelopesRequest,
+  encodeGrowthRequest,
+  encodeUuid,
+} from '../../../network/messages/queries.ts'
+import {
+  decodeIds,
+  decodeOutcomes,
+  decodeTransactionBatch,
+  encodeIds,
+  encodeOutcomes,
+  encodeTransactionBatch,
+} from '../../../network/messages/transactions.ts'
 
 const bytes = (maxLength: number): fc.Arbitrary<Uint8Array> => fc.uint8Array({ maxLength })
 const hash: fc.Arbitrary<Uint8Array> = fc.uint8Array({ minLength: 32, maxLength: 32 })
@@ -33,8 +75,8 @@ const kind = <T>(
 
 const KINDS: Readonly<Record<string, Kind<unknown>>> = {
   'a batch of transactions': kind(
-    network.encodeTransactionBatch,
-    network.decodeTransactionBatch,
+    encodeTransactionBatch,
+    decodeTransactionBatch,
     fc.array(
       fc.oneof(
         plain({ bytes: bytes(60) }),
@@ -44,83 +86,75 @@ const KINDS: Readonly<Record<string, Kind<unknown>>> = {
     ),
   ),
   'a consensus envelope': kind(
-    network.encodeEnvelope,
-    network.decodeEnvelope,
+    encodeEnvelope,
+    decodeEnvelope,
     plain(
       { message: bytes(60), block: bytes(60), repeat: fc.integer({ min: 1 }) },
       { requiredKeys: ['message'] },
     ),
   ),
   'a certified block': kind(
-    network.encodeCertifiedBlock,
-    network.decodeCertifiedBlock,
+    encodeCertifiedBlock,
+    decodeCertifiedBlock,
     plain({ block: bytes(60), certificate: bytes(60) }),
   ),
   'a status': kind(
-    network.encodeStatus,
-    network.decodeStatus,
+    encodeStatus,
+    decodeStatus,
     plain({ networkId: hash, height: number, blockId: hash, time: number }),
   ),
   'a request for a statement': kind(
-    network.encodeStatementRequest,
-    network.decodeStatementRequest,
+    encodeStatementRequest,
+    decodeStatementRequest,
     plain({ validator: hash }),
   ),
-  'a request for a height': kind(
-    network.encodeReachedRequest,
-    network.decodeReachedRequest,
-    plain({ nonce: hash }),
-  ),
+  'a request for a height': kind(encodeReachedRequest, decodeReachedRequest, plain({ nonce: hash })),
   'the height of a validator': kind(
-    network.encodeReached,
-    network.decodeReached,
+    encodeReached,
+    decodeReached,
     plain({ validator: number, signature: bytes(64), certificate: bytes(100) }),
   ),
   'a request for blocks': kind(
-    network.encodeBlocksRequest,
-    network.decodeBlocksRequest,
-    plain({ from: number, count: fc.integer({ min: 1, max: network.MAX_BLOCKS_PER_REQUEST }) }),
+    encodeBlocksRequest,
+    decodeBlocksRequest,
+    plain({ from: number, count: fc.integer({ min: 1, max: MAX_BLOCKS_PER_REQUEST }) }),
   ),
   'a request of a light client': kind(
-    network.encodeLightRequest,
-    network.decodeLightRequest,
+    encodeLightRequest,
+    decodeLightRequest,
     plain({ from: number, to: number }),
   ),
   'a light block': kind(
-    network.encodeLightBlock,
-    network.decodeLightBlock,
+    encodeLightBlock,
+    decodeLightBlock,
     plain({ header: bytes(100), certificate: bytes(100), validators: branch, nextValidators: branch }),
   ),
-  'a list of ids': kind(network.encodeIds, network.decodeIds, fc.array(hash, { maxLength: 6 })),
+  'a list of ids': kind(encodeIds, decodeIds, fc.array(hash, { maxLength: 6 })),
   'a list of outcomes': kind(
-    network.encodeOutcomes,
-    network.decodeOutcomes,
+    encodeOutcomes,
+    decodeOutcomes,
     fc.array(plain({ code: word(20), detail: sentence }), { maxLength: 5 }),
   ),
-  'a uuid': kind(network.encodeUuid, network.decodeUuid, word(64)),
+  'a uuid': kind(encodeUuid, decodeUuid, word(64)),
   'a certified answer': kind(
-    network.encodeCertifiedResponse,
-    network.decodeCertifiedResponse,
+    encodeCertifiedResponse,
+    decodeCertifiedResponse,
     plain({ head, proof: bytes(100) }),
   ),
-  'a question about elections': kind(
-    network.encodeElectionsRequest,
-    network.decodeElectionsRequest,
-    plain({ from: number }),
-  ),
+  'a question about elections': kind(encodeElectionsRequest, decodeElectionsRequest, plain({ from: number })),
   'a question about the growth of a board': kind(
-    network.encodeGrowthRequest,
-    network.decodeGrowthRequest,
+    encodeGrowthRequest,
+    decodeGrowthRequest,
     plain({ uuid: word(20), ballots: number }),
   ),
   'a request for envelopes': kind(
-    network.encodeEnvelopesRequest,
-    network.decodeEnvelopesRequest,
+    encodeEnvelopesRequest,
+    decodeEnvelopesRequest,
     plain({ uuid: word(20), credential: hash }, { requiredKeys: ['uuid'] }),
   ),
   'a question about a ballot': kind(
-    network.encodeBallotRequest,
-    network.decodeBallotRequest,
+    encodeBallotRequest,
+    decodeBallotRequest,
     plain({ uuid: word(20), ballotId: hash, credential: hash }, { requiredKeys: ['uuid'] }),
   ),
 }

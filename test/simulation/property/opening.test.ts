@@ -1,9 +1,11 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { unwrap } from '../../../core/base/index.ts'
-import { DRAW_BYTES } from '../../../core/election/ballots/opening.ts'
-import { type AnyQuestion, createAnyElection, recorded, verifyOpening } from '../../../core/election/index.ts'
-import { encryptAnyBallot } from '../../../core/election/internal.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encryptAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { DRAW_BYTES, recorded } from '../../../core/election/ballots/opening.ts'
+import { verifyOpening } from '../../../core/election/ballots/verify-opening.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
 import { anElection, aQuestion, aVoter, seeded } from '../../support/election/builders.ts'
 
 /** A question with an answer to it, and another answer. */

@@ -23,7 +23,7 @@
  * - Copies, tickets, late trustees, a second succession, and requests that expire before the count.
  */
 import { strict as assert } from 'node:assert'
-import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { type ActAlphabet, type ExplorationReport, explore } from './orders/explore.ts'
 

@@ -4,19 +4,17 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import {
-  decodeSummaryProof,
-  encodeSummaryProof,
+  merkleizeFieldRoots,
   type OutlineField,
   type OutlineProof,
   proveOutline,
-  proveRecord,
-  type State,
-  stateRoot,
   verifyOutline,
-} from '../../../core/ledger/index.ts'
-import { merkleizeFieldRoots } from '../../../core/ledger/proofs/outline.ts'
+} from '../../../core/ledger/proofs/outline.ts'
+import { proveRecord } from '../../../core/ledger/proofs/proofs.ts'
+import { decodeSummaryProof, encodeSummaryProof } from '../../../core/ledger/proofs/queries-ssz.ts'
 import {
   computeElectionRecordRoot,
   DRAFT_FIELDS,
@@ -24,6 +22,7 @@ import {
   draftCodec,
   RECORD_FIELDS,
 } from '../../../core/ledger/record/record.ts'
+import { type State, stateRoot } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,

@@ -1,30 +1,21 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { fromUtf8, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import {
-  decodeCoordinates,
-  encodeCoordinates,
-  encodePoint,
-  GENERATOR,
-  type GroupArithmetic,
-  multiplySecret,
-  ORDER,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
+import { fromUtf8, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { GroupArithmetic } from '../../../core/crypto/arithmetic.ts'
+import { decodeCoordinates, encodeCoordinates } from '../../../core/crypto/coordinates.ts'
+import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/group.ts'
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { signBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
 import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
 import { ballotPlan } from '../../../core/election/batch-verification/batch-plan.ts'
+import { ballotJson, parseBallot } from '../../../core/election/formats/ballot-json.ts'
 import { buildProofPrefixes, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
-import {
-  type Ballot,
-  ballotJson,
-  type Election,
-  type Proof,
-  parseBallot,
-  signBallot,
-  verifyBallot,
-} from '../../../core/election/index.ts'
 import { addBallots, emptyTally, tallyPoints } from '../../../core/election/tally/encrypted-tally.ts'
+import type { Ballot, Election, Proof } from '../../../core/election/types.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   aBallot,

@@ -5,11 +5,21 @@
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { type CodedError, type Result, toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { ballotId, compareCredentials, type RollEntry } from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { type CodedError, type Result, unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { proveNoElection } from '../../../core/ledger/proofs/absence.ts'
 import {
   type BallotQuestion,
+  proveBallot,
+  proveBoardGrowth,
+  proveElection,
+  proveSummary,
+} from '../../../core/ledger/proofs/queries.ts'
+import {
   decodeBallotProof,
   decodeBoardGrowthProof,
   decodeElectionProof,
@@ -18,19 +28,15 @@ import {
   encodeBoardGrowthProof,
   encodeElectionProof,
   encodeSummaryProof,
-  proveBallot,
-  proveBoardGrowth,
-  proveElection,
-  proveNoElection,
-  proveSummary,
-  type State,
-  stateRoot,
+} from '../../../core/ledger/proofs/queries-ssz.ts'
+import { verifyNoElections } from '../../../core/ledger/proofs/verify-absence.ts'
+import {
   verifyBallot,
   verifyBoardGrowth,
   verifyElection,
-  verifyNoElections,
   verifySummary,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/proofs/verify-queries.ts'
+import { type State, stateRoot } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,

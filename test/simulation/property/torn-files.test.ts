@@ -4,7 +4,10 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { type DurableFiles, openLastSigned, openWal, StorageError } from '../../../storage/index.ts'
+import { StorageError } from '../../../storage/errors.ts'
+import { openLastSigned } from '../../../storage/last-signed.ts'
+import type { DurableFiles } from '../../../storage/types.ts'
+import { openWal } from '../../../storage/wal.ts'
 import { encodeWalFrame, encodeWalHeader } from '../../../storage/wal-format.ts'
 
 /** Bytes that a disk writes whole or not at all. */

@@ -3,16 +3,17 @@
  * on virtual time, and the real ledger makes the blocks. `PSEPHOS_SEEDS=2000 npx mocha FILE` runs more seeds.
  */
 import { strict as assert } from 'node:assert'
-import { asResult, type CastBallot, type Client, PsephosError } from '../../../client/index.ts'
-import { memoize, unwrap } from '../../../core/base/index.ts'
-import { tracker } from '../../../core/election/index.ts'
-import {
-  ballotThatCounts,
-  checkTransaction,
-  decodeTransaction,
-  NEWEST_VERSION,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import type { CastBallot } from '../../../client/api.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult, PsephosError } from '../../../client/error.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { tracker } from '../../../core/election/ballots/tracker.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { ballotThatCounts } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { aCopy, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'

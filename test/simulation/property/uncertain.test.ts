@@ -1,29 +1,22 @@
 /** Compares the tests for uncertain ballots and for decisive ties with trying out every possibility. */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { addFigures, type ElectionFigures } from '../../../client/index.ts'
+import { addFigures } from '../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
 import { listDecidingTies } from '../../../client/verdict/count.ts'
-import { decide, openTieOf, type QuestionVerdict } from '../../../client/verdict/index.ts'
-import type { DecidedNumbers } from '../../../client/verdict/types.ts'
-import { present } from '../../../core/base/index.ts'
-import {
-  type CountingMethod,
-  countBallots,
-  findDecisiveTie,
-  listPreferences,
-  METHODS,
-  MISTAKES,
-  type NumbersBallot,
-  testMargin,
-} from '../../../core/election/counting/index.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
-import {
-  APPORTIONMENTS,
-  BASES,
-  COMPARISONS,
-  type ElectionRules,
-  parseRules,
-} from '../../../core/election/rules/index.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import { openTieOf } from '../../../client/verdict/lots.ts'
+import type { DecidedNumbers, QuestionVerdict } from '../../../client/verdict/types.ts'
+import { present } from '../../../core/base/present.ts'
+import { type CountingMethod, countBallots, METHODS } from '../../../core/election/counting/count.ts'
+import { findDecisiveTie } from '../../../core/election/counting/decisive-tie.ts'
+import { testMargin } from '../../../core/election/counting/margins.ts'
+import { listPreferences, MISTAKES } from '../../../core/election/counting/preferences.ts'
+import type { NumbersBallot } from '../../../core/election/counting/types.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { APPORTIONMENTS, BASES, COMPARISONS } from '../../../core/election/rules/keywords.ts'
+import { parseRules } from '../../../core/election/rules/parse.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 
 const RUNS = { numRuns: byDepth(60, 120) }

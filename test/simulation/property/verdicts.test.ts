@@ -1,24 +1,14 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { roundShare } from '../../../client/format/shares.ts'
-import { sumBigInts } from '../../../core/base/index.ts'
-import {
-  APPORTIONMENTS,
-  BASES,
-  type BudgetRule,
-  COMPARISONS,
-  type ListsRule,
-  type QuestionRule,
-  type SeatsRule,
-} from '../../../core/election/rules/index.ts'
-import {
-  apportionSeats,
-  decideMotion,
-  electAnswers,
-  fundProjects,
-  hurdlesOf,
-  neededFor,
-} from '../../../core/election/verdict/index.ts'
+import { sumBigInts } from '../../../core/base/collections.ts'
+import { APPORTIONMENTS, BASES, COMPARISONS } from '../../../core/election/rules/keywords.ts'
+import type { BudgetRule, ListsRule, QuestionRule, SeatsRule } from '../../../core/election/rules/types.ts'
+import { fundProjects } from '../../../core/election/verdict/funding.ts'
+import { apportionSeats } from '../../../core/election/verdict/lists.ts'
+import { decideMotion } from '../../../core/election/verdict/motion.ts'
+import { electAnswers } from '../../../core/election/verdict/seats.ts'
+import { hurdlesOf, neededFor } from '../../../core/election/verdict/shares.ts'
 
 const RUNS = { numRuns: 500 }
 const ANSWERS = [0, 1, 2, 3, 4]

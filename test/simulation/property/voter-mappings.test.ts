@@ -5,7 +5,8 @@ import { isDeepStrictEqual } from 'node:util'
 import * as fc from 'fast-check'
 import type { VoterMapping } from '../../../apps/office/importing/voters/mapping.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { terminalLine } from '../../support/office/remedies.ts'
 
 const RUNS = { numRuns: 400 }

@@ -1,7 +1,8 @@
 /** Validators that are away, and what the others do without them. */
 import { strict as assert } from 'node:assert'
-import { genesisAt, governance } from '../../../core/ledger/index.ts'
-import { decodeEnvelope } from '../../../network/index.ts'
+import { genesisAt } from '../../../core/ledger/state/amendments.ts'
+import { governance } from '../../../core/ledger/state/state.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
 import { aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'

@@ -1,8 +1,9 @@
 /** [R24] [T5] What a failed validator costs the voters, among whole nodes on virtual time. */
 import { strict as assert } from 'node:assert'
-import { proposerOf } from '../../../consensus/index.ts'
-import { isBeforeClosing } from '../../../core/ledger/index.ts'
-import { SILENT, sleep } from '../../../node/index.ts'
+import { proposerOf } from '../../../consensus/quorum.ts'
+import { isBeforeClosing } from '../../../core/ledger/record/status.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { STORE_SIZES } from '../../../storage/limits.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {

@@ -1,12 +1,13 @@
 /** Machines that boot with a wrong clock, or whose clock is set later (`node/safety/clock-rule.ts`). */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { isBeforeClosing } from '../../../core/ledger/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
-import { type Diagnostics, SILENT } from '../../../node/index.ts'
-import { listOperatorTasks } from '../../../node/monitoring/index.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { isBeforeClosing } from '../../../core/ledger/record/status.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
+import type { Diagnostics } from '../../../node/monitoring/health/diagnostics.ts'
+import { listOperatorTasks } from '../../../node/monitoring/health/operator-tasks.ts'
 import { NTP_WAIT_MS, RECENT_BOOT_MS } from '../../../node/safety/limits.ts'
-import type { NtpState } from '../../../node/system/index.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
+import type { NtpState } from '../../../node/system/time/machine-time.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aDisk,

@@ -5,11 +5,13 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { decodeMessage, type StatementKind } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { decodeEnvelope, type Transport } from '../../../network/index.ts'
-import { type Logger, SILENT } from '../../../node/index.ts'
+import { decodeMessage } from '../../../consensus/message.ts'
+import type { StatementKind } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
+import type { Transport } from '../../../network/types.ts'
+import { type Logger, SILENT } from '../../../node/system/log/logger.ts'
 import { aContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {

@@ -1,11 +1,14 @@
 /** Nodes that are far behind, and peers that would keep them there. */
 import { strict as assert } from 'node:assert'
-import { decodeMessage } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { blockId, type Genesis, stateRoot } from '../../../core/ledger/index.ts'
-import { decodeEnvelope, type RequestHandler, type Transport } from '../../../network/index.ts'
+import { decodeMessage } from '../../../consensus/message.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import { stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
+import type { RequestHandler, Transport } from '../../../network/types.ts'
 import { BLOCKS_TIMEOUT_MS, SYNC_BATCH_BLOCKS, SYNC_RANGES } from '../../../node/block-sync/limits.ts'
-import { sleep } from '../../../node/index.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { aCertificate, certified } from '../../support/ledger/forged-blocks.ts'
 import {
   aLongChain,

@@ -3,9 +3,10 @@
  * past.
  */
 import { strict as assert } from 'node:assert'
-import { decodeTransaction } from '../../../core/ledger/index.ts'
-import { decodeTransactionBatch, type Transport } from '../../../network/index.ts'
-import { sleep } from '../../../node/index.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { decodeTransactionBatch } from '../../../network/messages/transactions.ts'
+import type { Transport } from '../../../network/types.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aRunningNetwork, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 import { heldBy, materialFromSeeds, materialOnChain } from '../../support/trustees/material.ts'

@@ -4,9 +4,9 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../core/election/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../../network/index.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
+import type { SubmitOutcome } from '../../../network/messages/transactions.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aRunningNetwork, castThrough, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 import { badDealer } from '../../support/trustees/adversaries/bad-dealer.ts'

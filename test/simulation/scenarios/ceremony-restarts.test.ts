@@ -1,8 +1,9 @@
 /** T23 Daemons that are killed and started again in the middle of a key ceremony. */
 
 import { strict as assert } from 'node:assert'
-import { proposerOf } from '../../../consensus/index.ts'
-import { type CeremonyStep, type ElectionDraft, electionCeremony } from '../../../core/ledger/index.ts'
+import { proposerOf } from '../../../consensus/quorum.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { CeremonyStep, ElectionDraft } from '../../../core/ledger/types.ts'
 import { type MortalNodes, mortalNodes } from '../../support/node/mortal-nodes.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 import { heldBy, materialFromSeeds, materialOnChain } from '../../support/trustees/material.ts'

@@ -1,18 +1,23 @@
 /** Real clients against real nodes: votes, receipts, archives, and what the nodes write down meanwhile. */
 import { strict as assert } from 'node:assert'
 import { Writable } from 'node:stream'
-import { asResult, type BoardMark, type Client, verifyReceipt } from '../../../client/index.ts'
-import { type CodedError, compareBytes, type Result, toBase64, toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import type { BoardMark } from '../../../client/types.ts'
+import { verifyReceipt } from '../../../client/voting/receipt.ts'
+import { compareBytes, toBase64, toHex } from '../../../core/base/bytes.ts'
+import type { CodedError, Result } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { compareArchives } from '../../../core/election/archive/compare.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
 import {
-  auditArchive,
-  compareArchives,
   createCredential,
   credentialSecret,
   publicCredential,
-  type RollEntry,
-} from '../../../core/election/index.ts'
-import { createLogger, sleep } from '../../../node/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { createLogger } from '../../../node/system/log/logger.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { createClient } from '../../support/client/client.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { startMetered } from '../../support/node/metrics.ts'

@@ -1,24 +1,21 @@
 /** Pools, trustees and the pace of blocks while the count of an election waits, and after it has failed. */
 import { strict as assert } from 'node:assert'
-import type { Provisions } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type ElectionWithCeremony,
-  encodeTransaction,
-  liveElections,
-  memberUuid,
-  releaseFigures,
-  restsUntil,
-  seriesId,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import { restsUntil } from '../../../core/ledger/blocks/idle.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { releaseFigures } from '../../../core/ledger/requests/figures.ts'
+import { liveElections } from '../../../core/ledger/state/state.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import type { Chain } from '../../../node/chain/chain.ts'
 import { CountReviewer } from '../../../node/chain/count-reviewer.ts'
 import { findNextDeadline } from '../../../node/consensus/block-pacing.ts'
-import { SILENT } from '../../../node/index.ts'
 import { TRUSTEE_RETRY_MS } from '../../../node/safety/limits.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { withMemoryScratch } from '../../../node/system/files/scratch.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'

@@ -1,7 +1,7 @@
 /** When an election closes although a validator lies about the time, and although honest clocks are wrong. */
 import { strict as assert } from 'node:assert'
-import { awaitsCount, isBeforeClosing } from '../../../core/ledger/index.ts'
-import type { Clock } from '../../../node/index.ts'
+import { awaitsCount, isBeforeClosing } from '../../../core/ledger/record/status.ts'
+import type { Clock } from '../../../node/system/time/clock.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,

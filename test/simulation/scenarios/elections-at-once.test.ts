@@ -1,10 +1,10 @@
 /** Several elections at the same time on four nodes. `npm run rehearse -- russia` holds 1,700 of them. */
 
 import { strict as assert } from 'node:assert'
-import { quorum } from '../../../consensus/index.ts'
-import { pointToHex } from '../../../core/crypto/index.ts'
-import { createUuid } from '../../../core/election/index.ts'
-import type { ElectionDraft, Phase } from '../../../core/ledger/index.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { pointToHex } from '../../../core/crypto/group.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import type { ElectionDraft, Phase } from '../../../core/ledger/types.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aPreparation, aRoll, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import {

@@ -2,13 +2,10 @@
 
 import assert from 'node:assert/strict'
 import { setImmediate as settle } from 'node:timers/promises'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  beleniosElection,
-  type Transaction,
-  type TransactionOf,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { beleniosElection } from '../../../core/ledger/state/state.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import type { CommittedBlock } from '../../../node/chain/chain.ts'
 import { LocalEnvelopeHolder } from '../../../node/keys/trustee/envelopes.ts'
 import { SILENT } from '../../../node/system/log/logger.ts'

@@ -1,16 +1,16 @@
 /** Daemons answer requests for the envelopes of return codes. */
 
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { createBallot, recorded } from '../../../core/election/index.ts'
-import { openEnvelopes, verifyEnvelopes, verifyShare } from '../../../core/election/return-codes/index.ts'
-import type { PlanChange } from '../../../core/ledger/index.ts'
-import {
-  derivePeerName,
-  encodeEnvelopesRequest,
-  NetworkError,
-  type Transport,
-} from '../../../network/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { recorded } from '../../../core/election/ballots/opening.ts'
+import { openEnvelopes, verifyEnvelopes } from '../../../core/election/return-codes/envelopes.ts'
+import { verifyShare } from '../../../core/election/return-codes/key.ts'
+import type { PlanChange } from '../../../core/ledger/types.ts'
+import { encodeEnvelopesRequest } from '../../../network/messages/queries.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
+import type { Transport } from '../../../network/types.ts'
 import type { Sealer } from '../../../node/keys/trustee/sealer.ts'
 import { MAX_OLDER_HOST_REQUESTS, MAX_OLDER_REQUESTS } from '../../../node/trustee/limits.ts'
 import { aRequest, aSignature, credentialOf } from '../../support/ledger/changes.ts'

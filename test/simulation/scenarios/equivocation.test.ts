@@ -6,27 +6,22 @@
 import { strict as assert } from 'node:assert'
 import { readReport } from '../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
-import {
-  decodeMessage,
-  encodeMessage,
-  type Message,
-  type Signed,
-  type StatementOf,
-  statementBytes,
-} from '../../../consensus/index.ts'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import { sign } from '../../../core/crypto/index.ts'
-import {
-  type Conviction,
-  convictions,
-  decodeTransaction,
-  genesisState,
-  type Transaction,
-  transactionId,
-  verifyTransaction,
-} from '../../../core/ledger/index.ts'
-import { decodeEnvelope, encodeEnvelope, encodeIds, type Transport } from '../../../network/index.ts'
-import { SILENT } from '../../../node/index.ts'
+import { decodeMessage, encodeMessage } from '../../../consensus/message.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Message, Signed, StatementOf } from '../../../consensus/types.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
+import { convictions } from '../../../core/ledger/governance/evidence.ts'
+import { verifyTransaction } from '../../../core/ledger/kinds/check.ts'
+import { genesisState } from '../../../core/ledger/kinds/release.ts'
+import type { Conviction } from '../../../core/ledger/state/evidence-ssz.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { decodeEnvelope, encodeEnvelope } from '../../../network/messages/blocks.ts'
+import { encodeIds } from '../../../network/messages/transactions.ts'
+import type { Transport } from '../../../network/types.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { doubleSigner } from '../../support/node/double-signer.ts'

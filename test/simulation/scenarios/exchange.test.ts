@@ -5,27 +5,22 @@
 
 import { strict as assert } from 'node:assert'
 import { exchangeDrafts } from '../../../apps/office/importing/drafts/exchange-drafts.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  type AnyBallot,
-  type ArchiveEntry,
-  auditArchive,
-  ballotId,
-  createBallot,
-  publicCredential,
-  type RollEntry,
-  writeArchive,
-} from '../../../core/election/index.ts'
-import { createExchangeBallot } from '../../../core/election/internal.ts'
-import {
-  archiveTimestamp,
-  type ElectionDraft,
-  type ElectionRecord,
-  electionOf,
-  resultOf,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
+import type { AnyBallot } from '../../../core/election/question-types.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import { archiveTimestamp } from '../../../core/ledger/count/board.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { resultOf } from '../../../core/ledger/record/result.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
 import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
-import { SILENT } from '../../../node/index.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { type ExchangingVoter, exchangingVoters } from '../../support/ledger/exchanges.ts'
 import { aPreparation, aRoll, cast, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { boardEntries, choiceElectionOf } from '../../support/ledger/whole-state.ts'

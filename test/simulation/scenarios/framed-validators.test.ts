@@ -1,17 +1,19 @@
 /** One validator tries to have an honest one forward messages that the other honest ones reject. */
 import { strict as assert } from 'node:assert'
+import { encodeMessage } from '../../../consensus/message.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Message, Signed, Statement } from '../../../consensus/types.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
 import {
-  encodeMessage,
-  type Message,
-  type Signed,
-  type Statement,
-  statementBytes,
-} from '../../../consensus/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { arithmetic } from '../../../core/crypto/index.ts'
-import { accelerateBallot, type SentBallot, verifySentBallots } from '../../../core/election/index.ts'
-import { awaitedSeat, encodeTransaction, governance, type State } from '../../../core/ledger/index.ts'
-import { encodeEnvelope } from '../../../network/index.ts'
+  type SentBallot,
+  verifySentBallots,
+} from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { awaitedSeat } from '../../../core/ledger/state/amendments.ts'
+import { governance, type State } from '../../../core/ledger/state/state.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeEnvelope } from '../../../network/messages/blocks.ts'
 import type { BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'

@@ -1,10 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { decodeMessage, encodeMessage, type Message } from '../../../consensus/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
-import { decodeEnvelope, encodeEnvelope, type Transport } from '../../../network/index.ts'
-import { SILENT } from '../../../node/index.ts'
+import { decodeMessage, encodeMessage } from '../../../consensus/message.ts'
+import type { Message } from '../../../consensus/types.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { decodeBlock, encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { decodeEnvelope, encodeEnvelope } from '../../../network/messages/blocks.ts'
+import type { Transport } from '../../../network/types.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { aNodeNetwork, anOpenElection, castThrough, minHeight } from '../../support/node/node-network.ts'
 
 /**

@@ -1,15 +1,13 @@
 /** One voter, administrator or registrar sends as much as it can, or the largest values that it can. */
 
 import { strict as assert } from 'node:assert'
-import { compareBytes, toHex } from '../../../core/base/index.ts'
-import { base58Digits } from '../../../core/election/index.ts'
-import {
-  agreedTotals,
-  checkTransaction,
-  type ElectionDraft,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { compareBytes, toHex } from '../../../core/base/bytes.ts'
+import { base58Digits } from '../../../core/election/voters/base58.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {

@@ -1,6 +1,6 @@
 /** A validator does not vote while it misses proven blocks. It must not wait for one that it has dropped. */
 import { strict as assert } from 'node:assert'
-import { sleep } from '../../../node/index.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { aLongChain, aPeer, honestly, rangeOf } from '../../support/ledger/made-chain.ts'
 import { aNodeNetwork } from '../../support/node/node-network.ts'
 

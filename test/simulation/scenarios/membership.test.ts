@@ -4,16 +4,13 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { asResult } from '../../../client/index.ts'
-import { fromHex } from '../../../core/base/index.ts'
-import {
-  genesisAt,
-  governance,
-  isOnBoard,
-  type OfficeChange,
-  type State,
-} from '../../../core/ledger/index.ts'
-import { createLogger, sleep } from '../../../node/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { fromHex } from '../../../core/base/bytes.ts'
+import { genesisAt } from '../../../core/ledger/state/amendments.ts'
+import type { OfficeChange } from '../../../core/ledger/state/measure.ts'
+import { governance, isOnBoard, type State } from '../../../core/ledger/state/state.ts'
+import { createLogger } from '../../../node/system/log/logger.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { createClient } from '../../support/client/client.ts'

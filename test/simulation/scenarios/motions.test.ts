@@ -2,17 +2,12 @@
 
 import { strict as assert } from 'node:assert'
 import { buildMotionDraft } from '../../../apps/office/acts/meeting/drafts.ts'
-import type { MeetingProceedings } from '../../../client/index.ts'
-import {
-  type AccompaniedDraft,
-  isDraft,
-  memberUuid,
-  memberUuids,
-  type PlanChange,
-  seriesId,
-  statusOf,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import type { MeetingProceedings } from '../../../client/queries/motions.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { memberUuid, memberUuids, seriesId } from '../../../core/ledger/record/series.ts'
+import { isDraft, statusOf } from '../../../core/ledger/record/status.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { PlanChange } from '../../../core/ledger/types.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'

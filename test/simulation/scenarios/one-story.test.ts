@@ -1,9 +1,10 @@
 /** What the dashboards of whole nodes say while validators stop and start, checked against what really runs. */
 import { strict as assert } from 'node:assert'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
-import { type Diagnostics, type Story, tellStory } from '../../../node/monitoring/index.ts'
-import { sleep } from '../../../node/system/index.ts'
-import type { Database } from '../../../storage/index.ts'
+import type { Diagnostics } from '../../../node/monitoring/health/diagnostics.ts'
+import { type Story, tellStory } from '../../../node/monitoring/health/story.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
+import type { Database } from '../../../storage/types.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aDisk, aNodeNetwork, nameOf } from '../../support/node/node-network.ts'
 import { ToleranceWorld } from '../../tools/simulate/tolerance/world.ts'

@@ -1,10 +1,12 @@
 /** The pace of blocks while ballots keep coming, among whole nodes. */
 import { strict as assert } from 'node:assert'
-import { ballotId } from '../../../core/election/index.ts'
-import { encodeTransaction } from '../../../core/ledger/index.ts'
-import { encodeCastRequest, type HttpResponder, withHttpResponder } from '../../../network/index.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { type HttpResponder, withHttpResponder } from '../../../network/http/responses.ts'
+import { encodeCastRequest } from '../../../network/messages/voting.ts'
 import { MAX_HEIGHTS_AHEAD } from '../../../node/consensus/limits.ts'
-import { SILENT, sleep } from '../../../node/index.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import { named } from '../../support/ledger/replacements.ts'
 import {

@@ -1,8 +1,9 @@
 /** A validator does not vote while it misses blocks. A mere claim of more blocks must not prolong that. */
 import { strict as assert } from 'node:assert'
-import { encodeStatus } from '../../../network/index.ts'
+import { encodeStatus } from '../../../network/messages/blocks.ts'
 import { BLOCKS_TIMEOUT_MS } from '../../../node/block-sync/limits.ts'
-import { type Logger, SILENT, sleep } from '../../../node/index.ts'
+import { type Logger, SILENT } from '../../../node/system/log/logger.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { aDraft, aPreparation, aRoll } from '../../support/ledger/ledger-builders.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 

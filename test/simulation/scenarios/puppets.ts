@@ -4,18 +4,15 @@
  * selected seats.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
-import {
-  decodeBlock,
-  decodeTransaction,
-  encodeBlock,
-  encodeTransaction,
-  neededBallots,
-  type State,
-} from '../../../core/ledger/index.ts'
-import type { Transport } from '../../../network/index.ts'
-import type { Clock, RunningNode } from '../../../node/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { decodeBlock, encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { neededBallots } from '../../../core/ledger/blocks/execute.ts'
+import type { State } from '../../../core/ledger/state/state.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Transport } from '../../../network/types.ts'
+import type { RunningNode } from '../../../node/node.ts'
+import type { Clock } from '../../../node/system/time/clock.ts'
 import { aBallot, cast, signAs } from '../../support/ledger/ledger-builders.ts'
 import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 import {

@@ -1,11 +1,11 @@
 /** Ballots whose proofs were taken on a certificate, and are verified afterwards. */
 
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
-import type { Transaction } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import type { BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
-import { sleep } from '../../../node/index.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
 import { aBallot, beleniosOf, cast, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aChainWithElection, aPeer, type MadeChain } from '../../support/ledger/made-chain.ts'

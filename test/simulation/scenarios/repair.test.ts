@@ -1,10 +1,11 @@
 /** Validators after a repair, among whole nodes: heights at which they have no vote, and their return. */
 import { strict as assert } from 'node:assert'
-import { decodeMessage } from '../../../consensus/index.ts'
-import { decodeEnvelope } from '../../../network/index.ts'
+import { decodeMessage } from '../../../consensus/message.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
 import { SILENCE } from '../../../node/chain/validators/wal-record.ts'
 import { createSigningBarrier } from '../../../node/safety/signed-slots.ts'
-import { createMemoryLastSigned, createMemoryWal } from '../../../storage/index.ts'
+import { createMemoryLastSigned } from '../../../storage/last-signed.ts'
+import { createMemoryWal } from '../../../storage/wal.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {
   aRunningNetwork,

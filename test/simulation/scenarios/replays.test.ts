@@ -1,6 +1,7 @@
 /** A stranger without any key sends signed transactions again, or sends them after it has held them back. */
 import { strict as assert } from 'node:assert'
-import { governance, validatorsAt } from '../../../core/ledger/index.ts'
+import { validatorsAt } from '../../../core/ledger/state/amendments.ts'
+import { governance } from '../../../core/ledger/state/state.ts'
 import {
   aChange,
   aMotionFor,

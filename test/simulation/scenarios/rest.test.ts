@@ -1,11 +1,13 @@
 /** Four validators on protocol version 4 that have nothing to do, and everything that must wake them. */
 
 import { strict as assert } from 'node:assert'
-import { sign } from '../../../core/crypto/index.ts'
-import { encodeTransaction, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { encodePulse } from '../../../network/index.ts'
-import { type Diagnostics, SILENT } from '../../../node/index.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodePulse } from '../../../network/messages/pulse.ts'
 import { encodePulseForSigning } from '../../../node/keys/signing-rules.ts'
+import type { Diagnostics } from '../../../node/monitoring/health/diagnostics.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import { aBallot, cast, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import {

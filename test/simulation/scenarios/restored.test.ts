@@ -6,14 +6,12 @@
 import { strict as assert } from 'node:assert'
 import { dataPaths } from '../../../node/home/home.ts'
 import { markHomeRestored } from '../../../node/home/marks.ts'
-import { NodeError } from '../../../node/index.ts'
 import type { HomeGuards } from '../../../node/safety/restored-home.ts'
-import {
-  type ChainDatabase,
-  createMemoryFiles,
-  createMemoryLastSigned,
-  createMemoryWal,
-} from '../../../storage/index.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { createMemoryLastSigned } from '../../../storage/last-signed.ts'
+import { createMemoryFiles } from '../../../storage/memory-files.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
+import { createMemoryWal } from '../../../storage/wal.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'

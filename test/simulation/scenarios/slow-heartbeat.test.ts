@@ -1,8 +1,9 @@
 /** Four validators with an open election in which ballots are rare. */
 
 import { strict as assert } from 'node:assert'
-import { encodeTransaction, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { SILENT } from '../../../node/index.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {

@@ -1,14 +1,14 @@
 /** Validators whose key holder answers late, as one in another process may. */
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
-import { unwrap } from '../../../core/base/index.ts'
-import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { decodePulse, type Pulse } from '../../../network/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { decodePulse, type Pulse } from '../../../network/messages/pulse.ts'
 import { MAX_UNSENT_PULSES, PULSE_INTERVAL_MS } from '../../../node/consensus/idle/limits.ts'
 import { FAREWELL } from '../../../node/consensus/idle/pulses.ts'
 import { ConsensusReactor } from '../../../node/consensus/reactor.ts'
-import { SILENT } from '../../../node/index.ts'
 import type { Signing } from '../../../node/keys/key-holder.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aNodeNetwork, nameOf } from '../../support/node/node-network.ts'
 

@@ -1,23 +1,23 @@
 /** Whole nodes that join by a certified state, among peers that are honest, lie, stall or vanish. */
 
 import { strict as assert } from 'node:assert'
-import { decodeMessage } from '../../../consensus/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { createUuid } from '../../../core/election/index.ts'
-import { cutBlock, decodeBlock, encodeBlock, statusOf } from '../../../core/ledger/index.ts'
+import { decodeMessage } from '../../../consensus/message.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { decodeBlock, encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { cutBlock } from '../../../core/ledger/blocks/cut-block.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
 import {
   decodeCertifiedBlock,
   decodeEnvelope,
-  decodePiecesRequest,
   encodeCertifiedBlock,
-  NetworkError,
-  type Protocol,
-  type RequestHandler,
-  type Transport,
-} from '../../../network/index.ts'
+} from '../../../network/messages/blocks.ts'
+import { decodePiecesRequest } from '../../../network/messages/snapshot.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { Protocol, RequestHandler, Transport } from '../../../network/types.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { markHomeRestored } from '../../../node/home/marks.ts'
-import { type Logger, NodeError, SILENT } from '../../../node/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import {
   FIRST_PATIENCE_MS,
@@ -25,8 +25,10 @@ import {
   MIN_LAG,
   MIN_LAG_OF_EMPTY,
 } from '../../../node/state-sync/limits.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { type Logger, SILENT } from '../../../node/system/log/logger.ts'
 import { sleep } from '../../../node/system/time/clock.ts'
-import { createMemoryFiles } from '../../../storage/index.ts'
+import { createMemoryFiles } from '../../../storage/memory-files.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { aMotionFor } from '../../support/ledger/governance-builders.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../../support/ledger/ledger-builders.ts'

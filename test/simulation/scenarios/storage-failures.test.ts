@@ -1,10 +1,12 @@
 /** Disks that fail, and disks that were tampered with or restored in part. */
 
 import { strict as assert } from 'node:assert'
-import { decodeMessage } from '../../../consensus/index.ts'
-import { decodeEnvelope } from '../../../network/index.ts'
-import { NodeError } from '../../../node/index.ts'
-import { type ChainDatabase, openChainStore, StorageError } from '../../../storage/index.ts'
+import { decodeMessage } from '../../../consensus/message.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { StorageError } from '../../../storage/errors.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { aDisk, aNodeNetwork, minHeight, nameOf } from '../../support/node/node-network.ts'

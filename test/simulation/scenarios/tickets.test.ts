@@ -4,10 +4,15 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { compareCredentials } from '../../../core/election/index.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
-import { type ElectionDraft, electionOf, RELEASE, type Release } from '../../../core/ledger/index.ts'
-import { NodeError, SILENT } from '../../../node/index.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { RELEASE } from '../../../core/ledger/kinds/release.ts'
+import type { Release } from '../../../core/ledger/protocol-version.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {
   aDraft,

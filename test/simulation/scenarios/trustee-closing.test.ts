@@ -1,12 +1,14 @@
 /** When trustees decrypt an election whose closing the registrars have moved (T22). */
 
 import { strict as assert } from 'node:assert'
-import { electionCeremony, type PlanChange, waitingText } from '../../../core/ledger/index.ts'
-import { SILENT } from '../../../node/index.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import { waitingText } from '../../../core/ledger/trustee/waiting-text.ts'
+import type { PlanChange } from '../../../core/ledger/types.ts'
 import {
   createMemoryDecryptionRecords,
   type WaitingDecryption,
 } from '../../../node/safety/trustee-decryptions.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'

@@ -4,8 +4,10 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { addToTally, type Ballot, emptyTally, encodeTally } from '../../../core/election/index.ts'
-import type { ElectionWithCeremony, Transaction } from '../../../core/ledger/index.ts'
+import { addToTally, emptyTally, encodeTally } from '../../../core/election/tally/encrypted-tally.ts'
+import type { Ballot } from '../../../core/election/types.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 import { aBallot, aGenesis, aStrike, cast } from '../../support/ledger/ledger-builders.ts'

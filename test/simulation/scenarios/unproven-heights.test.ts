@@ -2,10 +2,10 @@
  * Strangers claim blocks that do not exist, or send real ones slowly. A validator must still catch up and
  * vote.
  */
-import { encodeBlock } from '../../../core/ledger/index.ts'
-import { encodeCertifiedBlock, encodeStatus } from '../../../network/index.ts'
+import { encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { encodeCertifiedBlock, encodeStatus } from '../../../network/messages/blocks.ts'
 import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../../node/block-sync/limits.ts'
-import { type Logger, SILENT } from '../../../node/index.ts'
+import { type Logger, SILENT } from '../../../node/system/log/logger.ts'
 import { sleep } from '../../../node/system/time/clock.ts'
 import type { MemoryTransport } from '../../support/network/memory-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'

@@ -1,6 +1,7 @@
 /** A ballot that no block can take yet waits in the pool, and causes no blocks. */
 import { strict as assert } from 'node:assert'
-import { MAX_BALLOTS_PER_MINUTE, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { MAX_BALLOTS_PER_MINUTE } from '../../../core/ledger/limits.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 import { agreed, atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChain, aPreparation, aRoll } from '../../support/ledger/ledger-builders.ts'

@@ -1,7 +1,8 @@
 /** The last-signed record that a journal implies, against the one that a node keeps. */
 import { strict as assert } from 'node:assert'
 import { deriveLastSigned, type Signatory } from '../../../node/offline/last-signed.ts'
-import { compareSlots, createSignedSlot, type LastSigned, type SignedSlot } from '../../../storage/index.ts'
+import { compareSlots, createSignedSlot, type SignedSlot } from '../../../storage/last-signed.ts'
+import type { LastSigned } from '../../../storage/types.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 

@@ -3,7 +3,7 @@
  * network goes on when all of them jump.
  */
 import { strict as assert } from 'node:assert'
-import type { Clock } from '../../../node/index.ts'
+import type { Clock } from '../../../node/system/time/clock.ts'
 import { aNodeNetwork, minHeight } from '../../support/node/node-network.ts'
 
 /** A clock on the wall that is wrong by `offsetMs()`, in a machine whose timers are right. */

@@ -1,6 +1,6 @@
 /** Asserts operating errors. */
 import { strict as assert } from 'node:assert'
-import type { NodeErrorCode } from '../../../node/index.ts'
+import type { NodeErrorCode } from '../../../node/system/error.ts'
 
 /** Asserts that `work` fails with this code and a message of one line. */
 export async function failsWith(

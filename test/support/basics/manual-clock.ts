@@ -1,5 +1,5 @@
 /** A clock for tests and simulators, whose time passes only when they advance it. */
-import { assert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
 import type { Clock } from '../../../node/system/time/clock.ts'
 
 /** A clock that advances only when a test tells it to. */

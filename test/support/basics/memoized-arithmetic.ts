@@ -3,9 +3,11 @@
  * result depends only on its arguments, so a test is the same without this, only slower. The product's code
  * still decides what is computed.
  */
-import { arithmetic, GENERATOR, type Point } from '../../../core/crypto/index.ts'
+
+import { GENERATOR, type Point } from '../../../core/crypto/group.ts'
 import { startSecretSums } from '../../../core/crypto/kernel/start.ts'
 import { OPENSSL } from '../../../core/crypto/openssl.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
 import { provideSecrets } from '../../../core/crypto/secrets.ts'
 
 /** Maximum results of one function. They take some dozen megabytes. */

@@ -1,10 +1,15 @@
 /** Seeded bytes and named parties. All keys in tests are derived from names. */
 import { strict as assert } from 'node:assert'
-import { concat, fromHex } from '../../../core/base/index.ts'
-import { createSigner, publicKeyOf, type Random, type Signer, sha256 } from '../../../core/crypto/index.ts'
-import type { Transaction, Unsigned } from '../../../core/ledger/index.ts'
+import { concat, fromHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { createSigner, publicKeyOf, type Signer } from '../../../core/crypto/signatures.ts'
 import { transactionAuthorKeyOf } from '../../../core/ledger/transactions/sign.ts'
-import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import {
+  encodeTransactionForSigning,
+  type Unsigned,
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
 
 /** Returns bytes that are derived from a seed: the SHA-256 of seed and counter. */
 export function seededRandom(seed: string): Random {

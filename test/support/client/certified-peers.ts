@@ -3,96 +3,93 @@
  * certificates. Peers can also lie: each lie changes an honest answer.
  */
 
-import { encodeCertificate, quorum } from '../../../consensus/index.ts'
-import { concat, equalBytes, fromHex, memoize, toHex, unwrap } from '../../../core/base/index.ts'
-import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
+import { encodeCertificate } from '../../../consensus/certificate.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { concat, equalBytes, fromHex, toHex } from '../../../core/base/bytes.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { decodeBlock, decodeHeader, encodeBlock, encodeHeader } from '../../../core/ledger/blocks/block.ts'
+import { cutBlock } from '../../../core/ledger/blocks/cut-block.ts'
+import { subjectOf, subjectsOf } from '../../../core/ledger/blocks/election-index.ts'
+import { archiveTimestamp, leftOutBallots } from '../../../core/ledger/count/board.ts'
 import {
-  archiveTimestamp,
-  type BallotProof,
-  type Block,
-  type BlockHeader,
-  type BoardGrowthProof,
   countDisposals,
-  cutBlock,
-  decodeBlock,
-  decodeHeader,
-  decodeRecordRangeProof,
-  decodeTransaction,
-  type ElectionProof,
-  electionRecord,
-  encodeBallotProof,
-  encodeBlock,
-  encodeBoardGrowthProof,
-  encodeElectionProof,
-  encodeGovernanceProof,
-  encodeHeader,
-  encodeRecordRangeProof,
-  encodeSummaryProof,
-  encodeTransaction,
-  encodeValidatorsProof,
-  encodeVotersProof,
-  genesisAt,
   isElectionDisposed,
-  isOnBoard,
   isTransactionDisposed,
-  leftOutBallots,
+} from '../../../core/ledger/disposal/subjects.ts'
+import { proveListing } from '../../../core/ledger/proofs/listing.ts'
+import { proveGovernance, proveValidators, type ValidatorsProof } from '../../../core/ledger/proofs/proofs.ts'
+import {
+  type BallotProof,
+  type BoardGrowthProof,
+  type ElectionProof,
   proveBallot,
   proveBoardGrowth,
   proveElection,
-  proveGovernance,
-  proveListing,
   proveSummary,
-  proveValidators,
-  type RecordRangeProof,
-  type State,
   type SummaryProof,
-  setEnds,
-  subjectOf,
-  subjectsOf,
-  type Transaction,
+} from '../../../core/ledger/proofs/queries.ts'
+import {
+  decodeRecordRangeProof,
+  encodeBallotProof,
+  encodeBoardGrowthProof,
+  encodeElectionProof,
+  encodeGovernanceProof,
+  encodeRecordRangeProof,
+  encodeSummaryProof,
+  encodeValidatorsProof,
+  encodeVotersProof,
+} from '../../../core/ledger/proofs/queries-ssz.ts'
+import type { RecordRangeProof } from '../../../core/ledger/proofs/record-range.ts'
+import { genesisAt, setEnds, validatorsAt } from '../../../core/ledger/state/amendments.ts'
+import { electionRecord, isOnBoard, type State } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import {
+  decodeTransaction,
+  encodeTransaction,
   transactionId,
-  type ValidatorsProof,
-  validatorsAt,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block, BlockHeader } from '../../../core/ledger/types.ts'
+import {
+  type CertifiedBlock,
+  decodeBlocksRequest,
+  decodeLightRequest,
+  encodeCertifiedBlock,
+  encodeLightBlock,
+  type LightRequest,
+  type SentLightBlock,
+} from '../../../network/messages/blocks.ts'
 import {
   ARCHIVE_TAGS,
   type BallotRequest,
-  type CertifiedBlock,
   type CertifiedHead,
-  DISPOSED_OF,
   decodeActsRequest,
   decodeArchiveRequest,
   decodeBallotRequest,
-  decodeBlocksRequest,
-  decodeCastRequest,
   decodeCertifiedResponse,
   decodeElectionsRequest,
   decodeGrowthRequest,
-  decodeIds,
   decodeLeftOutRequest,
-  decodeLightRequest,
-  decodeTransactionBatch,
   decodeUuid,
-  decodeVoterRequest,
   decodeVotersRequest,
-  encodeCertifiedBlock,
   encodeCertifiedResponse,
   encodeHeights,
   encodeIndexedBallot,
-  encodeLightBlock,
-  encodeOutcomes,
   type GrowthRequest,
   type IndexedBallot,
-  type LightRequest,
-  NetworkError,
+} from '../../../network/messages/queries.ts'
+import {
+  decodeIds,
+  decodeTransactionBatch,
+  encodeOutcomes,
   type OfferedTransaction,
-  PROTOCOL_LIMITS,
-  type Protocol,
-  type RequestHandler,
-  type SentLightBlock,
   type SubmitOutcome,
-  type Transport,
-} from '../../../network/index.ts'
+} from '../../../network/messages/transactions.ts'
+import { decodeCastRequest, decodeVoterRequest } from '../../../network/messages/voting.ts'
+import { DISPOSED_OF, NetworkError } from '../../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { Protocol, RequestHandler, Transport } from '../../../network/types.ts'
 import { type EventProofSource, serveEventProofs } from '../../../node/rpc/event-proofs.ts'
 import { aCertificate } from '../ledger/certificates.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { openVoter } from '../../../client/voter.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { aPeer, viewOf } from './certified-peers.ts'

@@ -1,5 +1,7 @@
 /** Brings elections on a test chain to their declaration. */
-import { type Lot, releaseFigures, resultFigures } from '../../../core/ledger/index.ts'
+
+import { releaseFigures, resultFigures } from '../../../core/ledger/requests/figures.ts'
+import type { Lot } from '../../../core/ledger/types.ts'
 import { aVote, frozenWith } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import {

@@ -7,12 +7,12 @@ import { TEXTS as causes } from '../../../apps/locales/compiled/causes.ts'
 import { TEXTS } from '../../../apps/locales/compiled/results.ts'
 import { type ElementChild, present } from '../../../apps/pages/parts/element.ts'
 import type { ObserverLocale } from '../../../apps/pages/results/parts.ts'
-import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
-import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
-import { createFormat } from '../../../client/format/index.ts'
+import { ENGLISH_CHANGES } from '../../../client/changes/texts.ts'
+import { ENGLISH_CUSTODY } from '../../../client/custody/texts.ts'
+import { createFormat } from '../../../client/format/format.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
 
-import type { CertifiedElection } from '../../../client/index.ts'
-import { electionCeremony } from '../../../core/ledger/index.ts'
 import { recordOf, type TestChain } from '../ledger/ledger-builders.ts'
 
 const WORDS: ObserverLocale = {

@@ -1,13 +1,9 @@
 /** Holds elections of protocol version 5 up to their declaration, and reads them with a client. */
-import type { Client } from '../../../client/index.ts'
-import type { Provisions, QuestionRule } from '../../../core/election/rules/index.ts'
-import {
-  type Act,
-  type Lot,
-  type PaperTotals,
-  releaseFigures,
-  resultFigures,
-} from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import type { QuestionRule } from '../../../core/election/rules/types.ts'
+import { releaseFigures, resultFigures } from '../../../core/ledger/requests/figures.ts'
+import type { Act, Lot, PaperTotals } from '../../../core/ledger/types.ts'
 import { aVote, frozenWith } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../ledger/governance-builders.ts'

@@ -1,7 +1,7 @@
 /** Chains for the page "Who keeps this record". */
-import type { Client } from '../../../client/index.ts'
-import { quorum } from '../../../consensus/index.ts'
-import { genesisAt } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { genesisAt } from '../../../core/ledger/state/amendments.ts'
 import { keyOf } from '../basics/parties.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../ledger/governance-builders.ts'
 import {

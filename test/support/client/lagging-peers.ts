@@ -1,10 +1,11 @@
 /** Honest peers that each stand at a height of their own, or are down. */
 
 import type { Voter } from '../../../client/api.ts'
-import type { Client, ClientDependencies } from '../../../client/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import type { ClientDependencies } from '../../../client/connection/dependencies.ts'
 import { openVoter } from '../../../client/voter.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
-import { NetworkError } from '../../../network/index.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { aPeer, aSleepClock, type PeerView } from './certified-peers.ts'

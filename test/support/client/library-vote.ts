@@ -1,7 +1,9 @@
 /** A vote without paper that goes through its life step by step. Its last ballot paper gets too few ballots. */
-import type { Question } from '../../../core/election/index.ts'
-import type { Companion, ElectionSeries } from '../../../core/election/rules/index.ts'
-import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import type { Question } from '../../../core/election/types.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
 import { soon } from '../desk/ending.ts'
 import { frozenPoll } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'

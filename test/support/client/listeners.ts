@@ -1,11 +1,17 @@
 /** Replays a chain to listeners of its events, and says independently which events its blocks had. */
 import { strict as assert } from 'node:assert'
+import type { EventOptions, NetworkEvent } from '../../../client/api/events.ts'
 import { createReader } from '../../../client/connection/connect.ts'
+import { selectEvents } from '../../../client/records/event-cursor.ts'
 import { EventFeed } from '../../../client/records/event-feed.ts'
-import { type EventOptions, type NetworkEvent, selectEvents } from '../../../client/records/index.ts'
 import type { VotingReader } from '../../../client/voting/cast.ts'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
-import * as ledger from '../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { madeChanges } from '../../../core/ledger/record/course.ts'
+import { type ElectionStatus, statusOf } from '../../../core/ledger/record/status.ts'
+import { genesisAt, holdersOf } from '../../../core/ledger/state/amendments.ts'
+import { OFFICES } from '../../../core/ledger/state/measure.ts'
+import { electionRecord, elections, governance, type State } from '../../../core/ledger/state/state.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import {
   aHub,
@@ -30,18 +36,18 @@ export class RecordedChain {
   erases = false
   readonly warnings: string[] = []
   /** By height. */
-  readonly #states: ledger.State[]
+  readonly #states: State[]
 
   /** Records a chain's states from its present one on. */
   constructor(chain: TestChain) {
     this.chain = chain
-    const states: ledger.State[] = []
+    const states: State[] = []
     states[chain.state.head.height] = chain.state
     this.#states = states
     Object.defineProperty(chain, 'state', {
       enumerable: true,
       get: () => states.at(-1),
-      set: (state: ledger.State) => {
+      set: (state: State) => {
         states[state.head.height] = state
       },
     })
@@ -106,8 +112,7 @@ export class RecordedChain {
       for (let events = await read(); events.length > 0;) {
         const event = events.shift()!
         if (event.type !== 'turnout') heard.push(...withoutMotions([event]))
-        else
-          assert.equal(event.voted, ledger.electionRecord(state, event.subject)!.voted, 'a turnout is false')
+        else assert.equal(event.voted, electionRecord(state, event.subject)!.voted, 'a turnout is false')
         after = event.cursor
         if (!isCut()) continue
         read = await this.listen({ ...options, after })
@@ -157,24 +162,20 @@ interface Happening {
   readonly time: number
 }
 
-function changesOfOffices(before: ledger.State, state: ledger.State): (readonly [string, string])[] {
-  const [old, now] = [before, state].map((one) => ledger.genesisAt(one, one.head.height))
-  const missing = (from: ledger.Genesis, to: ledger.Genesis, type: string) =>
-    ledger.OFFICES.flatMap((office) =>
-      ledger
-        .holdersOf(from, office)
-        .filter(
-          ({ publicKey }) =>
-            !ledger.holdersOf(to, office).some((one) => equalBytes(one.publicKey, publicKey)),
-        )
+function changesOfOffices(before: State, state: State): (readonly [string, string])[] {
+  const [old, now] = [before, state].map((one) => genesisAt(one, one.head.height))
+  const missing = (from: Genesis, to: Genesis, type: string) =>
+    OFFICES.flatMap((office) =>
+      holdersOf(from, office)
+        .filter(({ publicKey }) => !holdersOf(to, office).some((one) => equalBytes(one.publicKey, publicKey)))
         .map(({ publicKey }) => [toHex(publicKey), type] as const),
     )
-  const isUpgraded = ledger.governance(state).version > ledger.governance(before).version
+  const isUpgraded = governance(state).version > governance(before).version
   const upgrades = isUpgraded ? [[toHex(state.networkId), 'upgraded'] as const] : []
   return [...missing(old!, now!, 'left'), ...missing(now!, old!, 'joined'), ...upgrades]
 }
 
-const ENDS: Partial<Record<ledger.ElectionStatus, string>> = {
+const ENDS: Partial<Record<ElectionStatus, string>> = {
   tallied: 'counted',
   declared: 'declared',
   cancelled: 'cancelled',
@@ -182,11 +183,11 @@ const ENDS: Partial<Record<ledger.ElectionStatus, string>> = {
   failed: 'failed',
 }
 
-function changesOfElections(before: ledger.State, state: ledger.State): (readonly [string, string])[] {
-  return ledger.elections(state).flatMap((record) => {
-    const old = ledger.electionRecord(before, record.draft.uuid)
-    const [was, is] = [old && ledger.statusOf(old), ledger.statusOf(record)]
-    const made = ledger.madeChanges(record).slice(old && ledger.madeChanges(old).length)
+function changesOfElections(before: State, state: State): (readonly [string, string])[] {
+  return elections(state).flatMap((record) => {
+    const old = electionRecord(before, record.draft.uuid)
+    const [was, is] = [old && statusOf(old), statusOf(record)]
+    const made = madeChanges(record).slice(old && madeChanges(old).length)
     const types = [
       was === undefined && 'drafted',
       was === 'open' && is !== 'open' && is !== 'cancelled' && 'closed',

@@ -1,5 +1,5 @@
 /** An election that is open for a day, for voters on a slow network. */
-import type { Provisions } from '../../../core/election/rules/index.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
 import { atSecond } from '../ledger/changes.ts'
 import { aChain, aGenesis, type TestChain } from '../ledger/ledger-builders.ts'
 import { ADA, openWithCodes } from './voters-with-codes.ts'

@@ -1,8 +1,8 @@
 /** Draws a result with the code of the observers' page, without a browser. */
 import { TEXTS } from '../../../apps/locales/compiled/results.ts'
 import { loadDrawer } from '../../../apps/pages/results/verdict/drawer.ts'
-import { createFormat } from '../../../client/format/index.ts'
-import type { ElectionFigures } from '../../../client/index.ts'
+import { createFormat } from '../../../client/format/format.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
 
 function anElement(tag: string): object {
   const children: unknown[] = []

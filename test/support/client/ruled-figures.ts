@@ -1,7 +1,7 @@
 /** Builds the figures of a tallied election with every kind of rule. */
-import type { ElectionFigures } from '../../../client/index.ts'
-import type { Question } from '../../../core/election/index.ts'
-import type { ElectionRules } from '../../../core/election/rules/index.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
+import type { Question } from '../../../core/election/types.ts'
 import { COMPANION, RULED_QUESTIONS } from '../ledger/companions.ts'
 
 function plain(question: string, answers: readonly string[], blank = false): Question {

@@ -1,10 +1,11 @@
 /** The figures of a result of each kind, for the tests of screens. 300 of 500 voters vote electronically. */
-import type { ElectionFigures } from '../../../client/index.ts'
-import { sumOf } from '../../../core/base/index.ts'
-import { type BudgetQuestion, encodeMarks, type ProjectMarks } from '../../../core/election/budgets/index.ts'
-import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
-import type { QuestionRule } from '../../../core/election/rules/index.ts'
-import type { PaperPile } from '../../../core/ledger/index.ts'
+import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { encodeMarks, type ProjectMarks } from '../../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
+import { type AnyQuestion, isNumbers } from '../../../core/election/question-types.ts'
+import type { QuestionRule } from '../../../core/election/rules/types.ts'
+import type { PaperPile } from '../../../core/ledger/types.ts'
 import { aBudget } from '../election/budgets.ts'
 
 export function figuresWith(question: AnyQuestion, more: Partial<ElectionFigures>): ElectionFigures {

@@ -1,6 +1,7 @@
 /** Elections with few ballots, paper voters or weights, whose figures can show a vote. */
-import { createUuid } from '../../../core/election/index.ts'
-import type { Provisions } from '../../../core/election/rules/index.ts'
+
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
 import { ONE_SEAT, soon } from '../desk/ending.ts'
 import { aDraftWith, draftBy } from '../ledger/companions.ts'
 import { castVotes, strikeOff } from '../ledger/endings.ts'

@@ -1,7 +1,8 @@
 /** A town's four ballot papers on a test chain. The mayor and the north ward are tied. */
-import type { AnyQuestion } from '../../../core/election/index.ts'
-import type { ElectionSeries, QuestionRule } from '../../../core/election/rules/index.ts'
-import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import type { QuestionRule } from '../../../core/election/rules/types.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
 import { soon, voted } from '../desk/ending.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import { agreeOn, declaring, decryptBy, RELEASE, strikeOff } from '../ledger/endings.ts'

@@ -2,24 +2,21 @@
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
 import { type ClientPlatform, openVoter } from '../../../client/voter.ts'
-import { equalBytes } from '../../../core/base/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
 import {
-  compareCredentials,
   createCredential,
-  createUuid,
   credentialSecret,
   publicCredential,
-} from '../../../core/election/index.ts'
-import type { Companion, ElectionSeries } from '../../../core/election/rules/index.ts'
-import {
-  checkTransaction,
-  closingOf,
-  type ElectionDraft,
-  genesisFile,
-  memberUuid,
-  type PlanChange,
-  seriesId,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import type { ElectionDraft, PlanChange } from '../../../core/ledger/types.ts'
 import { agreed, atSecond, RANGE } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import {

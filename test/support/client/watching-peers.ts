@@ -1,16 +1,12 @@
 /** Peers on virtual time that answer `watch` with the code of a node, from a {@link TestChain}. */
 import { createReader } from '../../../client/connection/connect.ts'
 import type { VotingReader } from '../../../client/voting/cast.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { decodeHeader } from '../../../core/ledger/index.ts'
-import {
-  NetworkError,
-  PROTOCOL_LIMITS,
-  type Protocol,
-  type RequestHandler,
-  type Transport,
-  type VoterRequest,
-} from '../../../network/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodeHeader } from '../../../core/ledger/blocks/block.ts'
+import type { VoterRequest } from '../../../network/messages/voting.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { Protocol, RequestHandler, Transport } from '../../../network/types.ts'
 import { buildVoterProofChunks } from '../../../node/rpc/election-queries.ts'
 import { createElectionWatchHandler, type WatchDependencies } from '../../../node/rpc/watch.ts'
 import { type Clock, sleep } from '../../../node/system/time/clock.ts'

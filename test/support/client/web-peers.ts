@@ -3,14 +3,9 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import {
-  buildProtocolUrlPath,
-  decodeForm,
-  encodeStreamedHttpBody,
-  RESPONSE_TYPE,
-  WEB_PROTOCOLS,
-  withHttpResponder,
-} from '../../../network/index.ts'
+import { decodeForm, RESPONSE_TYPE } from '../../../network/http/form.ts'
+import { encodeStreamedHttpBody, WEB_PROTOCOLS, withHttpResponder } from '../../../network/http/responses.ts'
+import { buildProtocolUrlPath } from '../../../network/protocol-ids.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
 import { IS_DEEP } from '../basics/depth.ts'
 import { memoizeSignatures } from '../consensus/memoized-signatures.ts'

@@ -1,24 +1,23 @@
 /** Builds statements, messages and heights for tests of the agreement core. */
-import {
-  type AuthenticMessage,
-  type BlockId,
-  type Certificate,
-  createState,
-  type Draft,
-  type Effect,
-  type Input,
-  type Message,
-  proposerOf,
-  quorum,
-  type Signed,
-  type State,
-  type StatementKind,
-  type StatementOf,
-  step,
-  type Timing,
-  type ValidatorSet,
-} from '../../../consensus/index.ts'
-import { publicKeyOf } from '../../../core/crypto/index.ts'
+
+import { proposerOf, quorum } from '../../../consensus/quorum.ts'
+import { createState, type State } from '../../../consensus/state.ts'
+import { step } from '../../../consensus/step.ts'
+import type {
+  AuthenticMessage,
+  BlockId,
+  Certificate,
+  Draft,
+  Effect,
+  Input,
+  Message,
+  Signed,
+  StatementKind,
+  StatementOf,
+  Timing,
+  ValidatorSet,
+} from '../../../consensus/types.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
 
 export const TIMING: Timing = { roundTimeoutMs: 1000, roundTimeoutStepMs: 500, roundTimeoutCapMs: 3000 }
 export const NETWORK: Uint8Array = new Uint8Array(32).fill(7)

@@ -2,7 +2,7 @@
  * Checks a run of the network. It never calls the code that it checks: it counts quorums by their definition,
  * and learns from the network, not from the core, what was signed.
  */
-import type { Certificate, Evidence, Message, Signed, Statement } from '../../../consensus/index.ts'
+import type { Certificate, Evidence, Message, Signed, Statement } from '../../../consensus/types.ts'
 
 export class ConsensusViolation extends Error {
   override readonly name = 'Violation'

@@ -13,7 +13,7 @@ import type {
   Signed,
   StatementKind,
   StatementOf,
-} from '../../../consensus/index.ts'
+} from '../../../consensus/types.ts'
 import { signed } from './builders.ts'
 import { type ConsensusChecker, createChecker } from './checker.ts'
 import { dice, type SeededDice } from './random.ts'

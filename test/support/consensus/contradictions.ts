@@ -3,9 +3,10 @@
  * product's rules for decisions.
  */
 
-import { decodeMessage, encodeStatement } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { decodeEnvelope } from '../../../network/index.ts'
+import { decodeMessage } from '../../../consensus/message.ts'
+import { encodeStatement } from '../../../consensus/statement.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
 
 export interface ContradictionChecker {
   /** Adds a consensus payload that was sent. */

@@ -1,6 +1,7 @@
 /** The validator sets of a network whose validators never change, for tests without a chain. */
-import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { type Genesis, genesisState } from '../../../core/ledger/index.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { genesisState } from '../../../core/ledger/kinds/release.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
 import { ValidatorSets } from '../../../node/chain/validators/validator-sets.ts'
 
 /**

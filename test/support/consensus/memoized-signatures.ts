@@ -6,7 +6,7 @@
  */
 import type { KeyObject } from 'node:crypto'
 import { syncBuiltinESMExports } from 'node:module'
-import { assert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
 
 /** Enough for a few runs of the simulator. */
 const MAX_REMEMBERED = 20_000

@@ -4,17 +4,9 @@
  * WAL.
  */
 import assert from 'node:assert/strict'
-import {
-  type Certificate,
-  createState,
-  type Draft,
-  type Effect,
-  type Evidence,
-  type Input,
-  type Message,
-  type State,
-  step,
-} from '../../../consensus/index.ts'
+import { createState, type State } from '../../../consensus/state.ts'
+import { step } from '../../../consensus/step.ts'
+import type { Certificate, Draft, Effect, Evidence, Input, Message } from '../../../consensus/types.ts'
 import { messageOf, someValidators, TIMING } from './builders.ts'
 import { textOf } from './checker.ts'
 import type { SeededDice } from './random.ts'

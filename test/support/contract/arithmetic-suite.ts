@@ -2,24 +2,18 @@
 import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import * as fc from 'fast-check'
-import { concatAll, toBigEndian, toHex } from '../../../core/base/index.ts'
-import {
-  type CiphertextGroup,
-  encodeCoordinates,
-  encodePoint,
-  GENERATOR,
-  GOOD_POINT,
-  type GroupArithmetic,
-  IDENTITY,
-  MALFORMED_POINT,
-  MAX_LOGARITHM,
-  modOrder,
-  ORDER,
-  OUTSIDE_SUBGROUP,
-  type Point,
-  type PointValidity,
-} from '../../../core/crypto/index.ts'
+import { concatAll, toBigEndian, toHex } from '../../../core/base/bytes.ts'
+import type { CiphertextGroup, GroupArithmetic } from '../../../core/crypto/arithmetic.ts'
+import { encodeCoordinates } from '../../../core/crypto/coordinates.ts'
+import { encodePoint, GENERATOR, IDENTITY, modOrder, ORDER, type Point } from '../../../core/crypto/group.ts'
 import { MAX_SHARED_LOGARITHM } from '../../../core/crypto/kernel/limits.ts'
+import { MAX_LOGARITHM } from '../../../core/crypto/limits.ts'
+import {
+  GOOD_POINT,
+  MALFORMED_POINT,
+  OUTSIDE_SUBGROUP,
+  type PointValidity,
+} from '../../../core/crypto/point-validity.ts'
 import { byDepth } from '../basics/depth.ts'
 import { memoize } from '../basics/memoize.ts'
 import { TORSION_POINTS } from '../election/builders.ts'

@@ -1,6 +1,6 @@
 /** What every verifier of ballots promises. */
 import { strict as assert } from 'node:assert'
-import { signReplacement } from '../../../core/election/index.ts'
+import { signReplacement } from '../../../core/election/ballots/replacement.ts'
 import type { BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
 import type { VerificationPriority } from '../../../node/system/meter.ts'
 import { secretOf, seededRandom } from '../ledger/ledger-builders.ts'

@@ -4,16 +4,9 @@
  */
 import { strict as assert } from 'node:assert'
 import type { BulkArithmetic } from '../../../core/crypto/arithmetic.ts'
-import {
-  encodeCoordinates,
-  encodePoints,
-  GENERATOR,
-  hashToScalar,
-  modOrder,
-  multiply,
-  ORDER,
-  type Point,
-} from '../../../core/crypto/index.ts'
+import { encodeCoordinates } from '../../../core/crypto/coordinates.ts'
+import { encodePoints, GENERATOR, modOrder, multiply, ORDER, type Point } from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
 import { MIN_SUBSET_PAIRS } from '../../../core/crypto/kernel/limits.ts'
 import { memoize } from '../basics/memoize.ts'
 import { TORSION_POINTS } from '../election/builders.ts'

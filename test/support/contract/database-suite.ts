@@ -4,13 +4,10 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { AssertionFailure, compareBytes, equalBytes } from '../../../core/base/index.ts'
-import {
-  type BatchOperation,
-  type Database,
-  type DatabaseRange,
-  MAX_KEY_BYTES,
-} from '../../../storage/browser.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
+import { compareBytes, equalBytes } from '../../../core/base/bytes.ts'
+import { MAX_KEY_BYTES } from '../../../storage/limits.ts'
+import type { BatchOperation, Database, DatabaseRange } from '../../../storage/types.ts'
 
 /** How a suite gets at databases. */
 export interface DatabaseHarness {

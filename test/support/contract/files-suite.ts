@@ -1,6 +1,6 @@
 /** What every `DurableFiles` does. */
 import assert from 'node:assert/strict'
-import type { DurableFiles } from '../../../storage/index.ts'
+import type { DurableFiles } from '../../../storage/types.ts'
 
 /** How a suite gets at files. */
 export interface FilesHarness {

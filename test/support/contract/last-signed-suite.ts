@@ -1,8 +1,8 @@
 /** What every `LastSigned` does: the guard against a validator that contradicts itself. */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { AssertionFailure } from '../../../core/base/index.ts'
-import type { LastSigned, SigningSlot } from '../../../storage/index.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
+import type { LastSigned, SigningSlot } from '../../../storage/types.ts'
 
 /** How a suite gets at records. */
 export interface LastSignedHarness {

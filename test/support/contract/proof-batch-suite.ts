@@ -5,26 +5,28 @@ import { createHash } from 'node:crypto'
 import { invert } from '@noble/curves/abstract/modular.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import * as fc from 'fast-check'
-import { AssertionFailure, concat, concatAll, utf8 } from '../../../core/base/index.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
+import { concat, concatAll, utf8 } from '../../../core/base/bytes.ts'
+import type {
+  BatchGroup,
+  BatchPlan,
+  BatchRecord,
+  ProofBatch,
+  WithProofBatch,
+} from '../../../core/crypto/batch.ts'
+import { COORDINATES_BYTES, encodeCoordinates } from '../../../core/crypto/coordinates.ts'
 import {
-  type BatchGroup,
-  type BatchPlan,
-  type BatchRecord,
-  COORDINATES_BYTES,
-  encodeCoordinates,
   encodePoint,
   GENERATOR,
   IDENTITY,
-  MAX_BATCH_POINTS,
   modOrder,
   multiply,
   ORDER,
   type Point,
-  type ProofBatch,
   pointToHex,
-  type Random,
-  type WithProofBatch,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
+import { MAX_BATCH_POINTS } from '../../../core/crypto/limits.ts'
+import type { Random } from '../../../core/crypto/random.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
 import { runsByDepth } from '../basics/depth.ts'
 import { memoize } from '../basics/memoize.ts'

@@ -9,7 +9,7 @@ import {
   ORDER,
   type Point,
   precompute,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
 import type { SecretSum, SecretSums } from '../../../core/crypto/plain-secrets.ts'
 import { runsByDepth } from '../basics/depth.ts'
 

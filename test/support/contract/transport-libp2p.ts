@@ -1,5 +1,7 @@
 /** Networks of libp2p hosts on this machine, for the suite. */
-import { createLibp2pTransport, type Transport, type TransportTuning } from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import type { TransportTuning } from '../../../network/tuning.ts'
+import type { Transport } from '../../../network/types.ts'
 import { eventually, type TransportHarness, tuningOf } from './transport-suite.ts'
 
 export function libp2p(name: string, listen: string): TransportHarness {

@@ -1,22 +1,17 @@
 /** What every Transport does, whatever carries it. Run by each adapter with a harness of its own. */
 import assert from 'node:assert/strict'
+import { MAX_BATCH_BYTES, REJECTED_MESSAGE_POINTS, SCORE_THRESHOLD } from '../../../network/limits.ts'
+import { NetworkError, type NetworkErrorCode } from '../../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { TransportTuning } from '../../../network/tuning.ts'
 import type {
   GossipHandler,
-  NetworkErrorCode,
   Protocol,
   RequestHandler,
   Topic,
   Transport,
-  TransportTuning,
   ValidationResult,
-} from '../../../network/index.ts'
-import {
-  MAX_BATCH_BYTES,
-  NetworkError,
-  PROTOCOL_LIMITS,
-  REJECTED_MESSAGE_POINTS,
-  SCORE_THRESHOLD,
-} from '../../../network/index.ts'
+} from '../../../network/types.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 

@@ -1,7 +1,8 @@
 /** What every `WriteAheadLog` does. */
 import assert from 'node:assert/strict'
-import { AssertionFailure } from '../../../core/base/index.ts'
-import { MAX_WAL_RECORD_BYTES, type WriteAheadLog } from '../../../storage/index.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
+import { MAX_WAL_RECORD_BYTES } from '../../../storage/limits.ts'
+import type { WriteAheadLog } from '../../../storage/types.ts'
 
 /** How a suite gets at journals. */
 export interface WalHarness {

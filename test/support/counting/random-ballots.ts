@@ -2,7 +2,7 @@
  * Generates random ballots: complete and broken rankings, equal places, gaps, blanks and nonsense. There are
  * few ballots and few answers, so that ties are frequent.
  */
-import type { NumbersBallot } from '../../../core/election/counting/index.ts'
+import type { NumbersBallot } from '../../../core/election/counting/types.ts'
 import { seeded } from '../election/builders.ts'
 
 /** Returns a function that draws a whole number from 0 up to but excluding its argument. */

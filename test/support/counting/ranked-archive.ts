@@ -1,7 +1,8 @@
 /** Builds an archive with ranked questions. It has a result, but lacks the data that an audit needs. */
-import { GENERATOR } from '../../../core/crypto/index.ts'
-import { nextEvent, payloadHash, setupJson, writeArchive } from '../../../core/election/index.ts'
-import { createAnyElection } from '../../../core/election/internal.ts'
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { writeArchive } from '../../../core/election/archive/archive.ts'
+import { nextEvent, payloadHash, setupJson } from '../../../core/election/archive/events.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
 
 export interface ArchivedRanking {
   readonly question: string

@@ -2,7 +2,8 @@
  * Says whether a count by `belenios-tool method stv` is right apart from the rounding errors of its
  * floating-point numbers.
  */
-import { listPreferences, type NumbersBallot } from '../../../core/election/counting/index.ts'
+import { listPreferences } from '../../../core/election/counting/preferences.ts'
+import type { NumbersBallot } from '../../../core/election/counting/types.ts'
 
 /** An event as the tool writes it: `["Win",[1]]` or `["Lose",2]`. */
 export type ToolEvent = readonly [string, unknown]

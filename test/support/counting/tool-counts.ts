@@ -1,9 +1,10 @@
 /** Counts random elections with `belenios-tool method` and with psephos, and reports the differences. */
 import { execFile } from 'node:child_process'
-import type { NumbersBallot, RoundsOutcome } from '../../../core/election/counting/index.ts'
 import { countMajorityJudgment } from '../../../core/election/counting/majority-judgment.ts'
 import { countSchulze } from '../../../core/election/counting/schulze.ts'
 import { countStv } from '../../../core/election/counting/stv.ts'
+import type { RoundsOutcome } from '../../../core/election/counting/transfers.ts'
+import type { NumbersBallot } from '../../../core/election/counting/types.ts'
 import { beleniosTool } from '../programs/belenios-tool.ts'
 import { drawing, randomGrades, randomRankings } from './random-ballots.ts'
 import { isRightButRounded, type ToolEvent } from './rounded-stv.ts'

@@ -4,9 +4,12 @@ import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
-import { isoTime, unwrap } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../core/election/index.ts'
-import { type ElectionRecord, memberUuid } from '../../../core/ledger/index.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import {
   aDecryption,
   aPreparation,

@@ -1,8 +1,8 @@
 /** Corrects elections and ballot papers that have voters on paper. The second registrar works with commands. */
 import { strict as assert } from 'node:assert'
 import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
-import { isoTime } from '../../../core/base/index.ts'
-import { hasCountBegun } from '../../../core/ledger/index.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { hasCountBegun } from '../../../core/ledger/record/status.ts'
 import { agreeOn, RELEASE } from '../ledger/endings.ts'
 import { aPreparation, aRoll, closeElection, extend, recordOf } from '../ledger/ledger-builders.ts'
 import { openPapers, type PapersScene, succeeded, WARD_LIST, withPapers } from './ballot-papers.ts'

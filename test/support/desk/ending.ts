@@ -1,12 +1,8 @@
 /** Brings elections of protocol version 5 towards their end on a desk's network. */
-import { toHex } from '../../../core/base/index.ts'
-import type { Companion } from '../../../core/election/rules/index.ts'
-import type {
-  AccompaniedDraft,
-  ElectionDraft,
-  ElectionOffice,
-  PaperTotals,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import type { ElectionDraft, ElectionOffice, PaperTotals } from '../../../core/ledger/types.ts'
 import { aVote, credentialOf, frozenPoll } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import { agreeOn } from '../ledger/endings.ts'

@@ -5,14 +5,11 @@ import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { loadPaperPeople } from '../../../apps/desk/model/paper/people.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  electionCeremony,
-  elections,
-  preparedElection,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
+import { preparedElection } from '../../../core/ledger/record/exchange.ts'
+import { electionCeremony, elections } from '../../../core/ledger/state/state.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { mergeFiles, THREE_VOTERS } from '../enrolment/evidence-files.ts'
 import { groupedExchanges } from '../ledger/exchanges.ts'
 import { aDraft, aPreparation, aRoll, extend, keyOf, recordOf } from '../ledger/ledger-builders.ts'

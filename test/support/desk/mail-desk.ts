@@ -1,8 +1,9 @@
 /** A desk whose voters have codes and e-mail addresses, with a mail server beside it. */
 
 import { readFile } from 'node:fs/promises'
-import { unwrap } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
 import {
   aDraft,
   aPreparation,

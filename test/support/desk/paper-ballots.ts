@@ -1,8 +1,8 @@
 /** Builds closed elections whose paper ballots wait to be counted. */
 
-import { withReadTotals } from '../../../apps/office/network/index.ts'
-import type { NumbersQuestion } from '../../../core/election/index.ts'
-import type { ElectionRecord, PaperTotals } from '../../../core/ledger/index.ts'
+import { withReadTotals } from '../../../apps/office/network/queries/hidden-totals.ts'
+import type { NumbersQuestion } from '../../../core/election/question-types.ts'
+import type { ElectionRecord, PaperTotals } from '../../../core/ledger/types.ts'
 import { privateKeyOf, keyOf as publicKeyOf } from '../basics/parties.ts'
 import * as b from '../ledger/ledger-builders.ts'
 import { soon } from './ending.ts'

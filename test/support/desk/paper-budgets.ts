@@ -1,8 +1,9 @@
 /** Builds closed budgets of each kind whose paper ballots wait to be counted. */
-import { tabulate } from '../../../core/base/index.ts'
-import { type BudgetQuestion, encodeMarks, type ProjectMarks } from '../../../core/election/budgets/index.ts'
-import { isNumbers } from '../../../core/election/index.ts'
-import type { Transaction } from '../../../core/ledger/index.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { encodeMarks, type ProjectMarks } from '../../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
+import { isNumbers } from '../../../core/election/question-types.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { aBudget } from '../election/budgets.ts'
 import * as b from '../ledger/ledger-builders.ts'
 import { aBudgetDraft, aLimitedBallot } from '../ledger/limited-election.ts'

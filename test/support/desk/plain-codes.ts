@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'n
 import { basename, dirname, join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { cardFileOf } from '../../../apps/office/founding/officer-keys.ts'
-import { deriveBytes } from '../../../core/crypto/index.ts'
+import { deriveBytes } from '../../../core/crypto/hash.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
 
 function filesIn(directory: string): readonly string[] {

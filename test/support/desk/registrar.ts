@@ -2,7 +2,7 @@
 
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { saveKey } from '../../../node/keys/files/key-files.ts'
 import { aDraft, aTrustee, extend, keyOf, privateKeyOf, recordOf, signed } from '../ledger/ledger-builders.ts'
 import { type CommandRun, type RunSetting, runCommandIn } from '../processes/command-line.ts'

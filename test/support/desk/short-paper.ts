@@ -1,6 +1,6 @@
 /** A vote without paper whose third ballot paper gets too few ballots. */
-import type { ElectionSeries } from '../../../core/election/rules/index.ts'
-import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
 import { aVote, frozenPoll } from '../ledger/changes.ts'
 import { aDraftWith } from '../ledger/companions.ts'
 import { aDraft, extend, keyOf, recordOf, type TestChain } from '../ledger/ledger-builders.ts'

@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { AsyncLocalStorage } from 'node:async_hooks'
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
-import { startDesk } from '../../../apps/desk/index.ts'
+import { startDesk } from '../../../apps/desk/server.ts'
 import type { MortalDesk } from './mortal-desk.ts'
 
 /** The same as in `mortal-process.mjs`. */

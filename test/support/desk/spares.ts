@@ -2,9 +2,12 @@
 
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { isoTime, unwrap } from '../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../core/election/index.ts'
-import { type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import {
   beleniosOf,
   cast,

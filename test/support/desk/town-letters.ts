@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { aLogo } from '../ledger/appearance.ts'
 import { succeeded } from './ballot-papers.ts'

@@ -1,17 +1,15 @@
 /** Plays a story on a test chain, as a plain election, a poll, several ballot papers or a meeting. */
 import { strict as assert } from 'node:assert'
-import { present } from '../../../core/base/index.ts'
-import { type AnyQuestion, createUuid, isNumbers } from '../../../core/election/index.ts'
-import type { Companion, ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type ElectionDraft,
-  memberUuid,
-  type PaperTotals,
-  pollDrafts,
-  seriesId,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { present } from '../../../core/base/present.ts'
+import { type AnyQuestion, isNumbers } from '../../../core/election/question-types.ts'
+import type { Companion } from '../../../core/election/rules/companion.ts'
+import type { ElectionSeries, Provisions } from '../../../core/election/rules/provisions.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import type { ElectionDraft, PaperTotals } from '../../../core/ledger/types.ts'
 import { credentialOf } from '../ledger/changes.ts'
 import { aDraftWith, draftBy } from '../ledger/companions.ts'
 import { ACCEPT, agreeOn, CANCEL, declaring, RELEASE, strikeOff } from '../ledger/endings.ts'

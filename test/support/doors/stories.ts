@@ -4,7 +4,7 @@
  * A ballot has a motion and a ranking of two candidates. Camp H votes for the motion and for Haddad. Camp V votes
  * against it and for Voss.
  */
-import type { ElectionRules } from '../../../core/election/rules/index.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
 
 export type Kind = 'election' | 'poll' | 'papers' | 'meeting'
 export type Camp = 'V' | 'H'

@@ -1,24 +1,21 @@
 /** Builds ballots with accelerators, and damages accelerators. */
 import { randomBytes } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  COORDINATES_BYTES,
-  decodeCoordinates,
-  encodeCoordinates,
-  type Point,
-} from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { COORDINATES_BYTES, decodeCoordinates, encodeCoordinates } from '../../../core/crypto/coordinates.ts'
+import type { Point } from '../../../core/crypto/group.ts'
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
 import {
   type AcceleratedBallot,
-  type Ballot,
-  type BatchTools,
   createAcceleratedBallot,
-  type Election,
-  encodeBallot,
+} from '../../../core/election/ballots/create-ballot.ts'
+import {
+  type BatchTools,
   type SentBallot,
   verifySentBallots,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
+import type { Ballot, Election } from '../../../core/election/types.ts'
 import { aVoter, seeded, someAnswers, type TestVoter } from './builders.ts'
 
 /** The plain arithmetic, and the system's randomness. */

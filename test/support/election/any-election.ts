@@ -2,33 +2,19 @@
  * Runs a whole election with questions of any type, from the keys to the result, with the product's code.
  * Everything is derived from a seed.
  */
-import { unwrap } from '../../../core/base/index.ts'
-import { randomScalar } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { writeArchive } from '../../../core/election/archive/archive.ts'
+import { ownedDecryptionJson, payloadHash, setupJson } from '../../../core/election/archive/events.ts'
 import {
   createAnyBallot,
   type PlainAnswer,
   signAnyBallot,
 } from '../../../core/election/ballots/create-ballot.ts'
+import { createTrusteeKey, electionKey, trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
 import { anyBallotJson } from '../../../core/election/formats/ballot-json.ts'
 import { createAnyElection } from '../../../core/election/formats/election-json.ts'
 import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../core/election/formats/tally-json.ts'
-import {
-  addBallots,
-  createPartialDecryption,
-  createTrusteeKey,
-  createUuid,
-  type EncryptedTally,
-  electionKey,
-  emptyTally,
-  ownedDecryptionJson,
-  payloadHash,
-  publicCredentialsJson,
-  setupJson,
-  sizedTallyJson,
-  type TrusteeKind,
-  trusteesJson,
-  writeArchive,
-} from '../../../core/election/index.ts'
 import { shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
 import { encodeRow, replaceNumbersRows } from '../../../core/election/numbers/tally.ts'
 import {
@@ -37,6 +23,11 @@ import {
   type AnyQuestion,
   isNumbers,
 } from '../../../core/election/question-types.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { addBallots, emptyTally, sizedTallyJson } from '../../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import type { EncryptedTally, TrusteeKind } from '../../../core/election/types.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import { aVoter, seeded } from './builders.ts'
 import { collectNumbersRows, computeAnyResult, createShuffle } from './plain-mixing.ts'
 import { aBoard, type GrowingBoard } from './whole-election.ts'

@@ -1,12 +1,10 @@
 /** Builds participatory budgets of each kind of ballot. */
-import { tabulate, unwrap } from '../../../core/base/index.ts'
-import type { BudgetQuestion } from '../../../core/election/budgets/index.ts'
-import {
-  type BudgetBallot,
-  type BudgetRule,
-  buildBudgetQuestion,
-  parseRules,
-} from '../../../core/election/rules/index.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
+import { buildBudgetQuestion } from '../../../core/election/rules/budget-question.ts'
+import { parseRules } from '../../../core/election/rules/parse.ts'
+import type { BudgetBallot, BudgetRule } from '../../../core/election/rules/types.ts'
 
 const TITLE = 'Which projects shall the city pay for?'
 

@@ -1,31 +1,20 @@
 /** Builds elections, voters and ballots, and damages them. Everything is derived from seeds. */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { concat, toBase64, unwrap } from '../../../core/base/index.ts'
+import { concat, toBase64 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR, modOrder, type Point, pointToHex } from '../../../core/crypto/group.ts'
+import { hashToScalar, sha256 } from '../../../core/crypto/hash.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { ballotJson } from '../../../core/election/formats/ballot-json.ts'
+import { createElection, createUuid } from '../../../core/election/setup/election.ts'
+import type { Ballot, Election, EncryptedAnswer, Question } from '../../../core/election/types.ts'
 import {
-  encodePoint,
-  GENERATOR,
-  hashToScalar,
-  modOrder,
-  multiplySecret,
-  type Point,
-  pointToHex,
-  type Random,
-  randomScalar,
-  sha256,
-} from '../../../core/crypto/index.ts'
-import {
-  type Ballot,
-  ballotJson,
-  createBallot,
   createCredential,
-  createElection,
-  createUuid,
   credentialSecret,
-  type Election,
-  type EncryptedAnswer,
   publicCredential,
-  type Question,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/voters/credentials.ts'
 
 /** Returns random bytes that are derived from a seed. */
 export function seeded(seed: string): Random {

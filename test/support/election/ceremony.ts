@@ -2,29 +2,25 @@
  * Simulates Pedersen ceremonies (specification 4.6). One party plays all members, knows all their secrets,
  * and uses the members' functions. {@link aCeremony} returns the outcome of one, with optional deviations.
  */
-import { unwrap } from '../../../core/base/index.ts'
-import { modOrder, type Random, randomScalar } from '../../../core/crypto/index.ts'
-import { writeSeenCertificates } from '../../../core/election/dkg/messages.ts'
-import {
-  type CeremonyContext,
-  type CeremonyKeys,
-  ceremonyKeys,
-  createCertificate,
-  createMemberKey,
-  createPublicPolynomial,
-  createShare,
-  decodeShare,
-  type EncryptedShare,
-  type PublicPolynomial,
-  polynomialAt,
-  type SharePlace,
-  type SignedMessage,
-  type ThresholdParameters,
-  type TrusteeCertificate,
-  thresholdParameters,
-  trusteeSeedOf,
-} from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { ceremonyKeys, createCertificate, trusteeSeedOf } from '../../../core/election/dkg/certificate.ts'
+import { polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import { createMemberKey } from '../../../core/election/dkg/member-key.ts'
+import { thresholdParameters, writeSeenCertificates } from '../../../core/election/dkg/messages.ts'
+import { createPublicPolynomial } from '../../../core/election/dkg/polynomial.ts'
+import { createShare, decodeShare } from '../../../core/election/dkg/share.ts'
+import type {
+  CeremonyContext,
+  CeremonyKeys,
+  EncryptedShare,
+  PublicPolynomial,
+  SharePlace,
+  TrusteeCertificate,
+} from '../../../core/election/dkg/types.ts'
 import { signMessage } from '../../../core/election/proofs/schnorr.ts'
+import type { SignedMessage, ThresholdParameters } from '../../../core/election/types.ts'
 
 /** Everything that the members create before they send shares. Lists are in the order of the members. */
 export interface TestCeremonyMembers {

@@ -3,16 +3,11 @@
  * 4.6.3) and uses the AES of Node.js instead of the product's own `send`.
  */
 import { createCipheriv, createHash } from 'node:crypto'
-import { concat, utf8 } from '../../../core/base/index.ts'
-import {
-  GENERATOR,
-  multiplySecret,
-  type Point,
-  pointToHex,
-  type Random,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
-import type { EncryptedShare } from '../../../core/election/index.ts'
+import { concat, utf8 } from '../../../core/base/bytes.ts'
+import { GENERATOR, type Point, pointToHex } from '../../../core/crypto/group.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import type { EncryptedShare } from '../../../core/election/dkg/types.ts'
 import { signMessage } from '../../../core/election/proofs/schnorr.ts'
 
 /** Encrypts any content to an encryption key, in the same way as a message. */

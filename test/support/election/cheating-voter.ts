@@ -3,7 +3,7 @@
  * the best possible proofs. If one branch of a proof's statement is true, the proof is honest. Otherwise
  * every branch is simulated, which is the best that anybody can do without breaking the hash.
  */
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -11,9 +11,8 @@ import {
   multiply,
   type Point,
   pointsToHex,
-  type Random,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
 import {
   BLANK_BRANCHES,
   buildIntervalPrefix,
@@ -23,7 +22,7 @@ import {
   listOverallBranches,
   type ProofBranch,
 } from '../../../core/election/homomorphic/proofs.ts'
-import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/index.ts'
+import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/types.ts'
 import { signedBy, type TestVoter } from './builders.ts'
 import { proveDisjunction } from './prove-disjunction.ts'
 

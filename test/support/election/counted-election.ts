@@ -4,7 +4,8 @@
  */
 
 import type { PlainAnswer } from '../../../core/election/ballots/create-ballot.ts'
-import { methodExtra, type NumbersQuestion, type StatedMethod } from '../../../core/election/internal.ts'
+import { methodExtra, type StatedMethod } from '../../../core/election/numbers/stated-method.ts'
+import type { NumbersQuestion } from '../../../core/election/question-types.ts'
 import { anArchiveOfAnyType } from './any-election.ts'
 
 const ANSWERS = ['Ada', 'Bo', 'Cy', 'Di']

@@ -4,23 +4,19 @@
  */
 import { createHash } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { type Point, type Random, randomScalar, sha256 } from '../../../core/crypto/index.ts'
-import {
-  ballotId,
-  type Election,
-  encryptBallot,
-  type Opening,
-  recorded,
-  signBallot,
-} from '../../../core/election/index.ts'
-import {
-  type DigitsContext,
-  dealReturnKey,
-  type EnvelopeSubject,
-  openReturnShare,
-  type ReturnKey,
-} from '../../../core/election/return-codes/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { Point } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { encryptBallot, signBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { type Opening, recorded } from '../../../core/election/ballots/opening.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { dealReturnKey } from '../../../core/election/return-codes/deal-key.ts'
+import type { DigitsContext } from '../../../core/election/return-codes/digits.ts'
+import type { EnvelopeSubject } from '../../../core/election/return-codes/envelopes.ts'
+import { openReturnShare, type ReturnKey } from '../../../core/election/return-codes/key.ts'
+import type { Election } from '../../../core/election/types.ts'
 import { aVoter, seeded } from './builders.ts'
 
 const { BASE, ZERO, Fn } = ed25519.Point

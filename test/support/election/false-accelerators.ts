@@ -3,22 +3,22 @@
  * chooses the commitments first and fits the challenges to their hash, so that only the equations fail. It
  * can fit a signature in the same way, without a credential.
  */
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodeCoordinates } from '../../../core/crypto/coordinates.ts'
+import { eighthOf, octupled } from '../../../core/crypto/eighths.ts'
 import {
-  decodePoint,
-  eighthOf,
-  encodeCoordinates,
   encodePoint,
   GENERATOR,
-  hashToScalar,
   modOrder,
   multiply,
-  octupled,
   type Point,
   pointsToHex,
-  type Random,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import type { AcceleratedBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { buildSignaturePrefix } from '../../../core/election/formats/ballot-json.ts'
 import {
   buildProofPrefixes,
@@ -26,14 +26,7 @@ import {
   firstCounted,
   listAnswerStatements,
 } from '../../../core/election/homomorphic/proofs.ts'
-import type {
-  AcceleratedBallot,
-  Ballot,
-  Election,
-  EncryptedAnswer,
-  Proof,
-  Question,
-} from '../../../core/election/index.ts'
+import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/types.ts'
 import { withPoint } from './accelerated.ts'
 import { signedBy, type TestVoter } from './builders.ts'
 

@@ -3,37 +3,28 @@
  * decrypts.
  */
 import { invert } from '@noble/curves/abstract/modular.js'
-import { unwrap } from '../../../core/base/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import {
   encodePoint,
   GENERATOR,
-  hashToScalar,
   modOrder,
   multiply,
   ORDER,
   pointsToHex,
   pointToHex,
-  type Random,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
-import {
-  type AnyElection,
-  createPartialDecryption,
-  type EncryptedTally,
-  type FactorProofs,
-  ownedDecryptionJson,
-  type PartialDecryption,
-  payloadHash,
-  proveFactors,
-  writeArchive,
-} from '../../../core/election/index.ts'
-import {
-  anyDecryptionJson,
-  anyResultJson,
-  replaceNumbersRows,
-  shuffleJson,
-} from '../../../core/election/internal.ts'
-import { encodeRow } from '../../../core/election/numbers/tally.ts'
+} from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { writeArchive } from '../../../core/election/archive/archive.ts'
+import { ownedDecryptionJson, payloadHash } from '../../../core/election/archive/events.ts'
+import type { FactorProofs } from '../../../core/election/audit/proofs-file.ts'
+import { anyDecryptionJson, anyResultJson } from '../../../core/election/formats/tally-json.ts'
+import { shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
+import { encodeRow, replaceNumbersRows } from '../../../core/election/numbers/tally.ts'
+import { proveFactors } from '../../../core/election/proofs/factor-proof.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { createPartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import type { EncryptedTally, PartialDecryption } from '../../../core/election/types.ts'
 import { aTalliedBoardOfAnyType } from './any-election.ts'
 import { seeded } from './builders.ts'
 import { computeAnyResult, createShuffle } from './plain-mixing.ts'

@@ -1,5 +1,6 @@
 /** Builds long lists of valid points quickly. */
-import { concatAll, unwrap } from '../../../core/base/index.ts'
+import { concatAll } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import {
   decodeCurvePoint,
   encodePoints,

@@ -1,15 +1,11 @@
 /** Elections and ballots as a hostile administrator and hostile voters would choose them. */
 import * as fc from 'fast-check'
-import { toBase64, toHex, utf8 } from '../../../core/base/index.ts'
-import { GENERATOR, multiply, ORDER, sha256 } from '../../../core/crypto/index.ts'
+import { toBase64, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { GENERATOR, multiply, ORDER } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { ballotPlan } from '../../../core/election/batch-verification/batch-plan.ts'
-import {
-  type Ballot,
-  createElection,
-  type Election,
-  isUuid,
-  type Question,
-} from '../../../core/election/index.ts'
+import { createElection, isUuid } from '../../../core/election/setup/election.ts'
+import type { Ballot, Election, Question } from '../../../core/election/types.ts'
 import { aBallot, aVoter, signedBy, TORSION_POINTS, withAnswer, withTorsion } from './builders.ts'
 import { anAnswer, DAMAGE } from './random-ballots.ts'
 import { aSpoiler } from './spoiler.ts'

@@ -2,30 +2,24 @@
  * Makes the archives of large elections quickly, for measurements. The ballots share their randomness
  * (`quick-ballots.ts`).
  */
-import { unwrap } from '../../../core/base/index.ts'
-import { randomScalar } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { writeArchive } from '../../../core/election/archive/archive.ts'
+import { payloadHash, setupJson } from '../../../core/election/archive/events.ts'
+import { createTrusteeKey, electionKey, trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
+import { ballotJson } from '../../../core/election/formats/ballot-json.ts'
+import { createElection, createUuid } from '../../../core/election/setup/election.ts'
 import {
   addBallots,
-  ballotJson,
-  computeResult,
-  createElection,
-  createPartialDecryption,
-  createTrusteeKey,
-  createUuid,
-  type Election,
-  electionKey,
   emptyTally,
-  payloadHash,
-  publicCredential,
-  publicCredentialsJson,
-  resultJson,
-  setupJson,
   sizedTallyJson,
-  type TrusteeKind,
   tallyJson,
-  trusteesJson,
-  writeArchive,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import { computeResult, resultJson } from '../../../core/election/tally/result.ts'
+import type { Election, TrusteeKind } from '../../../core/election/types.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import { aQuestion, seeded } from './builders.ts'
 import { quickBallots } from './quick-ballots.ts'
 import { aBoard, appendDecryption } from './whole-election.ts'

@@ -1,11 +1,14 @@
 /** Makes ballots with limit proofs, as honest and as cheating voters do. */
-import { sumBigInts, unwrap } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
-import { type OpenedBallot, type ProvedLimit, proveLimits } from '../../../core/election/budgets/index.ts'
-import { proveDigits } from '../../../core/election/budgets/prove-limits.ts'
-import { type AnyElection, publicCredential, recorded } from '../../../core/election/index.ts'
-import { encryptAnyBallot, signAnyBallot } from '../../../core/election/internal.ts'
-import type { TransactionOf } from '../../../core/ledger/index.ts'
+import { sumBigInts } from '../../../core/base/collections.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { encryptAnyBallot, signAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { recorded } from '../../../core/election/ballots/opening.ts'
+import type { ProvedLimit } from '../../../core/election/budgets/limit-statement.ts'
+import { type OpenedBallot, proveDigits, proveLimits } from '../../../core/election/budgets/prove-limits.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 
 type Answers = OpenedBallot['answers']
 

@@ -2,8 +2,9 @@
  * Verifies each ballot of an election only once and remembers the verdict, because tests audit the same
  * ballots often. The verdict depends only on the election and the ballot.
  */
-import { toHex } from '../../../core/base/index.ts'
-import { ballotId, verifyBallot, type verifyBallots } from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { verifyBallot, type verifyBallots } from '../../../core/election/ballots/verify-ballot.ts'
 
 export function memoizedVerifier(): typeof verifyBallots {
   const known = new Map<string, ReturnType<typeof verifyBallot>>()

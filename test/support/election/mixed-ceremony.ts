@@ -4,33 +4,27 @@
  * which needs a threshold below the number of members.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { modOrder, type Random, randomScalar, sha256 } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
 import {
-  type CeremonyKeys,
   ceremonyKeys,
-  combinedCoefficients,
   createCertificate,
-  createComplaint,
-  createMemberKey,
-  createPublicPolynomial,
-  createShare,
-  decodeShare,
-  judgeComplaint,
-  openShare,
-  type PublicPolynomial,
-  parseTrustees,
-  polynomialAt,
-  type TrusteeCertificate,
-  type TrusteePublicKey,
-  thresholdParameters,
   trusteeSeedOf,
-  trusteesJson,
   verifyCertificate,
-  verifyMemberKey,
-  verifyPublicPolynomial,
-  verifyTrustees,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/dkg/certificate.ts'
+import { combinedCoefficients, polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import { createComplaint, judgeComplaint } from '../../../core/election/dkg/complaint.ts'
+import { createMemberKey, verifyMemberKey } from '../../../core/election/dkg/member-key.ts'
+import { thresholdParameters } from '../../../core/election/dkg/messages.ts'
+import { createPublicPolynomial, verifyPublicPolynomial } from '../../../core/election/dkg/polynomial.ts'
+import { createShare, decodeShare, openShare } from '../../../core/election/dkg/share.ts'
+import { trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
+import type { CeremonyKeys, PublicPolynomial, TrusteeCertificate } from '../../../core/election/dkg/types.ts'
+import { parseTrustees, verifyTrustees } from '../../../core/election/dkg/verify-trustees.ts'
+import type { TrusteePublicKey } from '../../../core/election/types.ts'
 import type { ToolDirectory } from '../programs/belenios-tool.ts'
 import { ceremonyStep, type ToolCeremonySize } from './tool-election.ts'
 import {

@@ -3,15 +3,9 @@
  * without any optimisation. It checks neither subgroups nor shapes, so that a test can show what the
  * equations alone accept.
  */
-import {
-  GENERATOR,
-  hashToScalar,
-  modOrder,
-  multiply,
-  type Point,
-  pointsToHex,
-} from '../../../core/crypto/index.ts'
-import type { Proof } from '../../../core/election/index.ts'
+import { GENERATOR, modOrder, multiply, type Point, pointsToHex } from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import type { Proof } from '../../../core/election/types.ts'
 
 /** The statement that a ciphertext encrypts a value. */
 export interface NaiveStatement {

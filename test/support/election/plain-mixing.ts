@@ -1,20 +1,19 @@
 /** Tallies, shuffles and counts ciphertexts as objects. The product does the same with flat bytes. */
-import { type CodedError, type Result, unwrap } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
-import type { EncodedCiphertext, EncryptedTally, TrusteeKind } from '../../../core/election/index.ts'
+import { type CodedError, type Result, unwrap } from '../../../core/base/result.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import type { AnyResult } from '../../../core/election/formats/tally-json.ts'
+import { decodeShuffle } from '../../../core/election/mixnet/bytes.ts'
+import { makeShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
+import { flatRow } from '../../../core/election/mixnet/rows.ts'
+import type { Shuffle } from '../../../core/election/mixnet/shuffle.ts'
 import {
   type AnyBallot,
   type AnyQuestion,
-  type AnyResult,
-  decodeShuffle,
-  decryptTally,
-  flatRow,
   isNumbers,
   isNumbersAnswer,
-  makeShuffle,
-  type Shuffle,
-} from '../../../core/election/internal.ts'
-import type { OwnedDecryption } from '../../../core/election/tally/result.ts'
+} from '../../../core/election/question-types.ts'
+import { decryptTally, type OwnedDecryption } from '../../../core/election/tally/result.ts'
+import type { EncodedCiphertext, EncryptedTally, TrusteeKind } from '../../../core/election/types.ts'
 import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
 
 /**

@@ -1,15 +1,13 @@
 /**
  * Proves disjunctions one by one, for voters who cheat. The product computes all proofs of a ballot at once.
  */
-import {
-  multiplySecrets,
-  octupled,
-  type Point,
-  pointsToHex,
-  type Random,
-} from '../../../core/crypto/index.ts'
-import type { Proof } from '../../../core/election/index.ts'
+
+import { octupled } from '../../../core/crypto/eighths.ts'
+import { type Point, pointsToHex } from '../../../core/crypto/group.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { multiplySecrets } from '../../../core/crypto/secrets.ts'
 import { draftDisjunction } from '../../../core/election/proofs/disjunction.ts'
+import type { Proof } from '../../../core/election/types.ts'
 
 /** A ciphertext's randomness and plaintext, and the value that one branch claims it encrypts. */
 interface BranchWitness {

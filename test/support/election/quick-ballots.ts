@@ -3,26 +3,25 @@
  * multiplications. All of them share their randomness, so anyone who reads two of them learns how everybody
  * voted. Use them only for measurements.
  */
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import {
   encodePoint,
   GENERATOR,
-  hashToScalar,
   modOrder,
-  multiplySecret,
   type Point,
   pointsToHex,
   pointToHex,
-  type Random,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
 import { buildSignaturePrefix } from '../../../core/election/formats/ballot-json.ts'
 import {
   buildProofPrefixes,
   buildS0,
   listAnswerStatements,
 } from '../../../core/election/homomorphic/proofs.ts'
-import type { Ballot, Election, Proof } from '../../../core/election/index.ts'
+import type { Ballot, Election, Proof } from '../../../core/election/types.ts'
 
 /** What all ballots with the same choice share in one proof. */
 interface SharedProof {

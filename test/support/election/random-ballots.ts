@@ -1,7 +1,7 @@
 /** Random elections with answers, and ways to damage their ballots. */
 import * as fc from 'fast-check'
-import { modOrder } from '../../../core/crypto/index.ts'
-import type { Ballot, Proof, Question } from '../../../core/election/index.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
+import type { Ballot, Proof, Question } from '../../../core/election/types.ts'
 import { signedBy, type TestVoter, withAnswer } from './builders.ts'
 
 const aRandomQuestion: fc.Arbitrary<Question> = fc

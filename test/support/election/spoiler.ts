@@ -4,8 +4,8 @@
  * their proofs in advance.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { toBigEndian } from '../../../core/base/index.ts'
-import { GENERATOR, type Point } from '../../../core/crypto/index.ts'
+import { toBigEndian } from '../../../core/base/bytes.ts'
+import { GENERATOR, type Point } from '../../../core/crypto/group.ts'
 
 const F = ed25519.Point.Fp
 const D = ed25519.Point.CURVE().d

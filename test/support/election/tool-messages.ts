@@ -2,21 +2,21 @@
  * Converts the messages of a ceremony between the official tool's files (specification 4.6.3 to 4.6.6) and
  * psephos.
  */
-import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
-import { type Point, pointFromHex, pointToHex, type Random } from '../../../core/crypto/index.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type Point, pointToHex } from '../../../core/crypto/group.ts'
+import { pointFromHex } from '../../../core/crypto/points.ts'
+import type { Random } from '../../../core/crypto/random.ts'
 import { writeCertificate, writeCoefficients } from '../../../core/election/dkg/messages.ts'
-import { sendMessage } from '../../../core/election/dkg/share.ts'
-import {
-  type CeremonyContext,
-  type CeremonyKeys,
-  decodeShare,
-  type EncryptedShare,
-  encodeShare,
-  type Proof,
-  type PublicPolynomial,
-  type TrusteeCertificate,
-  type TrusteePublicKey,
-} from '../../../core/election/index.ts'
+import { decodeShare, encodeShare, sendMessage } from '../../../core/election/dkg/share.ts'
+import type {
+  CeremonyContext,
+  CeremonyKeys,
+  EncryptedShare,
+  PublicPolynomial,
+  TrusteeCertificate,
+} from '../../../core/election/dkg/types.ts'
+import type { Proof, TrusteePublicKey } from '../../../core/election/types.ts'
 
 interface ProofJson {
   readonly challenge: string

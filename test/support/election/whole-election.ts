@@ -2,41 +2,42 @@
  * Runs a whole election with the product's code, from the keys to the result or to an earlier stage.
  * Everything is derived from seeds.
  */
-import { unwrap } from '../../../core/base/index.ts'
-import { randomScalar } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
 import {
-  type ArchiveEntry,
-  addToTally,
-  type Ballot,
-  type BoardHead,
-  ballotJson,
-  type Counts,
-  computeResult,
-  createElection,
-  createPartialDecryption,
-  createTrusteeKey,
-  createUuid,
-  type Election,
-  type EncryptedTally,
-  type EventType,
-  electionKey,
-  emptyTally,
   nextEvent,
   ownedDecryptionJson,
-  type PartialDecryption,
-  partialDecryptionJson,
   payloadHash,
-  publicCredentialsJson,
-  type Question,
-  type RollEntry,
-  resultJson,
   setupJson,
+} from '../../../core/election/archive/events.ts'
+import { createTrusteeKey, electionKey, trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
+import { ballotJson } from '../../../core/election/formats/ballot-json.ts'
+import { createElection, createUuid } from '../../../core/election/setup/election.ts'
+import {
+  addToTally,
+  emptyTally,
   sizedTallyJson,
-  type TrusteeKind,
   tallyJson,
-  trusteesJson,
-  writeArchive,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/tally/encrypted-tally.ts'
+import {
+  createPartialDecryption,
+  partialDecryptionJson,
+} from '../../../core/election/tally/partial-decryption.ts'
+import { computeResult, resultJson } from '../../../core/election/tally/result.ts'
+import type {
+  Ballot,
+  BoardHead,
+  Counts,
+  Election,
+  EncryptedTally,
+  EventType,
+  PartialDecryption,
+  Question,
+  RollEntry,
+  TrusteeKind,
+} from '../../../core/election/types.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import { aBallot, aVoter, SIX_CIPHERTEXTS, seeded, someAnswers, type TestVoter } from './builders.ts'
 
 /** The stages of the election, up to the result. */

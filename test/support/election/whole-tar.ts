@@ -1,7 +1,7 @@
 /**
  * Reads a tar to its end, for tests that need either all files or a refusal. The product reads file by file.
  */
-import { type CodedError, ok, type Result } from '../../../core/base/index.ts'
+import { type CodedError, ok, type Result } from '../../../core/base/result.ts'
 import { sourceOf, type TarLimits, tarFiles } from '../../../core/election/archive/read-tar.ts'
 import type { TarFile } from '../../../core/election/archive/tar.ts'
 

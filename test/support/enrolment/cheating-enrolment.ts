@@ -21,9 +21,14 @@ import { ProviderKeys } from '../../../apps/enrolment/log-in/token.ts'
 import { withAcceptedRolls } from '../../../apps/enrolment/rolls/accepted.ts'
 import { EnrolmentServer, type EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import type { Entry, HandedTicket } from '../../../client/index.ts'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import type { Entry, HandedTicket } from '../../../client/api/enrolment-messages.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import {
+  createCredential,
+  credentialSecret,
+  publicCredential,
+} from '../../../core/election/voters/credentials.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'

@@ -13,9 +13,10 @@ import {
   startEnrolmentServer,
 } from '../../../apps/enrolment/start.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import { serverKeyBytes } from '../../../client/index.ts'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import { publicKeyOf, sign } from '../../../core/crypto/index.ts'
+import { serverKeyBytes } from '../../../client/enrolment/receipts.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { publicKeyOf, sign } from '../../../core/crypto/signatures.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { reservePorts } from '../processes/ports.ts'

@@ -1,5 +1,5 @@
 /** Finds private data in logs: the identities of voters who log in, their entries, and their addresses. */
-import type { Entry } from '../../../client/index.ts'
+import type { Entry } from '../../../client/api/enrolment-messages.ts'
 
 /** A voter of a test, with the data that the voter's device handed in. */
 export interface LoggedVoter {

@@ -3,17 +3,19 @@
  * log-in, and a ticket for the election or for each of its exchanges.
  */
 
-import type { Entry, HandedTicket } from '../../../client/index.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
-import type { Random } from '../../../core/crypto/index.ts'
+import type { Entry, HandedTicket } from '../../../client/api/enrolment-messages.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import type { Random } from '../../../core/crypto/random.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
+import { anyBallotJson } from '../../../core/election/formats/ballot-json.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
 import {
   createCredential,
-  createEnrolment,
   credentialSecret,
-  logInNonce,
   publicCredential,
-} from '../../../core/election/index.ts'
-import { type AnyElection, anyBallotJson, createExchangeBallot } from '../../../core/election/internal.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { createEnrolment } from '../../../core/election/voters/enrolment.ts'
+import { logInNonce } from '../../../core/election/voters/log-in.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 
 /** An entry that still needs its log-in. */

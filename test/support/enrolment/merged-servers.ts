@@ -8,17 +8,20 @@ import { type JWK, SignJWT } from 'jose'
 import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { type EnrolmentTerms, indexExchanges } from '../../../apps/enrolment/entries/terms.ts'
 import { type EvidenceHead, writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
-import type { Entry, HandedTicket } from '../../../client/index.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
+import type { Entry, HandedTicket } from '../../../client/api/enrolment-messages.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
+import { groupOf } from '../../../core/election/exchange/exchange.ts'
+import { anyBallotJson } from '../../../core/election/formats/ballot-json.ts'
 import {
   createCredential,
-  createEnrolment,
   credentialSecret,
-  logInNonce,
   publicCredential,
-} from '../../../core/election/index.ts'
-import { anyBallotJson, createExchangeBallot, groupOf } from '../../../core/election/internal.ts'
-import { electionCeremony, preparedElection } from '../../../core/ledger/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { createEnrolment } from '../../../core/election/voters/enrolment.ts'
+import { logInNonce } from '../../../core/election/voters/log-in.ts'
+import { preparedElection } from '../../../core/ledger/record/exchange.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../ledger/exchange-builders.ts'

@@ -3,16 +3,10 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { buffer } from 'node:stream/consumers'
-import {
-  type DeskNotice,
-  type Entry,
-  type EntryReceipt,
-  receiptBytes,
-  serverKeyBytes,
-  ticketsHash,
-} from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { decodeForm } from '../../../network/index.ts'
+import type { DeskNotice, Entry, EntryReceipt } from '../../../client/api/enrolment-messages.ts'
+import { receiptBytes, serverKeyBytes, ticketsHash } from '../../../client/enrolment/receipts.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { decodeForm } from '../../../network/http/form.ts'
 import { keyOf, signAs } from '../basics/parties.ts'
 
 /** The election that voters enrol for, and its network. */

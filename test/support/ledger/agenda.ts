@@ -1,10 +1,10 @@
 /** Compares the ledger's short way, which skips quiet elections, with a walk through all live elections. */
 import { strict as assert } from 'node:assert'
 import { advanceElections, computeMoment } from '../../../core/ledger/blocks/clock.ts'
-import { computeHeartbeatMs, restsUntil, type State } from '../../../core/ledger/index.ts'
+import { computeHeartbeatMs, restsUntil } from '../../../core/ledger/blocks/idle.ts'
 import { type Agenda, EMPTY_AGENDA } from '../../../core/ledger/state/agenda.ts'
 import { createChangeLog } from '../../../core/ledger/state/image.ts'
-import { sumLiveElectionAgendas } from '../../../core/ledger/state/state.ts'
+import { type State, sumLiveElectionAgendas } from '../../../core/ledger/state/state.ts'
 import { emptyVector, withVectorElement } from '../../../core/ledger/trees/vector.ts'
 
 /** Checks the state after a block: its rest, its heartbeat, and the last moment before a quiet election's turn. */

@@ -4,36 +4,24 @@
  * trustee.
  */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { deriveScalar, modOrder } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
+import { deriveScalar } from '../../../core/crypto/hash.ts'
 import {
-  type CeremonyKeys,
   ceremonyKeys,
-  coefficientBytes,
-  coefficientPoints,
   createCertificate,
-  createComplaint,
-  createMemberKey,
-  createPublicPolynomial,
-  createShare,
-  decodeShare,
-  encodeComplaint,
-  encodeMemberKey,
-  encodePublicPolynomial,
   encodeTrusteeCertificate,
-  polynomialAt,
-  type TrusteeCertificate,
   trusteeSeedOf,
-} from '../../../core/election/index.ts'
-import {
-  type Ceremony,
-  commitmentTo,
-  type ElectionDraft,
-  type Party,
-  proveShare,
-  type Transaction,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/dkg/certificate.ts'
+import { coefficientBytes, coefficientPoints, polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import { createComplaint, encodeComplaint } from '../../../core/election/dkg/complaint.ts'
+import { createMemberKey, encodeMemberKey } from '../../../core/election/dkg/member-key.ts'
+import { createPublicPolynomial, encodePublicPolynomial } from '../../../core/election/dkg/polynomial.ts'
+import { createShare, decodeShare } from '../../../core/election/dkg/share.ts'
+import type { CeremonyKeys, TrusteeCertificate } from '../../../core/election/dkg/types.ts'
+import { commitmentTo, proveShare } from '../../../core/ledger/dkg/ceremony.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type { Ceremony, ElectionDraft, Party } from '../../../core/ledger/types.ts'
 import { privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
 
 /** One attempt at a ceremony, and its members. */

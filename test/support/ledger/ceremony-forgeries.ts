@@ -3,31 +3,28 @@
  * signed as transactions. Without changes, these functions return what an honest member would publish.
  */
 import { strict as assert } from 'node:assert'
-import { concat } from '../../../core/base/index.ts'
-import { GENERATOR, multiplySecret, type Point, pointToHex } from '../../../core/crypto/index.ts'
+import { concat } from '../../../core/base/bytes.ts'
+import { GENERATOR, type Point, pointToHex } from '../../../core/crypto/group.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { coefficientBytes, coefficientPoints } from '../../../core/election/dkg/coefficients.ts'
+import { encodeMemberKey } from '../../../core/election/dkg/member-key.ts'
 import {
   writeCertificate,
   writeCertificateMessages,
   writeCoefficients,
   writeSeenCertificates,
 } from '../../../core/election/dkg/messages.ts'
+import { createTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
+import type { CeremonyContext, TrusteeCertificate } from '../../../core/election/dkg/types.ts'
 import { encodeProof } from '../../../core/election/formats/compact.ts'
-import {
-  type CeremonyContext,
-  coefficientBytes,
-  coefficientPoints,
-  createTrusteeKey,
-  encodeMemberKey,
-  type TrusteeCertificate,
-} from '../../../core/election/index.ts'
 import { signMessage } from '../../../core/election/proofs/schnorr.ts'
-import {
-  commitmentTo,
-  type Transaction,
-  type TransactionKind,
-  type TransactionOf,
-  type Unsigned,
-} from '../../../core/ledger/index.ts'
+import { commitmentTo } from '../../../core/ledger/dkg/ceremony.ts'
+import type {
+  Transaction,
+  TransactionKind,
+  TransactionOf,
+} from '../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { seededRandom, signed } from '../basics/parties.ts'
 import {
   type CeremonyAttempt,

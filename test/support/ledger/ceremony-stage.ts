@@ -4,31 +4,27 @@
  * their names and created only once, because this is the most expensive part.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { modOrder } from '../../../core/crypto/index.ts'
-import {
-  type ArchiveEntry,
-  type AuditReport,
-  auditArchive,
-  createShare,
-  polynomialAt,
-  writeArchive,
-} from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import type { AuditReport } from '../../../core/election/audit/report.ts'
+import { polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import { createShare } from '../../../core/election/dkg/share.ts'
+import { archiveTimestamp } from '../../../core/ledger/count/board.ts'
+import { awaitedPlaces } from '../../../core/ledger/dkg/ceremony.ts'
 import { outageThresholdMs } from '../../../core/ledger/dkg/deadlines.ts'
-import {
-  allTrustees,
-  archiveTimestamp,
-  awaitedPlaces,
-  type Ceremony,
-  type CeremonyStep,
-  type ElectionDraft,
-  type ElectionRecord,
-  electionCeremony,
-  type Party,
-  type Transaction,
-  type TransactionOf,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { allTrustees } from '../../../core/ledger/record/trustees.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type {
+  Ceremony,
+  CeremonyStep,
+  ElectionDraft,
+  ElectionRecord,
+  Party,
+} from '../../../core/ledger/types.ts'
 import {
   type CeremonyAttempt,
   certificateBy,

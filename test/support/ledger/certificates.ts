@@ -1,7 +1,10 @@
 /** Certifies blocks without agreement. Each validator's private key is derived from its name. */
-import { type Certificate, statementBytes } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { type Block, blockId } from '../../../core/ledger/index.ts'
+
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Certificate } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import type { Block } from '../../../core/ledger/types.ts'
 import { signAs } from '../basics/parties.ts'
 
 /** Creates a certificate for a block with the commits of these validators, in the given order. */

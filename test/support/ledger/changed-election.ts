@@ -1,6 +1,6 @@
 /** Holds whole elections with spare codes, for the verifiers that are not the product's. */
-import { sha256 } from '../../../core/crypto/index.ts'
-import type { PlanChange } from '../../../core/ledger/index.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import type { PlanChange } from '../../../core/ledger/types.ts'
 import { agreed, credentialOf, frozenWith, RANGE, replacing } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import {

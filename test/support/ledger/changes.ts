@@ -1,15 +1,13 @@
 /** Builds elections whose plans can change, and the registrars' requests. */
-import { equalBytes } from '../../../core/base/index.ts'
-import { compareCredentials, publicCredential } from '../../../core/election/index.ts'
-import type { ClosingRange } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type ChangeRequest,
-  electionRecord,
-  type PlanChange,
-  registrarSeatOf,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import type { ClosingRange } from '../../../core/election/rules/provisions.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
+import { electionRecord } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ChangeRequest, PlanChange } from '../../../core/ledger/types.ts'
 import { draftBy } from './companions.ts'
 import {
   aBallot,

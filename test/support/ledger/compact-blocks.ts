@@ -1,13 +1,13 @@
 /** Blocks that contain only references to their transactions, and these transactions. */
-import { unwrap } from '../../../core/base/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { buildWholeBlock } from '../../../core/ledger/blocks/build.ts'
 import {
-  buildWholeBlock,
-  type Decoded,
   decodeReferring,
   encodeReferring,
   type ReferringBlock,
-  type WholeBlock,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/blocks/compact-block.ts'
+import type { WholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
+import type { Decoded } from '../../../core/ledger/transactions/decoded.ts'
 import { aBallot, aChain, anOpenElection, beleniosOf, cast } from './ledger-builders.ts'
 import { encodeWithId } from './plain-transactions.ts'
 

@@ -1,14 +1,10 @@
 /** Builds drafts with companions, and paper totals with details. */
-import { unwrap } from '../../../core/base/index.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
-import { type Companion, encodeCompanion, withCompanionLine } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  draftBody,
-  type ElectionDraft,
-  type PaperTotals,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { type Companion, encodeCompanion, withCompanionLine } from '../../../core/election/rules/companion.ts'
+import { type AccompaniedDraft, draftBody } from '../../../core/ledger/record/companion.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, PaperTotals } from '../../../core/ledger/types.ts'
 import {
   aChain,
   aDraft,

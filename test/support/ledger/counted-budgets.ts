@@ -1,7 +1,9 @@
 /** Holds an election with budgets on a test's chain, up to its provisional result. */
-import { batchesOf } from '../../../core/base/index.ts'
-import { type BudgetQuestion, encodeMarks, type ProjectMarks } from '../../../core/election/budgets/index.ts'
-import { type ElectionDraft, provedLimitsOf } from '../../../core/ledger/index.ts'
+import { batchesOf } from '../../../core/base/collections.ts'
+import { encodeMarks, type ProjectMarks } from '../../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
+import { provedLimitsOf } from '../../../core/ledger/record/ballot-limits.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { aDraftWith } from './companions.ts'
 import {
   anOpenElection,

@@ -1,26 +1,22 @@
 /** Builds disposals, holds and removals of files. They need protocol version 7. */
 import { strict as assert } from 'node:assert'
-import { fromHex, unwrap } from '../../../core/base/index.ts'
-import { filesOf } from '../../../core/election/rules/index.ts'
-import {
-  companionOf,
-  countHoldsOf,
-  type DossierEvidence,
-  decodeTransaction,
-  disposalDueAt,
-  disposalFigures,
-  electionRecord,
-  fileId,
-  genesisAt,
-  isDisposed,
-  isTransactionDisposed,
-  listDisposalMembers,
-  type Measure,
-  noticeBlocks,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { fromHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { filesOf } from '../../../core/election/rules/appearance.ts'
+import { isTransactionDisposed } from '../../../core/ledger/disposal/subjects.ts'
+import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
 import { MAX_NOTICE_GAP_MS } from '../../../core/ledger/limits.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { countHoldsOf, disposalDueAt, isDisposed } from '../../../core/ledger/record/disposal.ts'
+import { listDisposalMembers } from '../../../core/ledger/record/disposal-group.ts'
+import { fileId } from '../../../core/ledger/record/removals.ts'
+import { disposalFigures } from '../../../core/ledger/requests/figures.ts'
+import { genesisAt } from '../../../core/ledger/state/amendments.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import { electionRecord } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { DossierEvidence } from '../../../core/ledger/types.ts'
 import { agreeOn, castVotes, declaring, decryptBy, requestedBy, TWO_REGISTRARS } from './endings.ts'
 import { aMotionFor, anApproval } from './governance-builders.ts'
 import {

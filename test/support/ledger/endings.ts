@@ -1,22 +1,22 @@
 /** Builds what the end of an election needs from protocol version 5 on: groups, releases and declarations. */
-import type { ElectionRules, ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type Act,
-  type ElectionDraft,
-  type ElectionOffice,
-  type ElectionRecord,
-  type Lot,
-  memberUuid,
-  pollDrafts,
-  type Request,
-  releaseFigures,
-  resolveUnstrikeAct,
-  resultFigures,
-  seriesId,
-  statusOf,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+
+import type { ElectionSeries, Provisions } from '../../../core/election/rules/provisions.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import { releaseFigures, resultFigures } from '../../../core/ledger/requests/figures.ts'
+import { resolveUnstrikeAct } from '../../../core/ledger/requests/unstrike.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type {
+  Act,
+  ElectionDraft,
+  ElectionOffice,
+  ElectionRecord,
+  Lot,
+  Request,
+} from '../../../core/ledger/types.ts'
 import { aVote, credentialOf } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import {

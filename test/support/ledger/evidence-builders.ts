@@ -1,6 +1,9 @@
 /** Builds evidence against validators that contradict themselves, and the statements in it. */
-import { type Statement, statementBytes } from '../../../consensus/index.ts'
-import type { SignedContent, TransactionOf } from '../../../core/ledger/index.ts'
+
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Statement } from '../../../consensus/types.ts'
+import type { SignedContent } from '../../../core/ledger/state/evidence-ssz.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import { keyOf, signAs } from '../basics/parties.ts'
 
 /** Returns the block id in which every byte is this number. */

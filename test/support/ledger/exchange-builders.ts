@@ -1,17 +1,21 @@
 /** Builds elections whose voters enrol with a log-in and an exchange. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { decodePoint, multiplySecret, ORDER } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { listBallotFaults } from '../../../core/election/ballots/verify-ballot.ts'
 import {
-  type AnyBallot,
   type ExchangeTerms,
   exchangedCredentials,
   exchangeQuestion,
   exchangeUuid,
-  isNumbersAnswer,
-  listBallotFaults,
-} from '../../../core/election/internal.ts'
-import { type ElectionDraft, electionCeremony, preparedElection } from '../../../core/ledger/index.ts'
+} from '../../../core/election/exchange/exchange.ts'
+import { type AnyBallot, isNumbersAnswer } from '../../../core/election/question-types.ts'
+import { preparedElection } from '../../../core/ledger/record/exchange.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { aCopy } from '../client/certified-peers.ts'
 import {
   aChain,

@@ -4,19 +4,11 @@
  * last shuffle, and each corrupt trustee's key share and shuffle randomness.
  */
 import { invert } from '@noble/curves/abstract/modular.js'
-import { equalBytes } from '../../../core/base/index.ts'
-import {
-  decodePoint,
-  encodePoint,
-  GENERATOR,
-  modOrder,
-  multiply,
-  ORDER,
-  type Point,
-  type Random,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
-import type { EncodedCiphertext } from '../../../core/election/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR, modOrder, multiply, ORDER, type Point } from '../../../core/crypto/group.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import type { EncodedCiphertext } from '../../../core/election/types.ts'
 
 /** The data of an exchange that the public and the registrars can see. */
 export interface SpyKnowledge {

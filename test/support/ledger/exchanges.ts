@@ -2,15 +2,15 @@
 
 import { exchangeDrafts } from '../../../apps/office/importing/drafts/exchange-drafts.ts'
 import type { ExchangePlan } from '../../../apps/office/importing/drafts/exchange-plan.ts'
-import { publicCredential } from '../../../core/election/index.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
 import {
-  createExchangeBallot,
   exchangeIn,
   exchangeQuestion,
   exchangeUuid,
   groupOf,
-} from '../../../core/election/internal.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+} from '../../../core/election/exchange/exchange.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import {
   aDraft,
   anyBeleniosOf,

@@ -2,7 +2,7 @@
  * The protocol version that introduced each kind of transaction, as docs/specification/versions.md lists
  * them.
  */
-import type { TransactionKind } from '../../../core/ledger/index.ts'
+import type { TransactionKind } from '../../../core/ledger/transactions/transaction.ts'
 
 export const FIRST_VERSIONS: Readonly<Record<TransactionKind, number>> = {
   draft: 1,

@@ -2,15 +2,16 @@
  * Creates blocks, proposals and certificates of faulty validators, which sign anything with their own keys.
  */
 import { strict as assert } from 'node:assert'
-import {
-  type Certificate,
-  encodeCertificate,
-  encodeMessage,
-  statementBytes,
-} from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { type Block, blockId, encodeBlock, type State, type Transaction } from '../../../core/ledger/index.ts'
-import { encodeCertifiedBlock, encodeEnvelope } from '../../../network/index.ts'
+import { encodeCertificate } from '../../../consensus/certificate.ts'
+import { encodeMessage } from '../../../consensus/message.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Certificate } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { blockId, encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import type { State } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { Block } from '../../../core/ledger/types.ts'
+import { encodeCertifiedBlock, encodeEnvelope } from '../../../network/messages/blocks.ts'
 import { nameOf } from '../node/node-network.ts'
 import { signAs } from './ledger-builders.ts'
 import { buildBlock } from './plain-transactions.ts'

@@ -1,18 +1,14 @@
 /** Builds motions and approvals of named validators, and releases that know other protocol versions. */
-import {
-  atStep,
-  type Genesis,
-  governance,
-  type Measure,
-  motionStep,
-  type Office,
-  type OfficeChange,
-  RELEASE,
-  type Release,
-  type TransactionOf,
-  transactionId,
-  type VersionRules,
-} from '../../../core/ledger/index.ts'
+
+import { motionStep } from '../../../core/ledger/governance/governance.ts'
+import { RELEASE } from '../../../core/ledger/kinds/release.ts'
+import type { Release, VersionRules } from '../../../core/ledger/protocol-version.ts'
+import type { Measure, Office, OfficeChange } from '../../../core/ledger/state/measure.ts'
+import { governance } from '../../../core/ledger/state/state.ts'
+import { atStep } from '../../../core/ledger/transactions/steps.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
 import { aChainOfVersion, extend, keyOf, signed, type TestChain } from './ledger-builders.ts'
 
 type Place = Pick<TestChain, 'networkId' | 'state'>

@@ -4,67 +4,61 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { deriveScalar, encodePoint, GENERATOR, multiplySecret } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR } from '../../../core/crypto/group.ts'
+import { deriveScalar } from '../../../core/crypto/hash.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { createTrusteeKey, encodeTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
+import { encodePartialDecryption } from '../../../core/election/formats/decryption-ssz.ts'
+import { proveFactors } from '../../../core/election/proofs/factor-proof.ts'
+import { type AnyBallot, type AnyElection, isHomomorphic } from '../../../core/election/question-types.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { decodeTally } from '../../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import type { Ballot, Election, Question, RollEntry } from '../../../core/election/types.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { type Execution, executeBlock, neededBallots } from '../../../core/ledger/blocks/execute.ts'
+import { restsUntil } from '../../../core/ledger/blocks/idle.ts'
+import { commitmentTo } from '../../../core/ledger/dkg/ceremony.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { genesisState } from '../../../core/ledger/kinds/release.ts'
+import { MIN_STANDSTILL_MS } from '../../../core/ledger/limits.ts'
 import {
-  type AnyBallot,
-  type AnyElection,
-  type Ballot,
-  ballotId,
-  createBallot,
-  createPartialDecryption,
-  createTrusteeKey,
-  createUuid,
-  credentialSecret,
-  decodeTally,
-  type Election,
-  encodePartialDecryption,
-  encodeTrusteeKey,
-  isHomomorphic,
-  proveFactors,
-  publicCredential,
-  type Question,
-  type RollEntry,
-} from '../../../core/election/index.ts'
-import {
-  type Act,
   applies,
-  type Block,
-  type Change,
-  closingOf,
-  commitmentTo,
-  draftBody,
-  type ElectionDraft,
-  type ElectionRecord,
-  type Execution,
-  type ExecutionInputs,
-  electionCeremony,
-  electionOf,
-  electionRecord,
-  executeBlock,
-  type Genesis,
-  genesisAt,
-  genesisFile,
-  genesisState,
-  MIN_STANDSTILL_MS,
   NEWEST_VERSION,
-  neededBallots,
-  networkIdOf,
   OLDEST_VERSION,
-  type PaperTotals,
-  type Party,
-  protocolVersionAt,
   type Release,
-  type Request,
-  type RequestPart,
-  registrarSeatOf,
-  restsUntil,
+} from '../../../core/ledger/protocol-version.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { draftBody } from '../../../core/ledger/record/companion.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
+import { genesisAt } from '../../../core/ledger/state/amendments.ts'
+import {
+  electionCeremony,
+  electionRecord,
+  protocolVersionAt,
   type State,
   stateRoot,
-  type Transaction,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
-import { sumLiveElectionAgendas } from '../../../core/ledger/state/state.ts'
+  sumLiveElectionAgendas,
+} from '../../../core/ledger/state/state.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type {
+  Act,
+  Block,
+  Change,
+  ElectionDraft,
+  ElectionRecord,
+  ExecutionInputs,
+  Genesis,
+  PaperTotals,
+  Party,
+  Request,
+  RequestPart,
+} from '../../../core/ledger/types.ts'
 import { IS_DEEP } from '../basics/depth.ts'
 import { keyOf, privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
 import { assertAgendaHidesNothing } from './agenda.ts'

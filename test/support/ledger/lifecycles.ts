@@ -1,6 +1,8 @@
 /** Takes an election through its whole life, and keeps a copy of the chain at each station. */
 import { strict as assert } from 'node:assert'
-import { type AccompaniedDraft, MIN_BATCH_TICKETS, type Phase } from '../../../core/ledger/index.ts'
+import { MIN_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import type { Phase } from '../../../core/ledger/types.ts'
 import { aCopy } from '../client/certified-peers.ts'
 import { aDraftWithFile } from './appearance.ts'
 import { atSecond } from './changes.ts'

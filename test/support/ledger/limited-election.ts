@@ -1,6 +1,8 @@
 /** Opens a budget with a spending limit on a test's chain. */
-import type { BudgetQuestion, OpenedBallot } from '../../../core/election/budgets/index.ts'
-import { type ElectionDraft, provedLimitsOf } from '../../../core/ledger/index.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
+import type { OpenedBallot } from '../../../core/election/budgets/prove-limits.ts'
+import { provedLimitsOf } from '../../../core/ledger/record/ballot-limits.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { aBudget } from '../election/budgets.ts'
 import {
   anOpenedBallot,

@@ -3,21 +3,14 @@
  * keys signs it. Also starts peers that serve the chain, honestly or not.
  */
 
-import { quorum } from '../../../consensus/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  type Block,
-  blockId,
-  executeBlock,
-  type Genesis,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
-import {
-  decodeBlocksRequest,
-  encodeStatus,
-  type RequestHandler,
-  type Transport,
-} from '../../../network/index.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { Block, Genesis } from '../../../core/ledger/types.ts'
+import { decodeBlocksRequest, encodeStatus } from '../../../network/messages/blocks.ts'
+import type { RequestHandler, Transport } from '../../../network/types.ts'
 import type { MemoryHub } from '../network/memory-hub.ts'
 import { aCertificate, aForgedBlock, certified } from './forged-blocks.ts'
 import {

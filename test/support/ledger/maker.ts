@@ -1,6 +1,6 @@
 /** Builds elections whose draft names the first registrar as the maker of the codes. */
-import { sha256 } from '../../../core/crypto/index.ts'
-import type { Transaction } from '../../../core/ledger/index.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { aDraftWith } from './companions.ts'
 import {
   aBallot,

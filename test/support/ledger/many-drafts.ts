@@ -1,9 +1,10 @@
 /** Fills a chain with thousands of elections, at the lowest cost. */
 
 import { strict as assert } from 'node:assert'
-import { base58Digits } from '../../../core/election/index.ts'
-import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
+import { base58Digits } from '../../../core/election/voters/base58.ts'
 import { RECENT_MS } from '../../../core/ledger/proofs/selection.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { aDraft, commit, extend, inputsOf, keyOf, type TestChain } from './ledger-builders.ts'
 import { buildBlock } from './plain-transactions.ts'
 

@@ -2,30 +2,17 @@
  * Builds elections with rankings, lists and grades, and the trustees' transactions for mixing their ballots.
  */
 import { strict as assert } from 'node:assert'
-import { concat, toHex } from '../../../core/base/index.ts'
-import {
-  type AnyBallot,
-  type AnyQuestion,
-  createPartialDecryption,
-  proveFactors,
-} from '../../../core/election/index.ts'
-import {
-  createAnyBallot,
-  encodeLongDecryption,
-  encodeShuffle,
-  type PlainAnswer,
-} from '../../../core/election/internal.ts'
-import {
-  atStep,
-  electionCeremony,
-  rowsToShuffle,
-  splitMixing,
-  splitProvedDecryption,
-  type Transaction,
-  type TransactionOf,
-  type Unsigned,
-  withStep,
-} from '../../../core/ledger/index.ts'
+import { concat, toHex } from '../../../core/base/bytes.ts'
+import { createAnyBallot, type PlainAnswer } from '../../../core/election/ballots/create-ballot.ts'
+import { encodeLongDecryption, encodeShuffle } from '../../../core/election/mixnet/bytes.ts'
+import { proveFactors } from '../../../core/election/proofs/factor-proof.ts'
+import type { AnyBallot, AnyQuestion } from '../../../core/election/question-types.ts'
+import { createPartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import { rowsToShuffle, splitMixing, splitProvedDecryption } from '../../../core/ledger/mixing/mixing-work.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import { atStep, withStep } from '../../../core/ledger/transactions/steps.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { createShuffle } from '../election/plain-mixing.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {

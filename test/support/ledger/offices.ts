@@ -1,7 +1,8 @@
 /** Builds what a named administrator or registrar sends. */
 
-import { type ElectionDraft, type Transaction, withStep } from '../../../core/ledger/index.ts'
-import type { SteppedTransaction } from '../../../core/ledger/transactions/steps.ts'
+import { type SteppedTransaction, withStep } from '../../../core/ledger/transactions/steps.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { extend, keyOf, recordOf, signed, type TestChain } from './ledger-builders.ts'
 import { splitRoll } from './plain-transactions.ts'
 

@@ -1,13 +1,9 @@
 /** Builds the unsigned transactions that publish a draft's files. */
-import { findFile, piecesOf } from '../../../core/election/files/index.ts'
-import { filesOf } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  companionOf,
-  pieceName,
-  pieceNumbers,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
+import { findFile, piecesOf } from '../../../core/election/files/pieces.ts'
+import { filesOf } from '../../../core/election/rules/appearance.ts'
+import { pieceName, pieceNumbers } from '../../../core/ledger/drafts/pieces.ts'
+import { type AccompaniedDraft, companionOf } from '../../../core/ledger/record/companion.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 
 export function pieceBodies(
   draft: AccompaniedDraft,

@@ -2,26 +2,18 @@
  * Builds the bytes that a peer sends about an election for the plain verifier, and a lying quorum's
  * forgeries.
  */
-import { concat, concatAll, unwrap, utf8 } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import {
-  type ElectionRecord,
-  encodeElectionProof,
-  encodeRecord,
-  type Genesis,
-  genesisFile,
-  proveElection,
-  releaseFigures,
-} from '../../../core/ledger/index.ts'
-import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
-import {
-  decodeHeights,
-  encodeActsRequest,
-  encodeBlocksRequest,
-  encodeLeftOutRequest,
-  encodeLightRequest,
-  type Protocol,
-} from '../../../network/index.ts'
+import { concat, concatAll, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { proveElection } from '../../../core/ledger/proofs/queries.ts'
+import { encodeElectionProof } from '../../../core/ledger/proofs/queries-ssz.ts'
+import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
+import { releaseFigures } from '../../../core/ledger/requests/figures.ts'
+import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
+import { encodeBlocksRequest, encodeLightRequest } from '../../../network/messages/blocks.ts'
+import { decodeHeights, encodeActsRequest, encodeLeftOutRequest } from '../../../network/messages/queries.ts'
+import type { Protocol } from '../../../network/types.ts'
 import { aHub, aPeer, certify, sent, viewOf } from '../client/certified-peers.ts'
 import { type LooseFile, pack, rechained } from '../election/archive-files.ts'
 import type { PlainEvidence } from '../plain-verifier/verify.ts'

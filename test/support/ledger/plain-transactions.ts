@@ -1,6 +1,7 @@
 /** Makes blocks and lists of transactions from plain values. The product works on encoded and flat forms. */
 
-import { flatRoll, hashedRoll, type RollEntry } from '../../../core/election/index.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { flatRoll, hashedRoll } from '../../../core/election/voters/roll.ts'
 import { type Built, buildWholeBlock } from '../../../core/ledger/blocks/build.ts'
 import { MAX_BATCH_TICKETS, MAX_STRIKES } from '../../../core/ledger/limits.ts'
 import { sortAndChunkCredentials } from '../../../core/ledger/paper/paper.ts'

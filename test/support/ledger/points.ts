@@ -1,5 +1,7 @@
 /** Measures the points that a transaction costs (docs/specification/blocks.md, "Order and size"). */
-import { checkArrangement, type State, type Transaction } from '../../../core/ledger/index.ts'
+import { checkArrangement } from '../../../core/ledger/blocks/capacity.ts'
+import type { State } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { encodeWithId } from './plain-transactions.ts'
 
 const BLOCK_POINTS = 1024

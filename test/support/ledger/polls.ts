@@ -1,5 +1,8 @@
 /** Creates polls over several electorates on a test chain. */
-import { type ElectionDraft, type PollNames, pollDrafts } from '../../../core/ledger/index.ts'
+
+import type { PollNames } from '../../../core/ledger/record/poll.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import {
   aBallot,
   aDecryption,

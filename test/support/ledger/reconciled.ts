@@ -1,6 +1,6 @@
 /** Plays elections with the provision `reconcile` to their end. Each has the uuid of `aDraft`. */
-import type { Provisions } from '../../../core/election/rules/index.ts'
-import { resolveUnstrikeAct } from '../../../core/ledger/index.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import { resolveUnstrikeAct } from '../../../core/ledger/requests/unstrike.ts'
 import { atSecond, aVote, frozenWith, replacing } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import * as end from './endings.ts'

@@ -3,18 +3,14 @@
  * that get it from a dishonest proposer.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  type Block,
-  checkTransaction,
-  encodeTransaction,
-  executeBlock,
-  type RejectionCode,
-  stateRoot,
-  type Transaction,
-  transactionsRoot,
-  verifyTransaction,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
+import { checkTransaction, verifyTransaction } from '../../../core/ledger/kinds/check.ts'
+import { stateRoot } from '../../../core/ledger/state/state.ts'
+import type { RejectionCode, Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block } from '../../../core/ledger/types.ts'
 import { inputsOf, type TestChain } from './ledger-builders.ts'
 import { buildBlock } from './plain-transactions.ts'
 

@@ -1,15 +1,12 @@
 /** Gives the further ballots of test voters their replacements, as a device does after it has looked. */
-import { toHex, utf8 } from '../../../core/base/index.ts'
-import { deriveScalar } from '../../../core/crypto/index.ts'
-import { publicCredential, signReplacement } from '../../../core/election/index.ts'
-import {
-  applies,
-  areElectionListsEvicted,
-  ballotThatCounts,
-  electionRecord,
-  type State,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { deriveScalar } from '../../../core/crypto/hash.ts'
+import { signReplacement } from '../../../core/election/ballots/replacement.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { areElectionListsEvicted } from '../../../core/ledger/state/eviction.ts'
+import { ballotThatCounts, electionRecord, type State } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 /** Returns the secret exponent of a test voter's credential. */

@@ -1,5 +1,5 @@
 /** Chooses the request that a test's registrar signs. */
-import { equalBytes } from '../../../core/base/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
 import { supportersOf } from '../../../core/ledger/record/course.ts'
 import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
 import { isSameRegistrarAct, requestId, withoutEvidence } from '../../../core/ledger/record/requests-ssz.ts'

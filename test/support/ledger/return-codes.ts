@@ -1,16 +1,13 @@
 /** Builds elections with return codes on a chain. Two of three trustees can decrypt. */
-import { utf8 } from '../../../core/base/index.ts'
-import { deriveScalar } from '../../../core/crypto/index.ts'
-import type { RollEntry } from '../../../core/election/index.ts'
-import type { Provisions } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type ElectionDraft,
-  electionCeremony,
-  returnKeyBody,
-  type Transaction,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { deriveScalar } from '../../../core/crypto/hash.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { returnKeyBody } from '../../../core/ledger/drafts/return-key.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { playTo } from './ceremony-stage.ts'
 import { aVote, frozenWith } from './changes.ts'
 import { aDraftWith } from './companions.ts'

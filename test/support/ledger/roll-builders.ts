@@ -1,6 +1,7 @@
 /** Builds the registrars' transactions that publish and sign a roll, for the chain's current step. */
-import { sha256 } from '../../../core/crypto/index.ts'
-import { type Transaction, type TransactionOf, withStep } from '../../../core/ledger/index.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { withStep } from '../../../core/ledger/transactions/steps.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import { keyOf, signed } from '../basics/parties.ts'
 import { aRoll, recordOf, type TestChain } from './ledger-builders.ts'
 import { splitRoll } from './plain-transactions.ts'

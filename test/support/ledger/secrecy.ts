@@ -1,6 +1,7 @@
 /** Plays elections whose ballots are sealed and opened, or whose roll accepts disclosures. */
-import type { Provisions } from '../../../core/election/rules/index.ts'
-import { DISCLOSURE_ACCEPTED, type Transaction } from '../../../core/ledger/index.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import { DISCLOSURE_ACCEPTED } from '../../../core/ledger/record/secrecy.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { atSecond, aVote } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import * as end from './endings.ts'

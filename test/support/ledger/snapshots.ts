@@ -1,15 +1,12 @@
 /** Fetches snapshots from a state in memory, and loads images as a starting node does. */
 import { strict as assert } from 'node:assert'
-import { compareBytes, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  type Loaded,
-  loadLiveState,
-  proveSnapshotPiece,
-  type ReadImage,
-  type SnapshotPlan,
-  type SnapshotRequest,
-  type State,
-} from '../../../core/ledger/index.ts'
+import { compareBytes, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type Loaded, loadLiveState, type ReadImage } from '../../../core/ledger/loading/load.ts'
+import type { SnapshotPlan } from '../../../core/ledger/snapshot/plan.ts'
+import { proveSnapshotPiece } from '../../../core/ledger/snapshot/prove.ts'
+import type { SnapshotRequest } from '../../../core/ledger/snapshot/request.ts'
+import type { State } from '../../../core/ledger/state/state.ts'
 import { keepChanges, type TestChain } from './ledger-builders.ts'
 
 export type Image = TestChain['image']

@@ -3,33 +3,30 @@
  * tickets.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import type { Point } from '../../../core/crypto/index.ts'
-import { publicCredential } from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { Point } from '../../../core/crypto/group.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
 import {
-  combineDecryptions,
-  createExchangeBallot,
-  decodeRow,
   type ExchangeTerms,
   exchangedCredentials,
   exchangeQuestion,
   exchangeUuid,
-} from '../../../core/election/internal.ts'
+} from '../../../core/election/exchange/exchange.ts'
+import { decodeRow } from '../../../core/election/numbers/tally.ts'
+import { combineDecryptions } from '../../../core/election/tally/result.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { buildBeleniosTrustees, ownerOf, trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import { electionCeremony, requireElectionLists } from '../../../core/ledger/state/state.ts'
 import {
   createTicketDecryption,
   createTicketShuffle,
-  type ElectionDraft,
-  electionCeremony,
   factorsIn,
-  NEWEST_VERSION,
   openedCredentials,
-  ownerOf,
-  type TicketBatch,
-  type Transaction,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
-import { buildBeleniosTrustees } from '../../../core/ledger/record/trustees.ts'
-import { requireElectionLists } from '../../../core/ledger/state/state.ts'
+} from '../../../core/ledger/tickets/ticket-proofs.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, TicketBatch } from '../../../core/ledger/types.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
   aChain,

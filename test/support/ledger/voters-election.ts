@@ -3,20 +3,19 @@
 import { decodeSignedHead } from '../../../client/light/light-block.ts'
 import { certifiedPart } from '../../../client/voting/certified-part.ts'
 import type { ChallengeParts } from '../../../client/voting/challenge-file.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encryptBallot, signBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { recorded } from '../../../core/election/ballots/opening.ts'
+import type { Ballot, Election, RollEntry, UnsignedBallot } from '../../../core/election/types.ts'
 import {
-  type Ballot,
   createCredential,
   credentialSecret,
-  type Election,
-  encryptBallot,
   publicCredential,
-  type RollEntry,
-  recorded,
-  signBallot,
-  type UnsignedBallot,
-} from '../../../core/election/index.ts'
-import { type ElectionDraft, NEWEST_VERSION, type Transaction } from '../../../core/ledger/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { aCopy, ballotResponse, viewOf } from '../client/certified-peers.ts'
 import {
   aChain,

@@ -1,7 +1,12 @@
 /** Loads and reads a whole state at once. A node leaves the lists of ended elections on its disk. */
-import { assert, equalBytes, ok, toHex } from '../../../core/base/index.ts'
-import * as belenios from '../../../core/election/index.ts'
-import { type Election, type EncryptedTally, isHomomorphic } from '../../../core/election/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { ok } from '../../../core/base/result.ts'
+import type { ArchiveEntry } from '../../../core/election/archive/archive.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { anyBallotJson } from '../../../core/election/formats/ballot-json.ts'
+import { type AnyBallot, isHomomorphic } from '../../../core/election/question-types.ts'
+import type { Election, EncryptedTally } from '../../../core/election/types.ts'
 import { boardStream } from '../../../core/ledger/count/board.ts'
 import { genesisState, RELEASE } from '../../../core/ledger/kinds/release.ts'
 import { type ElectionParts, ImageParts } from '../../../core/ledger/loading/image-parts.ts'
@@ -90,13 +95,13 @@ export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
 export async function* boardEntries(
   state: State,
   uuid: string,
-  ballot: (id: Uint8Array) => Promise<belenios.AnyBallot>,
+  ballot: (id: Uint8Array) => Promise<AnyBallot>,
   piece?: LoadPiece,
-): AsyncIterable<belenios.ArchiveEntry> {
+): AsyncIterable<ArchiveEntry> {
   const loadBallotJson = async (id: Uint8Array): Promise<string> => {
     const content = await ballot(id)
-    assert(equalBytes(belenios.ballotId(content), id), `the ballot given is the one asked for: ${toHex(id)}`)
-    return belenios.anyBallotJson(content)
+    assert(equalBytes(ballotId(content), id), `the ballot given is the one asked for: ${toHex(id)}`)
+    return anyBallotJson(content)
   }
 
   for await (const entry of boardStream(state, uuid, loadBallotJson, piece))

@@ -1,5 +1,7 @@
 /** Denies the existence of everything, with valid proofs that something else does not exist. */
-import { proveBallot, proveNoElection } from '../../../core/ledger/index.ts'
+
+import { proveNoElection } from '../../../core/ledger/proofs/absence.ts'
+import { proveBallot } from '../../../core/ledger/proofs/queries.ts'
 import { aRoll } from '../ledger/ledger-builders.ts'
 import { type Liar, type LiarScene, uuid } from './scene.ts'
 

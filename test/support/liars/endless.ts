@@ -1,5 +1,7 @@
 /** Answers every query with an endless sequence of real elections. */
-import { encodeElectionProof, proveElection } from '../../../core/ledger/index.ts'
+
+import { proveElection } from '../../../core/ledger/proofs/queries.ts'
+import { encodeElectionProof } from '../../../core/ledger/proofs/queries-ssz.ts'
 import { sent } from '../client/certified-peers.ts'
 import { QUERY_PROTOCOLS } from './mute.ts'
 import { type Liar, type LiarScene, uuid } from './scene.ts'

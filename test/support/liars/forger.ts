@@ -1,6 +1,6 @@
 /** Changes one bit of each hash that leads to the state root, in every response. */
 
-import type { OutlineProof } from '../../../core/ledger/index.ts'
+import type { OutlineProof } from '../../../core/ledger/proofs/outline.ts'
 import { flipped } from '../client/certified-peers.ts'
 import type { Liar, LiarScene } from './scene.ts'
 

@@ -1,5 +1,5 @@
 /** Answers every query with one chunk that is larger than any valid response. */
-import { PROTOCOL_LIMITS } from '../../../network/index.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
 import { QUERY_PROTOCOLS } from './mute.ts'
 import type { Liar, LiarScene } from './scene.ts'
 

@@ -4,9 +4,11 @@
  * responses, or does not answer.
  */
 import { strict as assert } from 'node:assert'
-import { asResult, type BoardMark, type Client, type ClientError } from '../../../client/index.ts'
-import { ballotId, tracker } from '../../../core/election/index.ts'
-import type { Transport } from '../../../network/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult, type ClientError } from '../../../client/error.ts'
+import type { BoardMark } from '../../../client/types.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import type { Transport } from '../../../network/types.ts'
 import {
   aHub,
   aPeer,

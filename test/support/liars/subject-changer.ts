@@ -1,5 +1,5 @@
 /** Answers each query about a ballot or a voter with true facts about another one. */
-import { ballotId } from '../../../core/election/index.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
 import { ballotResponse } from '../client/certified-peers.ts'
 import { aRoll } from '../ledger/ledger-builders.ts'
 import { type Liar, type LiarScene, uuid } from './scene.ts'

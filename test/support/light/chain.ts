@@ -5,19 +5,17 @@
  */
 
 import type { LightBlock, TrustRoot } from '../../../client/types.ts'
-import { quorum, statementBytes } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { createSigner, type Signer, sha256 } from '../../../core/crypto/index.ts'
-import {
-  type BlockHeader,
-  blockId,
-  type Genesis,
-  genesisFile,
-  networkIdOf,
-  newestOf,
-  RELEASE,
-  validatorsRoot,
-} from '../../../core/ledger/index.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { createSigner, type Signer } from '../../../core/crypto/signatures.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { RELEASE } from '../../../core/ledger/kinds/release.ts'
+import { newestOf } from '../../../core/ledger/protocol-version.ts'
+import { validatorsRoot } from '../../../core/ledger/state/state.ts'
+import type { BlockHeader, Genesis } from '../../../core/ledger/types.ts'
 import { keyOf, privateKeyOf } from '../basics/parties.ts'
 import { aGenesis } from '../ledger/ledger-builders.ts'
 

@@ -2,16 +2,13 @@
  * A network that began alone and now has four validators, and other chains that only its founder has signed.
  */
 import { setTimeout } from 'node:timers/promises'
-import {
-  type Checkpoint,
-  type Client,
-  decodeSentLightBlock,
-  type LightStore,
-  type TrustRoot,
-} from '../../../client/index.ts'
-import { quorum } from '../../../consensus/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { setEnds, validatorsAt } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { decodeSentLightBlock } from '../../../client/light/light-block.ts'
+import type { LightStore } from '../../../client/light/trusted-store.ts'
+import type { Checkpoint, TrustRoot } from '../../../client/types.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { setEnds, validatorsAt } from '../../../core/ledger/state/amendments.ts'
 import { aHub, aPeer, aSleepClock, certify, type PeerLies, viewOf } from '../client/certified-peers.ts'
 import { createClient } from '../client/client.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../ledger/governance-builders.ts'

@@ -5,16 +5,11 @@
 
 import { toSentLightBlock } from '../../../client/light/light-block.ts'
 import type { LightBlock } from '../../../client/types.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  decodeLightRequest,
-  encodeLightBlock,
-  type LightRequest,
-  MAX_LIGHT_BLOCKS,
-  NetworkError,
-  type PeerName,
-  type Transport,
-} from '../../../network/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { MAX_LIGHT_BLOCKS } from '../../../network/limits.ts'
+import { decodeLightRequest, encodeLightBlock, type LightRequest } from '../../../network/messages/blocks.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { PeerName, Transport } from '../../../network/types.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import type { LightChain } from './chain.ts'
 

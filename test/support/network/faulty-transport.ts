@@ -1,5 +1,5 @@
 /** A transport with faults: received messages can be lost, and sent messages can be observed. */
-import type { GossipHandler, Topic, Transport } from '../../../network/index.ts'
+import type { GossipHandler, Topic, Transport } from '../../../network/types.ts'
 
 export interface TransportFaults {
   /** Whether a gossiped message is lost before this node receives it. */

@@ -3,7 +3,8 @@
  * no sockets. Messages arrive in order, after one microtask for each hop, unless the hub carries gossip
  * differently. So a test that controls the microtasks gets the same run each time.
  */
-import { concat, sha256Hex, utf8 } from '../../../core/base/index.ts'
+import { concat, utf8 } from '../../../core/base/bytes.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
 import {
   type CreateDeadline,
   createDeadlineFactory,

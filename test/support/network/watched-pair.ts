@@ -3,7 +3,8 @@
  * between them.
  */
 import { connect, createServer, type Socket } from 'node:net'
-import { createLibp2pTransport, type Topic, type Transport } from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import type { Topic, Transport } from '../../../network/types.ts'
 import { eventually } from '../contract/transport-suite.ts'
 
 export interface WatchedPair {

@@ -1,15 +1,12 @@
 /** Creates ballots of a test election as jobs for the verifier. */
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { GENERATOR } from '../../../core/crypto/index.ts'
-import {
-  accelerateBallot,
-  type Ballot,
-  ballotId,
-  createElection,
-  createUuid,
-  type Election,
-  encodeBallot,
-} from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
+import { encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
+import { createElection, createUuid } from '../../../core/election/setup/election.ts'
+import type { Ballot, Election } from '../../../core/election/types.ts'
 import type { BallotJob } from '../../../node/chain/verifier/verifier.ts'
 import { aBallot, QUESTIONS, seededRandom } from '../ledger/ledger-builders.ts'
 

@@ -1,5 +1,5 @@
 /** Both ends of the bridge between a node and its web server, with real frames in one process. */
-import type { HttpResponder } from '../../../network/index.ts'
+import type { HttpResponder } from '../../../network/http/responses.ts'
 import { type BridgeClient, createBridgeClient } from '../../../node/web/bridge.ts'
 import { QueryResponder } from '../../../node/web-host/responder.ts'
 import { createFrameReader, FrameWriter } from '../../../node/web-link/frames.ts'

@@ -1,6 +1,6 @@
 /** Connects a client to a node's chain. */
-import type { Client } from '../../../client/index.ts'
-import { sleep } from '../../../node/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { seededRandom } from '../basics/parties.ts'
 import { createClient } from '../client/client.ts'
 import { showChain } from '../trustees/alone.ts'

@@ -1,6 +1,6 @@
 /** Collects the daemon's log as lines that a test can read. */
 import { Writable } from 'node:stream'
-import { createLogger, type Logger } from '../../../node/index.ts'
+import { createLogger, type Logger } from '../../../node/system/log/logger.ts'
 
 export interface CollectedLog {
   readonly logger: Logger

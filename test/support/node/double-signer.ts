@@ -3,17 +3,14 @@
  * to each message, signed with the same key.
  */
 
-import {
-  decodeMessage,
-  encodeMessage,
-  type Message,
-  type Statement,
-  type StatementKind,
-  statementBytes,
-} from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { type Block, blockId, decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
-import { decodeEnvelope, encodeEnvelope, type Transport } from '../../../network/index.ts'
+import { decodeMessage, encodeMessage } from '../../../consensus/message.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Message, Statement, StatementKind } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { blockId, decodeBlock, encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import type { Block } from '../../../core/ledger/types.ts'
+import { decodeEnvelope, encodeEnvelope } from '../../../network/messages/blocks.ts'
+import type { Transport } from '../../../network/types.ts'
 import { signAs } from '../basics/parties.ts'
 import { withFaults } from '../network/faulty-transport.ts'
 import { type NodeNetwork, nameOf } from './node-network.ts'

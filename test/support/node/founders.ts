@@ -1,6 +1,6 @@
 /** Creates the cards of a network's founders. Everything in them is derived from names. */
-import { toHex } from '../../../core/base/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import type { OfficeCard, OfficeFields, ValidatorCard, ValidatorFields } from '../../../node/home/card.ts'
 import { signCard } from '../../../node/keys/files/cards.ts'
 import { keyOf, privateKeyOf } from '../basics/parties.ts'

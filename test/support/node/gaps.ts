@@ -1,30 +1,24 @@
 /** Whole observers in memory whose chains have gaps, and the peers from which they fill them. */
 import { strict as assert } from 'node:assert'
-import { encodeCertificate } from '../../../consensus/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  decodeHeaderOf,
-  decodeWholeBlock,
-  encodeBlock,
-  genesisFile,
-  planSnapshot,
-  type State,
-  validatorsAt,
-} from '../../../core/ledger/index.ts'
-import type { CertifiedBlock, Protocol, RequestHandler, Transport } from '../../../network/index.ts'
+import { encodeCertificate } from '../../../consensus/certificate.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodeHeaderOf, encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { decodeWholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { planSnapshot } from '../../../core/ledger/snapshot/plan.ts'
+import { validatorsAt } from '../../../core/ledger/state/amendments.ts'
+import type { State } from '../../../core/ledger/state/state.ts'
+import type { CertifiedBlock } from '../../../network/messages/blocks.ts'
+import type { Protocol, RequestHandler, Transport } from '../../../network/types.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { HISTORY_RANGES } from '../../../node/chain/history.ts'
 import { installFetchedState } from '../../../node/chain/install-state.ts'
-import { SILENT } from '../../../node/index.ts'
 import { checkStoredChain, loadCheckedState } from '../../../node/offline/check-chain.ts'
-import {
-  type ChainDatabase,
-  type DatabaseMaintenance,
-  loadHistoryDigestOffset,
-  openChainStore,
-  ZERO_DIGEST_OFFSET,
-} from '../../../storage/index.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from '../../../storage/history-check.ts'
+import type { ChainDatabase, DatabaseMaintenance } from '../../../storage/types.ts'
 import { createManualClock } from '../basics/manual-clock.ts'
 import { aCertificate } from '../ledger/certificates.ts'
 import { seededRandom, type TestChain } from '../ledger/ledger-builders.ts'

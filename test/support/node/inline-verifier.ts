@@ -1,13 +1,10 @@
 /** A verifier of ballots without threads. */
-import { ok } from '../../../core/base/index.ts'
-import { toLimitClaim, verifyLimitProofs } from '../../../core/election/budgets/index.ts'
-import {
-  type AnyBallot,
-  type AnyElection,
-  type BallotOutcome,
-  verifyAnyBallots,
-  verifyReplacement,
-} from '../../../core/election/index.ts'
+import { ok } from '../../../core/base/result.ts'
+import { verifyReplacement } from '../../../core/election/ballots/replacement.ts'
+import { verifyAnyBallots } from '../../../core/election/ballots/verify-ballot.ts'
+import type { BallotOutcome } from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { toLimitClaim, verifyLimitProofs } from '../../../core/election/budgets/verify-limits.ts'
+import type { AnyBallot, AnyElection } from '../../../core/election/question-types.ts'
 import { MAX_VERIFIER_JOBS } from '../../../node/chain/verifier/limits.ts'
 import type { BallotJob, BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
 import type { VerificationPriority } from '../../../node/system/meter.ts'

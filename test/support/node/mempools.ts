@@ -1,11 +1,9 @@
 /** Offers transactions to the mempool of a node's chain, and makes blocks of what waits there. */
 import { strict as assert } from 'node:assert'
-import {
-  type Decoded,
-  encodeTransaction,
-  MAX_BLOCK_BYTES,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { MAX_BLOCK_BYTES } from '../../../core/ledger/limits.ts'
+import type { Decoded } from '../../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import type { NodeChain } from './node-chain.ts'
 
 /** Offers a transaction as a peer does, and returns the mempool's code. */

@@ -1,6 +1,6 @@
 /** Reads the output of `/metrics` in tests, and starts test nodes that have metrics. */
 import { strict as assert } from 'node:assert'
-import { createLibp2pTransport } from '../../../network/index.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
 import { createMetrics, type Metrics } from '../../../node/monitoring/metrics/metrics.ts'
 import { createWebMetrics } from '../../../node/web-host/metrics.ts'
 import { aNodeNetwork, type NodeNetwork, nameOf } from './node-network.ts'

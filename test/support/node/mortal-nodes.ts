@@ -3,7 +3,7 @@
  * timer fires, and pending operations never finish. Durable data still exists at the next start.
  */
 import { strict as assert } from 'node:assert'
-import type { Clock } from '../../../node/index.ts'
+import type { Clock } from '../../../node/system/time/clock.ts'
 import { withFaults } from '../network/faulty-transport.ts'
 import { aCrashingDisk, aVolatileWal } from '../storage/crashing-disk.ts'
 import { type NodeNetwork, nameOf, type TestNode } from './node-network.ts'

@@ -4,8 +4,8 @@
  * (`poison`), or always.
  */
 import { parentPort } from 'node:worker_threads'
-import { assert } from '../../../core/base/index.ts'
-import type { Ballot } from '../../../core/election/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import type { Ballot } from '../../../core/election/types.ts'
 import type { BatchResults, VerifierBatch } from '../../../node/chain/verifier/verifier-worker.ts'
 
 /** The election names that make the thread crash. */
@@ -19,7 +19,9 @@ parentPort?.on('message', async (batch: VerifierBatch) => {
   const { name } = JSON.parse(json) as { name: string }
   if (name === DEATHS.always || (name === DEATHS.company && batch.lengths.length > 2)) process.exit(1)
   // Only now, because this takes most of a thread's start.
-  const { decodeBallot, parseElection, verifyBallots } = await import('../../../core/election/index.ts')
+  const { decodeBallot } = await import('../../../core/election/formats/ballot-ssz.ts')
+  const { parseElection } = await import('../../../core/election/setup/election.ts')
+  const { verifyBallots } = await import('../../../core/election/ballots/verify-ballot.ts')
   const ballots: Ballot[] = []
   let at = 0
   for (const [index, length] of batch.lengths.entries()) {

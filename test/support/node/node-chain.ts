@@ -1,14 +1,10 @@
 /** A node's chain in memory that grows without agreement: certificates are made with the validators' keys. */
 
-import { createUuid } from '../../../core/election/index.ts'
-import {
-  type ElectionDraft,
-  electionRecord,
-  type Genesis,
-  genesisFile,
-  networkIdOf,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { electionRecord } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, Genesis } from '../../../core/ledger/types.ts'
 import { type BoardArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { StoredBlocks } from '../../../node/chain/stored-blocks.ts'
@@ -16,7 +12,8 @@ import type { BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
 import { Mempool, type MempoolOptions } from '../../../node/mempool/mempool.ts'
 import { SILENT } from '../../../node/system/log/logger.ts'
 import { type Meter, NO_METER } from '../../../node/system/meter.ts'
-import { type ChainStore, openChainStore } from '../../../storage/index.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import type { ChainStore } from '../../../storage/types.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { aCertificate } from '../ledger/certificates.ts'
 import {

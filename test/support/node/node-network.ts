@@ -4,32 +4,24 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { MAX_HEIGHT, MAX_ROUND, quorum } from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { ballotId, type Election, type RollEntry } from '../../../core/election/index.ts'
-import {
-  type ElectionDraft,
-  type ElectionRecord,
-  electionRecord,
-  encodeTransaction,
-  type Genesis,
-  genesisFile,
-  networkIdOf,
-  type Party,
-  stateRoot,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
-import { derivePeerName, type Transport } from '../../../network/index.ts'
-import { type Logger, SILENT } from '../../../node/index.ts'
-import { deriveTrusteePublicKey } from '../../../node/keys/index.ts'
-import {
-  type ChainDatabase,
-  createMemoryLastSigned,
-  createMemoryWal,
-  type LastSigned,
-  type WriteAheadLog,
-} from '../../../storage/index.ts'
+import { MAX_HEIGHT, MAX_ROUND } from '../../../consensus/limits.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { Election, RollEntry } from '../../../core/election/types.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { electionRecord, stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft, ElectionRecord, Genesis, Party } from '../../../core/ledger/types.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
+import type { Transport } from '../../../network/types.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { type Logger, SILENT } from '../../../node/system/log/logger.ts'
+import { createMemoryLastSigned } from '../../../storage/last-signed.ts'
+import type { ChainDatabase, LastSigned, WriteAheadLog } from '../../../storage/types.ts'
+import { createMemoryWal } from '../../../storage/wal.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { memoizeSignatures } from '../consensus/memoized-signatures.ts'
 import {

@@ -1,5 +1,5 @@
 /** Plays a proposer of an older release, whose mempool takes transactions that today's mempool refuses. */
-import type { Transaction } from '../../../core/ledger/index.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { encodeWithId } from '../ledger/plain-transactions.ts'
 import type { NodeNetwork } from './node-network.ts'
 

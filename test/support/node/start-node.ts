@@ -5,7 +5,7 @@ import { type HomeKeys, type KeySet, listKeySets } from '../../../node/keys/key-
 import { createKeyPorts, type KeyPorts } from '../../../node/keys/unlocked-keys.ts'
 import { type NodeOptions, type NodePorts, type RunningNode, startNode } from '../../../node/node.ts'
 import { PartStack } from '../../../node/system/process/part-stack.ts'
-import type { LastSigned } from '../../../storage/index.ts'
+import type { LastSigned } from '../../../storage/types.ts'
 
 export interface TestOptions extends NodeOptions {
   readonly keys: Omit<HomeKeys, 'network'>

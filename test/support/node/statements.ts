@@ -1,11 +1,7 @@
 /** Consensus messages that a test signs in the name of a validator of a node network. */
-import {
-  encodeMessage,
-  type Message,
-  type Signed,
-  type Statement,
-  statementBytes,
-} from '../../../consensus/index.ts'
+import { encodeMessage } from '../../../consensus/message.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Message, Signed, Statement } from '../../../consensus/types.ts'
 import { signAs } from '../ledger/ledger-builders.ts'
 import { nameOf } from './node-network.ts'
 

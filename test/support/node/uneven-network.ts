@@ -2,12 +2,14 @@
  * Whole nodes on virtual time, whose validators have published their peer ids. Requests take as long as gossip, and
  * a process can pause, freeze or die. The network records how long ballots wait, and which rounds fail.
  */
-import { proposerOf } from '../../../consensus/index.ts'
-import { utf8 } from '../../../core/base/index.ts'
-import { NetworkError, type Transport } from '../../../network/index.ts'
+import { proposerOf } from '../../../consensus/quorum.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { Transport } from '../../../network/types.ts'
 import { validatorsForGossip } from '../../../node/chain/validators/validator-peers.ts'
 import { NEW_LINK_MS } from '../../../node/consensus/limits.ts'
-import { type Clock, SILENT, sleep } from '../../../node/index.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import {
   aDisk,
   aNodeNetwork,

@@ -1,5 +1,5 @@
 /** Builds the vital signs of a healthy node, which a test can then change. */
-import { quorum } from '../../../consensus/index.ts'
+import { quorum } from '../../../consensus/quorum.ts'
 import { LOW_DISK_BYTES } from '../../../node/monitoring/health/limits.ts'
 import type { Vitals } from '../../../node/monitoring/health/vitals.ts'
 import type { JudgedValidator } from '../../../node/monitoring/tolerance/validator-states.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Question } from '../../../core/election/index.ts'
+import type { Question } from '../../../core/election/types.ts'
 import { runCommand } from '../processes/command-line.ts'
 
 export const YES_NO: Question = {

@@ -5,14 +5,15 @@ import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { readCredentials } from '../../../apps/office/register/codes/credentials-file.ts'
 import { readRoll } from '../../../apps/office/register/codes/roll.ts'
-import { equalBytes, unwrap } from '../../../core/base/index.ts'
-import {
-  createBallot,
-  credentialSecret,
-  publicCredential,
-  rollEntries,
-} from '../../../core/election/index.ts'
-import { checkTransaction, closingOf, type ElectionRecord, memberUuid } from '../../../core/ledger/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { rollEntries } from '../../../core/election/voters/roll.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { type ChainCommands, withChainCommands } from '../client/chain-commands.ts'
 import { aCouncil, saveCouncilFiles } from '../ledger/appearance.ts'
 import { aCeremonyRun } from '../ledger/ceremony-builders.ts'

@@ -1,7 +1,7 @@
 /** Plans publications on a test's chain. */
 
 import type { PlanContext } from '../../../apps/office/acts/draft/plan.ts'
-import { certifiedGenesis } from '../../../client/index.ts'
+import { certifiedGenesis } from '../../../client/queries/offices.ts'
 import { aDraft, keyOf, type TestChain } from '../ledger/ledger-builders.ts'
 
 export function aPlanContext({ genesis, networkId }: TestChain, now: number = Date.now()): PlanContext {

@@ -6,7 +6,8 @@ import { viewBallots } from '../../../apps/office/acts/draft/ballot.ts'
 import { viewBackground, viewDoubts, viewPowers } from '../../../apps/office/acts/draft/terms.ts'
 import type { Part } from '../../../apps/office/acts/view.ts'
 import { englishLines } from '../../../apps/office/acts/view-lines.ts'
-import type { ElectionRecord, WithCompanion } from '../../../core/ledger/index.ts'
+import type { WithCompanion } from '../../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 
 const CUSTODY = {
   mandatory: [],

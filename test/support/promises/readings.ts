@@ -9,7 +9,7 @@ import type { readList } from '../../../apps/office/importing/tables/read.ts'
 import type { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import type { readHolders } from '../../../apps/office/register/codes/credentials-file.ts'
 import type { readEnrolments } from '../../../apps/office/register/codes/enrolments-file.ts'
-import type { CodedError, Result } from '../../../core/base/index.ts'
+import type { CodedError, Result } from '../../../core/base/result.ts'
 
 /** Returns the path of a JSON array of {@link Reading}, compressed with Brotli. */
 export function readingsFile(release: string): string {

@@ -32,33 +32,11 @@ export const ALLOWED_IMPORTS: Readonly<Record<SourceFolder, readonly SourceFolde
   'apps/cli': [...BELOW_NODE, 'node', 'apps/office', 'apps/enrolment', 'apps/desk'],
 }
 
-/** Folders whose single files an app may import, so that a command loads no more than it needs. */
-const OPEN_FOLDERS: readonly SourceFolder[] = ['apps/locales', 'apps/enrolment']
-
-/** The entry of a package of the office. */
-const PACKAGE_ENTRY = /^apps\/office\/\w+\/index\.ts$/
-
 /** Folders whose functions depend only on their arguments, so that every validator computes the same. */
 export const PURE_FOLDERS: readonly SourceFolder[] = [...CORE, 'consensus']
 
 /** Folders that also run in a browser. */
 const PORTABLE_FOLDERS: readonly SourceFolder[] = [...PURE_FOLDERS, 'client', 'apps/locales', 'apps/pages']
-
-/**
- * The file with a folder's exports for web pages only. Only the client's entry for web pages and the pages
- * themselves import it.
- */
-const BROWSER_ENTRY = 'browser.ts'
-const FOR_PAGES = 'client/pages.ts'
-/** An entry with code of its own: pages read their settings with it before they load the client. */
-const SITE = 'client/site.ts'
-/** Pages also read their links before they load the client. */
-const LINKS = 'client/links.ts'
-/** Another one: the first script of the voters' page asks for an election's status, and has no ledger. */
-const STATUS = 'core/ledger/record/status.ts'
-/** Two more: an audit asks whether an election is part of a poll, and has no ledger. */
-const POLL_ID = 'core/ledger/record/poll-id.ts'
-const ELECTORATE = 'core/ledger/record/electorate.ts'
 
 /** The dashboard may import the types of the responses that it draws. This file has no code. */
 const OPERATOR_TYPES = 'node/monitoring/api/types.ts'
@@ -90,54 +68,6 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'core/crypto/openssl.ts': ['process', 'Buffer'],
 }
 
-/**
- * Further entry files of folders, besides `index.ts`. Each loads only a part of its folder, so that processes
- * and threads start faster, or holds exports that pages should not load.
- */
-export const FURTHER_ENTRIES: readonly string[] = [
-  'client/archive/index.ts',
-  'client/causes/index.ts',
-  'client/changes/index.ts',
-  'client/counting/index.ts',
-  'client/custody/index.ts',
-  'client/drawing/index.ts',
-  'client/format/index.ts',
-  'client/records/index.ts',
-  'client/result/index.ts',
-  'client/rules/index.ts',
-  'client/verdict/index.ts',
-  SITE,
-  LINKS,
-  'core/base/json/index.ts',
-  'core/base/ssz/index.ts',
-  'client/api.ts',
-  'core/crypto/ccm/index.ts',
-  'core/election/audit/index.ts',
-  'core/election/budgets/index.ts',
-  'core/election/counting/index.ts',
-  'core/election/internal.ts',
-  'core/election/files/index.ts',
-  'core/election/return-codes/index.ts',
-  'core/election/rules/index.ts',
-  'core/election/verdict/index.ts',
-  ELECTORATE,
-  POLL_ID,
-  STATUS,
-  'network/multiaddrs.ts',
-  'network/http-requests.ts',
-  'node/monitoring/index.ts',
-  'node/home/index.ts',
-  'node/launch/index.ts',
-  'node/keys/index.ts',
-  'node/keys/trustee/index.ts',
-  'node/offline/index.ts',
-  'node/safety/index.ts',
-  'node/system/index.ts',
-  'node/trustee/index.ts',
-  'node/web/index.ts',
-  'storage/writes.ts',
-]
-
 /** Names that exist in Node.js but not in a browser. */
 const NODE_NAMES: readonly string[] = ['process', 'Buffer', 'require', '__dirname', '__filename']
 
@@ -164,9 +94,7 @@ export function importsOf(file: SourceFile): readonly SourceImport[] {
 
 const IMPORT = /\b(?:import|export)\b(?:[\w\s{},*$]*\bfrom)?\s*\(?\s*['"]/g
 
-/**
- * Finds imports between folders that the table does not allow, or that bypass the other folder's `index.ts`.
- */
+/** Finds imports between folders that the table does not allow. */
 export function checkFolders(files: readonly SourceFile[]): readonly string[] {
   return files.flatMap((file) => {
     const own = folderOf(file.path)
@@ -179,21 +107,9 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
       if (own === undefined || folder === undefined)
         return [`${place}: imports ${target}, outside the product`]
       if (target === OPERATOR_TYPES && file.path.startsWith('apps/pages/operator/')) return []
-      if (!ALLOWED_IMPORTS[own].includes(folder)) return [`${place}: ${own} may not import ${folder}`]
-      if (mayEnter(file.path, folder, target)) return []
-      const entered = /^apps\/office\/\w+/.exec(target)?.[0] ?? folder
-      return [`${place}: imports ${target} past ${entered}/index.ts`]
+      return ALLOWED_IMPORTS[own].includes(folder) ? [] : [`${place}: ${own} may not import ${folder}`]
     })
   })
-}
-
-/** Whether the file at `path` may enter another folder at `target`. */
-function mayEnter(path: string, folder: NonNullable<ReturnType<typeof folderOf>>, target: string): boolean {
-  const isPage = folderOf(path) === 'apps/pages'
-  if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target) || PACKAGE_ENTRY.test(target))
-    return true
-  if (target === `${folder}/${BROWSER_ENTRY}` && (path === FOR_PAGES || isPage)) return true
-  return OPEN_FOLDERS.includes(folder) || (target === FOR_PAGES && isPage)
 }
 
 /** The folders of the ledger, from the lowest layer up. The files at its top count as `types`. */
@@ -220,7 +136,7 @@ const LEDGER_LAYERS: readonly string[] = [
 export function checkLedgerLayers(files: readonly SourceFile[]): readonly string[] {
   const layerOf = (path: string): number =>
     LEDGER_LAYERS.indexOf(/^core\/ledger\/([^/]+)\//.exec(path)?.[1] ?? 'types')
-  const inside = files.filter(({ path }) => /^core\/ledger\/(?!index\.ts|public\.ts)/.test(path))
+  const inside = files.filter(({ path }) => /^core\/ledger\/(?!public\.ts)/.test(path))
   return inside.flatMap((file) => {
     if (layerOf(file.path) < 0) return [`${file.path}: its folder has no layer`]
     const lines = file.text.split('\n')
@@ -320,7 +236,7 @@ export function checkListTypes(files: readonly SourceFile[]): readonly string[] 
           .filter((name) => /^(?:Byte|Bit|)List\w*Type$|^OptionalType$/.test(name))
           .map(
             (name) =>
-              `${file.path}:${lineAt(file.text, match.index)}: ${name} comes from core/base/ssz/index.ts`,
+              `${file.path}:${lineAt(file.text, match.index)}: ${name} comes from core/base/ssz/lists.ts`,
           ),
       ),
     )
@@ -340,31 +256,6 @@ function usesOfChance(file: SourceFile): string[] {
     (match) => `${file.path}:${lineAt(file.text, match.index)}: randomness is an argument`,
   )
 }
-
-/**
- * Finds folders without an `index.ts`, and statements other than re-exports in this file or in a folder's
- * browser entry.
- */
-export function checkIndexes(files: readonly SourceFile[], folders: readonly string[]): readonly string[] {
-  return folders.flatMap((folder) => {
-    const index = files.filter(({ path }) => path === `${folder}/index.ts`)
-    if (index.length === 0) return [`${folder}/: has no index.ts`]
-    const others = files.filter(
-      ({ path }) =>
-        path === `${folder}/${BROWSER_ENTRY}` ||
-        (FURTHER_ENTRIES.includes(path) &&
-          folderOf(path) === folder &&
-          ![SITE, LINKS, STATUS, POLL_ID, ELECTORATE].includes(path)),
-    )
-    return [...index, ...others].flatMap(({ path, code }) => {
-      const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))
-      const at = rest.search(/\S/)
-      return at === -1 ? [] : [`${path}:${lineAt(rest, at)}: something else than a re-export`]
-    })
-  })
-}
-
-const REEXPORT = /\bexport\s+(?:type\s+)?(?:\*(?:\s+as\s+\w+)?|\{[\w\s,]*\})\s*from\s*(['"])\s*\1;?/g
 
 /** Returns the path of an imported file; undefined for a package. */
 function resolveImport(from: string, specifier: string): string | undefined {

@@ -1,6 +1,8 @@
 /** A disk that can be copied while its node runs, as when an operator copies a home or restores a backup. */
 
-import { createMemoryLastSigned, createMemoryWal, type LastSigned } from '../../../storage/index.ts'
+import { createMemoryLastSigned } from '../../../storage/last-signed.ts'
+import type { LastSigned } from '../../../storage/types.ts'
+import { createMemoryWal } from '../../../storage/wal.ts'
 import { aDisk, type NodeDisk } from '../node/node-network.ts'
 import { copyChainDatabase } from './memory-chain.ts'
 

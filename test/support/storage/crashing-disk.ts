@@ -4,7 +4,7 @@
  * proposal may be signed while records are unsynced.
  */
 import { isDeepStrictEqual } from 'node:util'
-import type { SigningSlot, WriteAheadLog } from '../../../storage/index.ts'
+import type { SigningSlot, WriteAheadLog } from '../../../storage/types.ts'
 import type { NodeDisk } from '../node/node-network.ts'
 
 export interface CrashingDisk {

@@ -1,5 +1,5 @@
 /** Cuts the power of a chain's disk at a chosen write. */
-import type { ChainDatabase } from '../../../storage/index.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
 
 /** What a power cut leaves of the write that is under way. A batch is whole or absent. */
 export const TEARS = ['nothing', 'a beginning', 'holes', 'all'] as const

@@ -1,12 +1,12 @@
 /** Damages a stored block behind the store's back, as a disk does. */
 import assert from 'node:assert/strict'
-import type { ChainDatabase } from '../../../storage/index.ts'
 import {
   buildLocationKey,
   buildWaitingKey,
   decodeLocation,
   type RecordLocation,
 } from '../../../storage/segments.ts'
+import type { ChainDatabase } from '../../../storage/types.ts'
 
 /** Changes the bytes of a height's record in place, in its segment or where it waits. */
 export async function changeRecord(

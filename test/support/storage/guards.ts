@@ -2,15 +2,10 @@
 
 import { openSigningRecord } from '../../../node/keys/signing-record.ts'
 import { HomeGuards } from '../../../node/safety/restored-home.ts'
-import {
-  type DurableFiles,
-  type GuardPaths,
-  type LastSigned,
-  openLastSigned,
-  openWal,
-  prepareDoubleSignGuards,
-  type WriteAheadLog,
-} from '../../../storage/index.ts'
+import { type GuardPaths, prepareDoubleSignGuards } from '../../../storage/double-sign-guards.ts'
+import { openLastSigned } from '../../../storage/last-signed.ts'
+import type { DurableFiles, LastSigned, WriteAheadLog } from '../../../storage/types.ts'
+import { openWal } from '../../../storage/wal.ts'
 
 interface Guards {
   readonly wal: WriteAheadLog

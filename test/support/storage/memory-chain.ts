@@ -1,7 +1,7 @@
 /** A chain's database and segments in memory, with sizes so small that a short chain reaches every step of the store. */
-import type { BatchOperation, ChainDatabase, SegmentFiles } from '../../../storage/index.ts'
+
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
-import type { StoreSizes } from '../../../storage/types.ts'
+import type { BatchOperation, ChainDatabase, SegmentFiles, StoreSizes } from '../../../storage/types.ts'
 
 /** An empty block waits in the database, and one with two ballots does not. */
 export const SMALL_SIZES: StoreSizes = {

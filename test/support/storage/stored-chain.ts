@@ -3,17 +3,14 @@
  * node does.
  */
 
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  type Block,
-  blockId,
-  decodeWholeBlock,
-  encodeBlock,
-  type Genesis,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { blockId, encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { decodeWholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
+import type { Block, Genesis } from '../../../core/ledger/types.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
-import type { ChainStore } from '../../../storage/index.ts'
+import type { ChainStore } from '../../../storage/types.ts'
 import { createManualClock } from '../basics/manual-clock.ts'
 import { aCertificate } from '../ledger/forged-blocks.ts'
 import {

@@ -1,25 +1,24 @@
 /** Creates validators' homes that already contain a chain, without running a network. */
 
 import { writeFile } from 'node:fs/promises'
-import { toHex } from '../../../core/base/index.ts'
-import { publicKeyOf, sha256 } from '../../../core/crypto/index.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { publicKeyOf } from '../../../core/crypto/signatures.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import { encodeCard } from '../../../node/home/card.ts'
 import { cardPath, dataPaths, homeKeyFiles } from '../../../node/home/home.ts'
-import type { NodeSettings } from '../../../node/index.ts'
+import type { NodeSettings } from '../../../node/home/settings.ts'
 import { signCard } from '../../../node/keys/files/cards.ts'
+import { createHome } from '../../../node/keys/files/home-keys.ts'
 import { saveKey } from '../../../node/keys/files/key-files.ts'
-import { createHome } from '../../../node/keys/index.ts'
 import { deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
-import {
-  openChainDatabase,
-  openChainStore,
-  saveLastSigned,
-  saveWal,
-  systemFiles,
-} from '../../../storage/index.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { systemFiles } from '../../../storage/files.ts'
+import { saveLastSigned } from '../../../storage/last-signed.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
+import { saveWal } from '../../../storage/wal.ts'
 import { aGenesis, privateKeyOf } from '../ledger/ledger-builders.ts'
 import { openDoubleSignGuards } from './guards.ts'
 import { SMALL_SIZES } from './memory-chain.ts'

@@ -5,8 +5,9 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join, relative } from 'node:path'
 import { constants, inflateRawSync } from 'node:zlib'
-import { ballotId } from '../../../core/election/index.ts'
-import { encodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { decodeTable } from '../../../storage/level-tables.ts'
 
 /** Short, distinctive byte strings, by what they are part of. */

@@ -4,33 +4,26 @@
 
 import { strict as assert } from 'node:assert'
 import { fetchWeightFacts } from '../../../apps/office/acts/consequences/public-figures.ts'
-import { createRecount } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { computeResult, decodePartialDecryption, decodeTally } from '../../../core/election/index.ts'
+import { createRecount } from '../../../client/archive/recount.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodePartialDecryption } from '../../../core/election/formats/decryption-ssz.ts'
+import { decodeTally } from '../../../core/election/tally/encrypted-tally.ts'
+import { computeResult } from '../../../core/election/tally/result.ts'
+import { subjectOf } from '../../../core/ledger/blocks/election-index.ts'
+import { buildBeleniosTrustees, ownerOf, trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony, Genesis } from '../../../core/ledger/types.ts'
+import { MAX_ACT_HEIGHTS } from '../../../network/limits.ts'
 import {
-  decodeTransaction,
-  type ElectionWithCeremony,
-  type Genesis,
-  ownerOf,
-  subjectOf,
-  type Transaction,
-  type TransactionOf,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
-import { buildBeleniosTrustees } from '../../../core/ledger/record/trustees.ts'
-import {
-  decodeActsRequest,
   decodeBlocksRequest,
-  decodeIds,
   decodeLightRequest,
-  decodeTransactionBatch,
   encodeCertifiedBlock,
-  encodeHeights,
-  encodeOutcomes,
-  MAX_ACT_HEIGHTS,
-} from '../../../network/index.ts'
-import { type Logger, sleep } from '../../../node/index.ts'
-import { deriveTrusteePublicKey } from '../../../node/keys/index.ts'
+} from '../../../network/messages/blocks.ts'
+import { decodeActsRequest, encodeHeights } from '../../../network/messages/queries.ts'
+import { decodeIds, decodeTransactionBatch, encodeOutcomes } from '../../../network/messages/transactions.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { createArchiveHandler } from '../../../node/rpc/archive.ts'
 import { requireWellFormed, serveElectionQueries } from '../../../node/rpc/election-queries.ts'
 import { streamLightBlocks } from '../../../node/rpc/light-blocks.ts'
@@ -38,6 +31,8 @@ import {
   createMemoryDecryptionRecords,
   type DecryptionRecords,
 } from '../../../node/safety/trustee-decryptions.ts'
+import type { Logger } from '../../../node/system/log/logger.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { createShuffleVerifier } from '../../../node/trustee/shuffle-verifier.ts'
 import { createClientBoard } from '../../../node/trustee/standalone/client-board.ts'
 import type { Trustee } from '../../../node/trustee/trustee.ts'

@@ -1,6 +1,7 @@
 /** Builds an election that waits for its only trustee's decryption. */
-import { createAnyBallot } from '../../../core/election/internal.ts'
-import { type ElectionWithCeremony, electionOf } from '../../../core/ledger/index.ts'
+import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import { cast, secretOf, seededRandom } from '../ledger/ledger-builders.ts'
 import { ALL_TYPES, answersOf } from '../ledger/mixing-builders.ts'
 import { aNodeChain, type NodeChain } from '../node/node-chain.ts'

@@ -4,26 +4,18 @@
  */
 import {
   ceremonyKeys,
-  coefficientBytes,
-  coefficientPoints,
   createCertificate,
-  createPublicPolynomial,
-  createShare,
-  createTrusteeKey,
-  encodePublicPolynomial,
   encodeTrusteeCertificate,
-  encodeTrusteeKey,
-  polynomialAt,
-} from '../../../core/election/index.ts'
-import {
-  certificateOf,
-  commitmentTo,
-  contextOf,
-  memberNumber,
-  signTransaction,
-  type Transaction,
-  type Unsigned,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/dkg/certificate.ts'
+import { coefficientBytes, coefficientPoints, polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import { createPublicPolynomial, encodePublicPolynomial } from '../../../core/election/dkg/polynomial.ts'
+import { createShare } from '../../../core/election/dkg/share.ts'
+import { createTrusteeKey, encodeTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
+import { commitmentTo, contextOf, memberNumber } from '../../../core/ledger/dkg/ceremony.ts'
+import { certificateOf } from '../../../core/ledger/record/trustees.ts'
+import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { findDueTrusteeDuty } from '../../../node/keys/trustee/duty.ts'
 import {
   deriveCeremonySeed,

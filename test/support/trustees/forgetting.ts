@@ -5,16 +5,13 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  type Block,
-  decodeBlock,
-  type ElectionDraft,
-  genesisFile,
-  hasEnded,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
-import { createLibp2pTransport } from '../../../network/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { hasEnded } from '../../../core/ledger/record/status.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { Block, ElectionDraft } from '../../../core/ledger/types.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
 import { createHome, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'

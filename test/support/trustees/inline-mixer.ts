@@ -1,5 +1,5 @@
 /** A trustee's shuffles and decryptions without threads, with randomness from a seed. */
-import { mix } from '../../../core/ledger/index.ts'
+import { mix } from '../../../core/ledger/mixing/mix.ts'
 import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
 import { seededRandom } from '../ledger/ledger-builders.ts'
 

@@ -2,15 +2,15 @@
  * Named trustees for tests, and the key material that their ceremony must produce. It is computed only from
  * their seeds, and compared with what is on the chain (T23).
  */
-import { concat, toHex, unwrap } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../../core/crypto/index.ts'
-import {
-  ceremonyKeys,
-  coefficientPoints,
-  combinedCoefficients,
-  decodePublicPolynomial,
-} from '../../../core/election/index.ts'
-import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../../../core/ledger/index.ts'
+import { concat, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { ceremonyKeys } from '../../../core/election/dkg/certificate.ts'
+import { coefficientPoints, combinedCoefficients } from '../../../core/election/dkg/coefficients.ts'
+import { decodePublicPolynomial } from '../../../core/election/dkg/polynomial.ts'
+import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../../../core/ledger/types.ts'
 import {
   type CeremonyKeyContext,
   type DealingKeyContext,

@@ -5,27 +5,25 @@
 
 import { strict as assert } from 'node:assert'
 import { outageThresholdMs } from '../../../core/ledger/dkg/deadlines.ts'
-import {
-  applies,
-  type Ceremony,
-  closingOf,
-  type ElectionDraft,
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  electionCeremony,
-  electionRecord,
-  liveElections,
-  MIN_STANDSTILL_MS,
-  type Transaction,
-  trusteePlace,
-} from '../../../core/ledger/index.ts'
+import { MIN_STANDSTILL_MS } from '../../../core/ledger/limits.ts'
+import { applies } from '../../../core/ledger/protocol-version.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
+import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
+import { electionCeremony, electionRecord, liveElections } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type {
+  Ceremony,
+  ElectionDraft,
+  ElectionRecord,
+  ElectionWithCeremony,
+} from '../../../core/ledger/types.ts'
 import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
-import { type Logger, SILENT } from '../../../node/index.ts'
 import type { TrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import {
   createMemoryDecryptionRecords,
   type DecryptionRecords,
 } from '../../../node/safety/trustee-decryptions.ts'
+import { type Logger, SILENT } from '../../../node/system/log/logger.ts'
 import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
 import type { Trustee } from '../../../node/trustee/trustee.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'

@@ -4,19 +4,15 @@
  */
 
 import { strict as assert } from 'node:assert'
-import {
-  allTrustees,
-  type Ceremony,
-  type ElectionDraft,
-  electionCeremony,
-  type Phase,
-} from '../../../core/ledger/index.ts'
+import { allTrustees } from '../../../core/ledger/record/trustees.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { Ceremony, ElectionDraft, Phase } from '../../../core/ledger/types.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
-import { type Logger, SILENT } from '../../../node/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
+import { type Logger, SILENT } from '../../../node/system/log/logger.ts'
 import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
 import type { Trustee } from '../../../node/trustee/trustee.ts'
-import { openChainStore } from '../../../storage/index.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
 import type { NodeNetwork } from '../node/node-network.ts'
 import { createTrustee } from './create.ts'

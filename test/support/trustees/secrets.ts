@@ -1,8 +1,9 @@
 /** All secrets of a ceremony, in each form in which they could get into a log (T38). */
-import { toBase64, toHex } from '../../../core/base/index.ts'
-import { modOrder } from '../../../core/crypto/index.ts'
-import { ceremonyKeys, polynomialAt } from '../../../core/election/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import { toBase64, toHex } from '../../../core/base/bytes.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
+import { ceremonyKeys } from '../../../core/election/dkg/certificate.ts'
+import { polynomialAt } from '../../../core/election/dkg/coefficients.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import {
   deriveCeremonySeed,
   deriveMandatoryTrusteeKey,

@@ -1,12 +1,10 @@
 /** Shows a standalone trustee any state that a dishonest quorum could certify. */
 
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  decodeTransaction,
-  type ElectionWithCeremony,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
 import type { NodeChain } from '../node/node-chain.ts'
 import { startTrusteeOn, type TrusteeChanges } from './on-chain.ts'

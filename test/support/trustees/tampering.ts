@@ -3,17 +3,18 @@
  * seed, sees what the trustee submits, and changes it, withholds it, or submits something else.
  */
 
-import { unwrap } from '../../../core/base/index.ts'
-import { type CeremonyKeys, ceremonyKeys } from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ceremonyKeys } from '../../../core/election/dkg/certificate.ts'
+import type { CeremonyKeys } from '../../../core/election/dkg/types.ts'
+import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   decodeTransaction,
-  type ElectionWithCeremony,
   encodeTransaction,
-  signTransaction,
-  type Transaction,
   type Unsigned,
-} from '../../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../../network/index.ts'
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony } from '../../../core/ledger/types.ts'
+import type { SubmitOutcome } from '../../../network/messages/transactions.ts'
 import { buildCeremonyKeyContext } from '../../../node/keys/trustee/dkg-secrets.ts'
 import { deriveCeremonySeed, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'

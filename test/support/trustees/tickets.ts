@@ -3,9 +3,12 @@
  * them open tickets.
  */
 import { strict as assert } from 'node:assert'
-import { compareCredentials } from '../../../core/election/index.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
-import { type ElectionDraft, electionOf, type Transaction } from '../../../core/ledger/index.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { aDraft, aPreparation, aRoll, cast, secretOf, seededRandom } from '../ledger/ledger-builders.ts'
 import { aTicketStrike, credentialOf, ELECTION } from '../ledger/ticket-builders.ts'
 import { chainViewOf, type NodeChain } from '../node/node-chain.ts'

@@ -5,8 +5,9 @@
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { sumOf } from '../../../core/base/index.ts'
-import * as ledger from '../../../core/ledger/index.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { subjectOf } from '../../../core/ledger/blocks/election-index.ts'
+import { countDisposals } from '../../../core/ledger/disposal/subjects.ts'
 import { MAX_NOTICE_GAP_MS } from '../../../core/ledger/limits.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { BUCKET, buildBucketKey } from '../../../storage/buckets.ts'
@@ -53,8 +54,8 @@ async function disposeOfAll(network: AgedNetwork): Promise<number> {
   await extendAgedChain(network, async (chain, extend) => {
     const now = { networkId: trust.networkId, state: chain.state() } as TestChain
     await extend(old.map(({ uuid }) => aDisposalSignature(now, uuid, 'registrar 1')))
-    while (ledger.countDisposals(chain.state()) < old.length) {
-      const stepMs = ledger.countDisposals(chain.state()) === 0 ? MAX_NOTICE_GAP_MS : 1000
+    while (countDisposals(chain.state()) < old.length) {
+      const stepMs = countDisposals(chain.state()) === 0 ? MAX_NOTICE_GAP_MS : 1000
       await extend([], chain.state().head.time + stepMs)
     }
     time = chain.state().head.time
@@ -64,9 +65,7 @@ async function disposeOfAll(network: AgedNetwork): Promise<number> {
 
 /** Looks for the store's note in LevelDB's log, because the daemon holds the lock. A page's end can split one key. */
 async function hasNote(database: string, { old }: AgedNetwork): Promise<boolean> {
-  const keys = old
-    .slice(0, 2)
-    .map(({ uuid }) => Buffer.from(buildBucketKey(BUCKET.erased, ledger.subjectOf(uuid))))
+  const keys = old.slice(0, 2).map(({ uuid }) => Buffer.from(buildBucketKey(BUCKET.erased, subjectOf(uuid))))
   for (const name of (await readdir(database)).filter((name) => name.endsWith('.log'))) {
     const log = await readFile(join(database, name)).catch(() => undefined)
     if (keys.some((key) => log?.includes(key))) return true

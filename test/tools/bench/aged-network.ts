@@ -5,14 +5,20 @@
  * Each election has a real key ceremony of three out of four trustees, valid ballots and a real count. Its
  * ballots share their randomness, and the chain has no empty blocks between elections.
  */
-import { assert } from '../../../core/base/index.ts'
-import { ballotId, createUuid } from '../../../core/election/index.ts'
-import * as ledger from '../../../core/ledger/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { resultFigures } from '../../../core/ledger/requests/figures.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { systemClock, systemRandom } from '../../../node/index.ts'
-import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import * as build from '../../support/ledger/ledger-builders.ts'
@@ -106,8 +112,8 @@ export async function extendAgedChain(
     })
     const extend = extender(chain, certifier(networkId, nodes))
 
-    const from = chain.height() + 1 + ledger.noticeBlocks(trust.genesis)
-    const upgrade = { kind: 'upgrade', version: ledger.NEWEST_VERSION, from } as const
+    const from = chain.height() + 1 + noticeBlocks(trust.genesis)
+    const upgrade = { kind: 'upgrade', version: NEWEST_VERSION, from } as const
     const motion = aMotionFor({ networkId, state: chain.state() }, nodes[0]!.name, upgrade)
     await extend([motion, ...nodes.slice(1, -1).map(({ name }) => anApproval(trust, name, motion))])
     while (chain.height() < from) await extend([])
@@ -118,7 +124,7 @@ export async function extendAgedChain(
 }
 
 /** Adds as many blocks as the transactions need, and at least one. */
-type Extend = (transactions: readonly ledger.Transaction[], time?: number) => Promise<void>
+type Extend = (transactions: readonly Transaction[], time?: number) => Promise<void>
 
 function extender(chain: Chain, certify: Certify): Extend {
   chain.setVerifiedLookup(() => true)
@@ -175,7 +181,7 @@ async function holdElections(
     await extend(uuids.map((uuid) => build.aDecryption(now(), uuid, name)))
   await extend(
     uuids.map((uuid) => {
-      const figures = ledger.resultFigures(build.recordOf(now(), uuid))
+      const figures = resultFigures(build.recordOf(now(), uuid))
       return build.anAct(now(), uuid, 'registrar 1', { kind: 'declare', figures, lots: [] })
     }),
   )

@@ -1,5 +1,5 @@
 /** The page that makes ballots for `ballot.create.*.chromium`. */
-import { loadSecrets } from '../../../core/crypto/index.ts'
+import { loadSecrets } from '../../../core/crypto/secrets.ts'
 import { aBallot, oneOf } from './sample.ts'
 
 export interface BallotPage {

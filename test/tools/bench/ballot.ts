@@ -6,7 +6,10 @@
  * Reference: the ballot's multiplications by secret scalars, one by one; in Chromium, the same ballot in
  * Node.js.
  */
-import { deriveScalar, GENERATOR, multiplySecret } from '../../../core/crypto/index.ts'
+
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { deriveScalar } from '../../../core/crypto/hash.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
 import { callsOf, filesOf } from '../../browser/pages.ts'
 import { policyOf, serve } from '../../browser/site.ts'
 import { findChromium, startChromium } from '../../support/browser/chromium.ts'

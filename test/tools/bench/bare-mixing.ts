@@ -1,20 +1,17 @@
 /** Measures the arithmetic of a ranked election alone: no network, no ledger, no disk, one thread. */
 import { strict as assert } from 'node:assert'
-import { sha256HexOf } from '../../../core/base/index.ts'
-import { GENERATOR, multiply, randomScalar } from '../../../core/crypto/index.ts'
-import type { TrusteeKind } from '../../../core/election/index.ts'
-import {
-  compactDecryption,
-  decryptionText,
-  findDecryptionError,
-  findShuffleError,
-  makeDecryption,
-  makeShuffle,
-  shuffledRows,
-  shuffleText,
-} from '../../../core/election/internal.ts'
+import { sha256HexOf } from '../../../core/base/sha256.ts'
+import { GENERATOR, multiply } from '../../../core/crypto/group.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { makeShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
+import { compactDecryption } from '../../../core/election/mixnet/decryption-form.ts'
 import { getGenerators } from '../../../core/election/mixnet/generators.ts'
+import { shuffledRows } from '../../../core/election/mixnet/layout.ts'
 import { decryptRows } from '../../../core/election/mixnet/plaintexts.ts'
+import { findDecryptionError, makeDecryption } from '../../../core/election/mixnet/proved-decryption.ts'
+import { decryptionText, shuffleText } from '../../../core/election/mixnet/texts.ts'
+import { findShuffleError } from '../../../core/election/mixnet/verify-shuffle.ts'
+import type { TrusteeKind } from '../../../core/election/types.ts'
 import { aFlatRow } from '../../support/election/flat-rows.ts'
 import { random } from './sample.ts'
 

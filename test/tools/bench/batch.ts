@@ -4,19 +4,17 @@
  * starts from decoded ballots. The two take turns. A build of the kernel with counters counts the field
  * multiplications and squarings.
  */
-import { unwrap } from '../../../core/base/index.ts'
-import { arithmetic, type GroupArithmetic } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { GroupArithmetic } from '../../../core/crypto/arithmetic.ts'
 import { createKernelArithmetic } from '../../../core/crypto/kernel/kernel-arithmetic.ts'
 import type { KernelKind } from '../../../core/crypto/kernel/kinds.ts'
 import { KernelMemory } from '../../../core/crypto/kernel/memory.ts'
-import {
-  createAcceleratedBallot,
-  createCredential,
-  credentialSecret,
-  encodeBallot,
-  verifyBallots,
-  verifySentBallots,
-} from '../../../core/election/index.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { createAcceleratedBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { verifyBallots } from '../../../core/election/ballots/verify-ballot.ts'
+import { verifySentBallots } from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
+import { createCredential, credentialSecret } from '../../../core/election/voters/credentials.ts'
 import { compileKernel } from '../../../scripts/build-kernel.ts'
 import { type BenchReporter, fastestMs } from './report.ts'
 import { oneOf, random, yesOrNo } from './sample.ts'

@@ -1,16 +1,15 @@
 /** Makes the ballots of `budget.cast`, in Node.js and as a page. */
 import { randomBytes } from '@noble/hashes/utils.js'
 import { encodeAnswers, encryptAnswers } from '../../../client/voting/encrypt.ts'
-import { tabulate } from '../../../core/base/index.ts'
-import { GENERATOR, loadSecrets, multiplySecret } from '../../../core/crypto/index.ts'
-import type { BudgetQuestion } from '../../../core/election/budgets/index.ts'
-import {
-  ballotId,
-  createAnyElection,
-  createUuid,
-  publicCredential,
-  recorded,
-} from '../../../core/election/index.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { loadSecrets, multiplySecret } from '../../../core/crypto/secrets.ts'
+import { recorded } from '../../../core/election/ballots/opening.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
 import { aBudget } from '../../support/election/budgets.ts'
 
 export const PROJECTS = 100

@@ -1,8 +1,8 @@
 /** Casts ballots of 100 projects on the voters' page, with the processor slowed fourfold, with and without a spending limit. */
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { letterLink } from '../../../client/index.ts'
-import { tabulate } from '../../../core/base/index.ts'
+import { letterLink } from '../../../client/voting/letter-link.ts'
+import { tabulate } from '../../../core/base/lists.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { anHourAgo, openAllAtPresent } from '../../support/browser/past.ts'
 import { aTownWithPages } from '../../support/browser/town.ts'

@@ -12,28 +12,28 @@
 import { strict as assert } from 'node:assert'
 import { withTemporaryFile } from '../../../apps/office/audit/temporary-file.ts'
 import { runTimedAudit } from '../../../apps/office/audit/timed-audit.ts'
-import { companionFileOf, proofsFileOf } from '../../../client/index.ts'
-import { concat, tabulate, unwrap } from '../../../core/base/index.ts'
-import {
-  COORDINATES_BYTES,
-  eighthOf,
-  encodeCoordinates,
-  GENERATOR,
-  multiplySecret,
-} from '../../../core/crypto/index.ts'
+import { companionFileOf } from '../../../client/archive/companion.ts'
+import { proofsFileOf } from '../../../client/archive/proofs.ts'
+import { concat } from '../../../core/base/bytes.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { COORDINATES_BYTES, encodeCoordinates } from '../../../core/crypto/coordinates.ts'
+import { eighthOf } from '../../../core/crypto/eighths.ts'
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { recorded } from '../../../core/election/ballots/opening.ts'
 import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
-import { proveLimits } from '../../../core/election/budgets/index.ts'
-import { type Election, publicCredential, recorded } from '../../../core/election/index.ts'
-import {
-  electionOf,
-  electionRecord,
-  encodeTransaction,
-  MAX_BLOCK_BYTES,
-  provedLimitsOf,
-} from '../../../core/ledger/index.ts'
-import type { OfferedTransaction } from '../../../network/index.ts'
+import { proveLimits } from '../../../core/election/budgets/prove-limits.ts'
+import type { Election } from '../../../core/election/types.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import { MAX_BLOCK_BYTES } from '../../../core/ledger/limits.ts'
+import { provedLimitsOf } from '../../../core/ledger/record/ballot-limits.ts'
+import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { electionRecord } from '../../../core/ledger/state/state.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
 import { createVerifierPool } from '../../../node/chain/verifier/verifier-pool.ts'
-import { SILENT } from '../../../node/index.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import { callsOf, filesOf } from '../../browser/pages.ts'
 import { policyOf, serve } from '../../browser/site.ts'
 import { findChromium, startChromium } from '../../support/browser/chromium.ts'

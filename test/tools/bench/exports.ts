@@ -3,7 +3,7 @@
  * round starts the daemon anew. The memory leaves out mapped files, and is read every 20 ms.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { encodeUuid } from '../../../network/index.ts'
+import { encodeUuid } from '../../../network/messages/queries.ts'
 import { type BenchDaemons, costsOf, residentMemory, withDaemons } from './daemons.ts'
 import { withKeptNetwork } from './kept-network.ts'
 import { withNetwork } from './made-network.ts'

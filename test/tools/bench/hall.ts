@@ -16,18 +16,18 @@ import {
 } from '../../../apps/cli/load/page-session.ts'
 import { percentile } from '../../../apps/cli/load/recorder.ts'
 import { sendAndWait } from '../../../apps/office/network/transactions.ts'
-import { MEETING_PAUSE_MS, POLL_INTERVAL_MS, WATCHED_PROOFS_MS } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { isDraft } from '../../../core/ledger/index.ts'
+import { MEETING_PAUSE_MS, POLL_INTERVAL_MS, WATCHED_PROOFS_MS } from '../../../client/limits.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { isDraft } from '../../../core/ledger/record/status.ts'
+import { WATCH_MS } from '../../../network/limits.ts'
+import { encodeUuid } from '../../../network/messages/queries.ts'
 import {
   decodeChanges,
-  encodeUuid,
   encodeVoterRequest,
   encodeWatchRequest,
-  WATCH_MS,
   type WatchRequest,
-} from '../../../network/index.ts'
-import { systemRandom } from '../../../node/index.ts'
+} from '../../../network/messages/voting.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { aPreparation } from '../../support/ledger/ledger-builders.ts'
 import { choiceElectionOf } from '../../support/ledger/whole-state.ts'

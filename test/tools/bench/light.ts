@@ -7,15 +7,14 @@
  * References: all headers and certificates of the chain; the signatures of a receipt alone.
  */
 
-import { verifyReceipt } from '../../../client/index.ts'
 import { decodeSignedHead, toSentLightBlock } from '../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../client/light/light-client.ts'
-import { createReceipt } from '../../../client/voting/receipt.ts'
-import { decodeCertificate, verifyCertificate } from '../../../consensus/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
-import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { encodeLightBlock } from '../../../network/index.ts'
+import { createReceipt, verifyReceipt } from '../../../client/voting/receipt.ts'
+import { decodeCertificate, verifyCertificate } from '../../../consensus/certificate.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { encodeLightBlock } from '../../../network/messages/blocks.ts'
 import { ballotResponse, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,

@@ -3,45 +3,43 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { requireBallotTarget } from '../../../apps/cli/load/prepare.ts'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
-import { type Certificate, statementBytes } from '../../../consensus/index.ts'
-import { assert, fromHex, unwrap } from '../../../core/base/index.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Certificate } from '../../../consensus/types.ts'
+import { assert } from '../../../core/base/assert.ts'
+import { fromHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR_EIGHTH } from '../../../core/crypto/eighths.ts'
+import { GENERATOR, type Point, pointsToHex } from '../../../core/crypto/group.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { createSigner } from '../../../core/crypto/signatures.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import type { Ballot, Election, Question } from '../../../core/election/types.ts'
 import {
-  arithmetic,
-  createSigner,
-  GENERATOR,
-  GENERATOR_EIGHTH,
-  type Point,
-  pointsToHex,
-} from '../../../core/crypto/index.ts'
-import type { Ballot, Election, Question } from '../../../core/election/index.ts'
-import {
-  accelerateBallot,
   createCredential,
-  createUuid,
   credentialSecret,
   publicCredential,
-} from '../../../core/election/index.ts'
-import {
-  type AccompaniedDraft,
-  DEFAULT_PARAMETERS,
-  electionRecord,
-  encodeTransaction,
-  genesisFile,
-  NEWEST_VERSION,
-  networkIdOf,
-  type Parameters,
-  parseGenesis,
-  type Transaction,
-  type WholeBlock,
-} from '../../../core/ledger/index.ts'
-import { derivePeerName, type OfferedTransaction } from '../../../network/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import type { WholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
+import { DEFAULT_PARAMETERS, genesisFile, networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { electionRecord } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Parameters } from '../../../core/ledger/types.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
-import { systemClock, systemRandom } from '../../../node/index.ts'
-import { createHome, deriveTrusteePublicKey } from '../../../node/keys/index.ts'
-import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
+import { createHome } from '../../../node/keys/files/home-keys.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'

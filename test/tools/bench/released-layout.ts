@@ -12,12 +12,15 @@ import {
   encodeUint64,
   keyRangeOfBucket,
 } from '../../../storage/buckets.ts'
+import { loadLastHeight } from '../../../storage/chain-store.ts'
 import { HistoryBatch } from '../../../storage/history-digest.ts'
 import { ENTRY_BYTES } from '../../../storage/id-index.ts'
-import { loadLastHeight, openChainDatabase, readLastSigned, readWal } from '../../../storage/index.ts'
+import { readLastSigned } from '../../../storage/last-signed.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
 import { loadSchemaVersion } from '../../../storage/migrations.ts'
 import { SEGMENT_NAME } from '../../../storage/segment-files.ts'
 import { Segments } from '../../../storage/segments.ts'
+import { readWal } from '../../../storage/wal.ts'
 import { RELEASED_DIRECTORY } from '../../support/releases/released.ts'
 
 const RELEASED_SCHEMA = 6

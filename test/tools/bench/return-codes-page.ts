@@ -1,9 +1,11 @@
 /** The page that verifies and opens envelopes for `return-codes.page.*`. */
 import { parseOpeningText } from '../../../client/voting/opening-text.ts'
-import { fromBase64, unwrap } from '../../../core/base/index.ts'
-import { loadArithmetic, loadSecrets } from '../../../core/crypto/index.ts'
-import { parseElection } from '../../../core/election/index.ts'
-import { openEnvelopes, verifyEnvelopes } from '../../../core/election/return-codes/index.ts'
+import { fromBase64 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { loadArithmetic } from '../../../core/crypto/points.ts'
+import { loadSecrets } from '../../../core/crypto/secrets.ts'
+import { openEnvelopes, verifyEnvelopes } from '../../../core/election/return-codes/envelopes.ts'
+import { parseElection } from '../../../core/election/setup/election.ts'
 
 /** The election's JSON, a ballot's opening, and in base64 the key's coefficients and the trustees' answers. */
 export interface ReturnCodeInputs {

@@ -12,16 +12,13 @@
  */
 
 import { openingText } from '../../../client/voting/opening-text.ts'
-import { toBase64 } from '../../../core/base/index.ts'
-import {
-  GENERATOR,
-  multiplySecrets,
-  type Point,
-  precompute,
-  randomScalar,
-  type SecretSum,
-} from '../../../core/crypto/index.ts'
-import { computeDigits, makeEnvelopes } from '../../../core/election/return-codes/index.ts'
+import { toBase64 } from '../../../core/base/bytes.ts'
+import { GENERATOR, type Point, precompute } from '../../../core/crypto/group.ts'
+import type { SecretSum } from '../../../core/crypto/plain-secrets.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { multiplySecrets } from '../../../core/crypto/secrets.ts'
+import { computeDigits } from '../../../core/election/return-codes/digits.ts'
+import { makeEnvelopes } from '../../../core/election/return-codes/envelopes.ts'
 import { callsOf, filesOf } from '../../browser/pages.ts'
 import { policyOf, serve } from '../../browser/site.ts'
 import { findChromium, startChromium } from '../../support/browser/chromium.ts'

@@ -1,15 +1,13 @@
 /** Creates elections and ballots for the measurements, in Node.js and in web pages. */
 import { randomBytes } from '@noble/hashes/utils.js'
-import { unwrap } from '../../../core/base/index.ts'
-import { deriveScalar, GENERATOR, multiplySecret } from '../../../core/crypto/index.ts'
-import type { Ballot, Election } from '../../../core/election/index.ts'
-import {
-  createBallot,
-  createCredential,
-  createElection,
-  createUuid,
-  credentialSecret,
-} from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { deriveScalar } from '../../../core/crypto/hash.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { createElection, createUuid } from '../../../core/election/setup/election.ts'
+import type { Ballot, Election } from '../../../core/election/types.ts'
+import { createCredential, credentialSecret } from '../../../core/election/voters/credentials.ts'
 
 export const random = (length: number): Uint8Array => randomBytes(length)
 

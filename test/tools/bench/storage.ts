@@ -15,17 +15,15 @@ import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
-import {
-  decodeBlock,
-  decodeTransaction,
-  encodeBallotProof,
-  proveBallot,
-  type TransactionOf,
-} from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { decodeBlock } from '../../../core/ledger/blocks/block.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../../../core/ledger/limits.ts'
+import { proveBallot } from '../../../core/ledger/proofs/queries.ts'
+import { encodeBallotProof } from '../../../core/ledger/proofs/queries-ssz.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { EMPTY_TRIE, trieRoot, withIdInTrie } from '../../../core/ledger/trees/id-trie.ts'
 import {
   computeMerkleListRoot,
@@ -34,9 +32,11 @@ import {
   withListValue,
   withListValueAppended,
 } from '../../../core/ledger/trees/list-tree.ts'
-import { encodeTransactionBatch } from '../../../network/index.ts'
+import { encodeTransactionBatch } from '../../../network/messages/transactions.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { estimateDiskSizeByKind, openChainDatabase, openChainStore } from '../../../storage/index.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
+import { estimateDiskSizeByKind } from '../../../storage/sizes.ts'
 import { loadStateFrom } from '../../support/ledger/whole-state.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'

@@ -4,17 +4,15 @@
  * remembered, reported final or not.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { asResult } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  ballotId,
-  createBallot,
-  credentialSecret,
-  type Election,
-  publicCredential,
-  tracker,
-} from '../../../core/election/index.ts'
-import { createLibp2pTransport, type Transport } from '../../../network/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import type { Election } from '../../../core/election/types.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import type { Transport } from '../../../network/types.ts'
 import { createClient } from '../../support/client/client.ts'
 import type { TownOffices } from '../../support/processes/town.ts'
 import type { Dice } from '../simulate/types.ts'

@@ -3,15 +3,13 @@
  * certificates.
  */
 
-import type { TrustRoot } from '../../../client/index.ts'
-import {
-  authenticate,
-  decodeMessage,
-  type Message,
-  type Signed,
-  type ValidatorSet,
-} from '../../../consensus/index.ts'
-import { createLibp2pTransport, decodeEnvelope, type Transport } from '../../../network/index.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { authenticate } from '../../../consensus/authenticate.ts'
+import { decodeMessage } from '../../../consensus/message.ts'
+import type { Message, Signed, ValidatorSet } from '../../../consensus/types.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import { decodeEnvelope } from '../../../network/messages/blocks.ts'
+import type { Transport } from '../../../network/types.ts'
 import type { StatementFact } from './facts.ts'
 
 /** Statements without repetitions: each keeps the source where it was first seen. */

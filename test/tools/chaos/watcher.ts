@@ -1,6 +1,7 @@
 /** Asks every daemon for its blocks while the run goes on, as any peer may, and compares them at once. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { decodeCertifiedBlock, encodeBlocksRequest, type Transport } from '../../../network/index.ts'
+import { decodeCertifiedBlock, encodeBlocksRequest } from '../../../network/messages/blocks.ts'
+import type { Transport } from '../../../network/types.ts'
 import type { ChaosDaemon } from './daemon.ts'
 import type { BlockFact, ChainFact } from './facts.ts'
 import { blockFact } from './records.ts'

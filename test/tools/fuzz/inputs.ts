@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check'
 import { xorshift128plus } from 'pure-rand/generator/xorshift128plus'
-import { fromUtf8, utf8 } from '../../../core/base/index.ts'
+import { fromUtf8, utf8 } from '../../../core/base/bytes.ts'
 import { isWellFormed } from '../../../core/election/formats/json.ts'
 import { ANY_CHARACTER } from '../../support/basics/any-character.ts'
 import { dice, type SeededDice } from '../../support/consensus/random.ts'

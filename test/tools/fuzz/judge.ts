@@ -1,5 +1,5 @@
 /** Feeds one target with inputs and says which promises were broken. */
-import { equalBytes, fromUtf8, toHex, utf8 } from '../../../core/base/index.ts'
+import { equalBytes, fromUtf8, toHex, utf8 } from '../../../core/base/bytes.ts'
 import { inputOf } from './inputs.ts'
 import type { DecodeOutcome, FuzzFailure, FuzzPlan, FuzzReport, FuzzTarget } from './types.ts'
 

@@ -5,7 +5,7 @@
  * input is made and taken again.
  */
 import { parseArgs } from 'node:util'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { inputOf } from './inputs.ts'
 import { judgeOne } from './judge.ts'
 import { allTargets } from './registry.ts'

@@ -4,9 +4,11 @@
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { concat, fromHex } from '../../../core/base/index.ts'
-import { type ArchiveEntry, ballotId } from '../../../core/election/index.ts'
-import { decodeTransaction, isEncodedBallot, type Transaction } from '../../../core/ledger/index.ts'
+import { concat, fromHex } from '../../../core/base/bytes.ts'
+import type { ArchiveEntry } from '../../../core/election/archive/archive.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, isEncodedBallot } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { aWholeElection, type WholeElection } from '../../support/election/whole-election.ts'
 import {

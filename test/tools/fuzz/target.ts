@@ -1,5 +1,7 @@
 /** How targets are made of decoders: of bytes, of text, of a JSON value. */
-import { type Result, utf8 } from '../../../core/base/index.ts'
+
+import { utf8 } from '../../../core/base/bytes.ts'
+import type { Result } from '../../../core/base/result.ts'
 import { textOf } from './inputs.ts'
 import type { DecodeOutcome, FuzzTarget, InputForm } from './types.ts'
 

@@ -1,8 +1,9 @@
 /** Prepares many elections at the same time, and follows their phases. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { send } from '../../../apps/office/network/transactions.ts'
-import type { RollEntry } from '../../../core/election/index.ts'
-import type { ElectionDraft, ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
 import { aPreparation } from '../../support/ledger/ledger-builders.ts'
 import type { BenchDaemons } from '../bench/daemons.ts'
 import { progress } from '../bench/report.ts'

@@ -1,8 +1,8 @@
 /** Makes the ballots of a scenario before voting opens. */
 import { setImmediate as others } from 'node:timers/promises'
-import { assert } from '../../../core/base/index.ts'
-import type { OfferedTransaction } from '../../../network/index.ts'
-import { systemRandom } from '../../../node/index.ts'
+import { assert } from '../../../core/base/assert.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
 import type { BenchDaemons } from '../bench/daemons.ts'

@@ -2,8 +2,9 @@
  * 1,700 elections at once, each with its own roll and key, as Russian regions held them on one platform: 500
  * ballots a second over ten minutes. The ballots are made beforehand.
  */
-import { createUuid, type RollEntry } from '../../../core/election/index.ts'
-import type { OfferedTransaction } from '../../../network/index.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
 import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { type SkipTo, withSkippingClock } from '../../support/basics/shifted-clock.ts'

@@ -7,16 +7,13 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
-import { logInAddress } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  type AnyBallot,
-  type BallotReplacement,
-  ballotId,
-  createBallot,
-  credentialSecret,
-  signReplacement,
-} from '../../../core/election/index.ts'
+import { logInAddress } from '../../../client/enrolment/address.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { type BallotReplacement, signReplacement } from '../../../core/election/ballots/replacement.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { AnyBallot } from '../../../core/election/question-types.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
 import { finishEnrolling } from '../../browser/enrolment/copies.ts'
 import { logIn } from '../../browser/enrolment/stage.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'

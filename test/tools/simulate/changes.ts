@@ -3,7 +3,7 @@
  * enough. A change is a wish of the validators' operators. What comes of it depends on the run: nobody takes
  * a seat who is not there in time. So each wish is looked at again when its turn comes.
  */
-import { maxFaulty } from '../../../consensus/index.ts'
+import { maxFaulty } from '../../../consensus/quorum.ts'
 import type { Dice } from './types.ts'
 
 /** Names of validators' seats. Both: one takes the other's place, as when a key is rotated. */

@@ -3,7 +3,7 @@
  * that dice of one name always fall alike and a fork does not depend on how often its parent was thrown.
  */
 import { createHash } from 'node:crypto'
-import { assert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
 import type { Dice } from './types.ts'
 
 /** Dice that follow from a name. */

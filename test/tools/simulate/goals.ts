@@ -4,8 +4,9 @@
  * promises were kept is for the checkers to say.
  */
 
-import { toHex } from '../../../core/base/index.ts'
-import { decodeBlock, decodeTransaction, transactionId } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { decodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { decodeTransaction, transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import type { Happening, SimulationFacts } from './types.ts'
 
 /** An election that closes so soon after faults ended is waited for. */

@@ -3,7 +3,7 @@
  * what fails when, who casts a ballot where. Everything is decided here, before the run, but for what the
  * network does to each message.
  */
-import { maxFaulty } from '../../../consensus/index.ts'
+import { maxFaulty } from '../../../consensus/quorum.ts'
 import { type Wish, wishes } from './changes.ts'
 import { choose, createDice } from './dice.ts'
 import { type InclusiveRange, PROFILES, profileNamed, type SimulationProfile } from './profiles.ts'

@@ -3,7 +3,7 @@
  * without a named profile takes one by weight.
  */
 
-import { assert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/assert.ts'
 import type { AdversaryKind } from './types.ts'
 
 /** From, to; both possible. */

@@ -1,6 +1,6 @@
 /** What many runs came to: sums, the rules that fired, and each failure with the command that replays it. */
 import { createHash } from 'node:crypto'
-import { RULES } from '../../../consensus/index.ts'
+import { RULES } from '../../../consensus/rule-numbers.ts'
 import type { SimulationOutcome } from './run.ts'
 import type { DecidedChanges } from './world/heads.ts'
 import type { FaultCounts } from './world/tally.ts'

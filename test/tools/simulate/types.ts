@@ -4,7 +4,7 @@
  * see: bytes that leave, bytes that become durable, blocks that are committed. Checkers get those and the
  * facts below, and call none of the code that they judge.
  */
-import type { Timing } from '../../../consensus/index.ts'
+import type { Timing } from '../../../consensus/types.ts'
 
 /**
  * Who takes part. `index`: the number of the validator, by which its key is found; an observer has none. The

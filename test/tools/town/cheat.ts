@@ -1,5 +1,8 @@
 /** A third registrar who signs whatever might change or block the result. It uses no plans. */
-import { type Act, buildStrikeActs, releaseFigures, resultFigures } from '../../../core/ledger/index.ts'
+
+import { releaseFigures, resultFigures } from '../../../core/ledger/requests/figures.ts'
+import { buildStrikeActs } from '../../../core/ledger/requests/strikes.ts'
+import type { Act } from '../../../core/ledger/types.ts'
 import { anAct, keyOf } from '../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../simulate/types.ts'
 import { CHOICES } from './people.ts'

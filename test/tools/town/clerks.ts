@@ -33,16 +33,14 @@ import { singleRegister } from '../../../apps/office/register/codes/changes/adde
 import { copyCodes } from '../../../apps/office/register/codes/changes/copy.ts'
 import type { VoterAnswers } from '../../../apps/office/register/codes/changes/identity.ts'
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
-import { readOriginals } from '../../../client/index.ts'
-import { sumOf, utf8 } from '../../../core/base/index.ts'
-import {
-  agreedTotals,
-  type ElectionRecord,
-  isCountHeld,
-  mayHoldCount,
-  registrarSeatOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { readOriginals } from '../../../client/queries/group.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { sumOf } from '../../../core/base/collections.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { isCountHeld, mayHoldCount } from '../../../core/ledger/trustee/held-count.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { aGroup } from '../../support/groups.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'

@@ -1,7 +1,7 @@
 /** Plays the days after the closing: paper totals, the search for mistakes, the count, and sealed ballots. */
 import { strict as assert } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
-import { isBeforeCount } from '../../../core/ledger/index.ts'
+import { isBeforeCount } from '../../../core/ledger/record/status.ts'
 import { choose as chooseSome } from '../simulate/dice.ts'
 import { accept } from './acceptances.ts'
 import type { Refusal } from './clerks.ts'

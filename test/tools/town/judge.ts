@@ -1,7 +1,8 @@
 /** Compares the verdict of psephos with what the people chose, and with the clerks' own notes. */
 import { strict as assert } from 'node:assert'
-import { addFigures, recordFigures } from '../../../client/index.ts'
-import { type DecidedElection, decide } from '../../../client/verdict/index.ts'
+import { addFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { decide } from '../../../client/verdict/decide.ts'
+import type { DecidedElection } from '../../../client/verdict/types.ts'
 import { CHOICES, lastVotes, MIN_ONLINE_BALLOTS, type PersonVote, plainVerdict, sums } from './people.ts'
 import type { TownModel } from './types.ts'
 import { listOnlineVoters, listUnstruck, listWronglyStruck, type TownWard } from './ward.ts'

@@ -1,6 +1,6 @@
 /** Lets a newspaper listen to the town's network, over a line that breaks. */
 import { strict as assert } from 'node:assert'
-import type { NetworkEvent } from '../../../client/records/index.ts'
+import type { NetworkEvent } from '../../../client/api/events.ts'
 import { withoutMotions } from '../../support/client/listeners.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'

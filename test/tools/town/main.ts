@@ -1,6 +1,6 @@
 /** `npm run town`: runs seeds of the town's model, and counts how they end. */
 import { parseArgs } from 'node:util'
-import { groupBy } from '../../../core/base/index.ts'
+import { groupBy } from '../../../core/base/collections.ts'
 import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'

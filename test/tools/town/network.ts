@@ -1,19 +1,15 @@
 /** Runs the real ledger for the town, and serves it to the real client. */
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  type Block,
-  checkTransaction,
-  type ElectionRecord,
-  type ExecutionInputs,
-  evictEndedElectionLists,
-  executeBlock,
-  genesisState,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { genesisState } from '../../../core/ledger/kinds/release.ts'
 import { findBallotsToStrike } from '../../../core/ledger/paper/paper.ts'
+import { evictEndedElectionLists } from '../../../core/ledger/state/eviction.ts'
 import { requireElectionLists } from '../../../core/ledger/state/state.ts'
-import type { SubmitOutcome } from '../../../network/index.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { Block, ElectionRecord, ExecutionInputs } from '../../../core/ledger/types.ts'
+import type { SubmitOutcome } from '../../../network/messages/transactions.ts'
 import { memoizeByKey } from '../../support/basics/memoized-arithmetic.ts'
 import { aHub, aPeer, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'

@@ -1,6 +1,7 @@
 /** Types the totals of a ballot box, with the clerks' slips. */
 import { isDeepStrictEqual } from 'node:util'
-import { type PaperTotals, pilesOf } from '../../../core/ledger/index.ts'
+import { pilesOf } from '../../../core/ledger/record/piles.ts'
+import type { PaperTotals } from '../../../core/ledger/types.ts'
 import type { CountingSlip } from './observer.ts'
 import { CHOICES, type PersonVote, sums, type TownContest } from './people.ts'
 import type { TownChances } from './setting.ts'

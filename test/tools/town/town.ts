@@ -1,6 +1,6 @@
 /** Holds the election of one seed, from the drafts to the declaration. README.md says what it checks. */
 import { AssertionError, strict as assert } from 'node:assert'
-import { statusOf } from '../../../core/ledger/index.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
 import { createDice } from '../simulate/dice.ts'
 import { cheat } from './cheat.ts'
 import { TownClerks } from './clerks.ts'

@@ -1,9 +1,10 @@
 /** The town's one trustee, an institution that rotates its key. */
 import { strict as assert } from 'node:assert'
 import { readTrustees } from '../../../apps/office/importing/drafts/draft-trustees.ts'
-import type { Client } from '../../../client/index.ts'
-import { equalBytes, unwrap } from '../../../core/base/index.ts'
-import type { ElectionDraft } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { aNewTrusteeKey, decideOffices } from '../../support/ledger/governance-builders.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'

@@ -1,6 +1,6 @@
 /** Plays the days of voting: ballots online and on paper, stolen and lost letters, and corrected papers. */
 import { strict as assert } from 'node:assert'
-import { closingOf, madeChanges } from '../../../core/ledger/index.ts'
+import { closingOf, madeChanges } from '../../../core/ledger/record/course.ts'
 import { accept } from './acceptances.ts'
 import { MINUTE_MS } from './network.ts'
 import { CHOICES, type PersonChoice, paperVotes, type Townsperson } from './people.ts'

@@ -14,23 +14,22 @@ import {
 } from '../../../apps/office/register/codes/credentials-file.ts'
 import { pointsFor } from '../../../apps/office/register/codes/issue.ts'
 import { newSpares } from '../../../apps/office/register/codes/spare-lines.ts'
-import { toHex, utf8 } from '../../../core/base/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import type { Provisions } from '../../../core/election/rules/provisions.ts'
+import type { QuestionRule } from '../../../core/election/rules/types.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
 import {
-  type AnyQuestion,
   createCredential,
-  createUuid,
   credentialSecret,
   publicCredential,
-} from '../../../core/election/index.ts'
-import { createAnyBallot } from '../../../core/election/internal.ts'
-import type { Provisions, QuestionRule } from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type ElectionRecord,
-  pollDrafts,
-  registrarsOf,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { memoizeByKey } from '../../support/basics/memoized-arithmetic.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'

@@ -1,12 +1,19 @@
 /** Compares the warnings and acceptances of each honest signature with what the signature has done. */
 import { strict as assert } from 'node:assert'
 import type { Problem } from '../../../apps/office/base/diagnostics/problem.ts'
-import type { PaperTotals, Transaction } from '../../../core/ledger/index.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { PaperTotals } from '../../../core/ledger/types.ts'
 import { type ObservedBallot, type PublicFigure, TownObserver } from './observer.ts'
 import { CHOICES, MIN_ONLINE_BALLOTS, type PersonChoice, type TownContest } from './people.ts'
 import { findStatement, isMiscount, totalsOf } from './totals.ts'
-import type { TypedTotals } from './ward.ts'
-import { boxOf, type DraftingContext, listOnlineVoters, marksOf, type TownWard } from './ward.ts'
+import {
+  boxOf,
+  type DraftingContext,
+  listOnlineVoters,
+  marksOf,
+  type TownWard,
+  type TypedTotals,
+} from './ward.ts'
 
 const DISCARDING = ['ballots-struck', 'has-ballot', 'ballots-cancelled', 'ballots-too-few']
 

@@ -1,17 +1,18 @@
 import { strict as assert } from 'node:assert'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { readBase64, writeBase64 } from '../../../core/base/bytes.ts'
 import {
   compareBytes,
   concat,
   equalBytes,
   fromBase64,
   fromHex,
+  readBase64,
   splitToHex,
-  TextBuffer,
   toBase64,
   toHex,
-} from '../../../core/base/index.ts'
+  writeBase64,
+} from '../../../core/base/bytes.ts'
+import { TextBuffer } from '../../../core/base/text-buffer.ts'
 
 function withoutBuffer<T>(run: () => T): T {
   const original = Object.getOwnPropertyDescriptor(globalThis, 'Buffer')!

@@ -1,6 +1,6 @@
 /** The shared operations on lists and maps. */
 import assert from 'node:assert/strict'
-import { batchesOf, getOrInsert, splitBytes } from '../../../core/base/index.ts'
+import { batchesOf, getOrInsert, splitBytes } from '../../../core/base/collections.ts'
 
 describe('the collections', () => {
   it('are split with a shorter last part, and without an empty one', () => {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { lazyProperties } from '../../../core/base/index.ts'
+import { lazyProperties } from '../../../core/base/lazy-properties.ts'
 
 const withSides = lazyProperties<{ readonly left: number; readonly right: number }>('left', 'right')
 

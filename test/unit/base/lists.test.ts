@@ -2,26 +2,28 @@
 import assert from 'node:assert/strict'
 import {
   clamp,
+  hasFields,
+  indexBy,
+  mapValues,
+  maxOf,
+  minOf,
+  objectFrom,
+  setOf,
+} from '../../../core/base/collections.ts'
+import {
   collect,
   compact,
   countDistinct,
   countFrom,
   countWhere,
   flatMapAsync,
-  hasFields,
   includesAll,
   includesAny,
-  indexBy,
   indexesWhere,
   intersect,
   itemsAt,
   mapAsync,
-  mapValues,
-  maxOf,
-  minOf,
-  objectFrom,
   rotate,
-  setOf,
   sortBy,
   sortByText,
   sortDescending,
@@ -29,7 +31,7 @@ import {
   tabulate,
   unique,
   without,
-} from '../../../core/base/index.ts'
+} from '../../../core/base/lists.ts'
 
 const lengthOf = (text: string): number => text.length
 

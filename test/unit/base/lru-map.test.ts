@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { LruMap } from '../../../core/base/index.ts'
+import { LruMap } from '../../../core/base/lru-map.ts'
 
 describe('an LRU map', () => {
   it('forgets what was not touched for longest, one past its limit', () => {

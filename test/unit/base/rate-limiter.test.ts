@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { RateLimiter } from '../../../core/base/index.ts'
+import { RateLimiter } from '../../../core/base/rate-limiter.ts'
 
 describe('a rate limiter', () => {
   it('gives its burst at once and its rate in the long run, to each key its own', () => {

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { Command } from 'commander'
 import * as fc from 'fast-check'
 import { oneLine } from '../../../apps/office/base/format/text.ts'
-import { lastArgument, optionArgs, shell } from '../../../core/base/index.ts'
+import { lastArgument, optionArgs, shell } from '../../../core/base/shell.ts'
 import { wrapLine } from '../../../node/system/terminal/wrap.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 

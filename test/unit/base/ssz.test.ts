@@ -1,21 +1,20 @@
 import { strict as assert } from 'node:assert'
-import { AssertionFailure, toHex, unwrap } from '../../../core/base/index.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { checkedCodecOf, codecOf, type SszCodec, type SszSchema } from '../../../core/base/ssz/codec.ts'
 import {
   BYTES32,
   bytesUpTo,
-  checkedCodecOf,
-  codecOf,
   container,
   listOf,
   oneOf,
   optional,
   SAFE_UINT64,
-  type SszCodec,
-  type SszSchema,
   textUpTo,
   UINT16,
   UINT64,
-} from '../../../core/base/ssz/index.ts'
+} from '../../../core/base/ssz/schema.ts'
 
 interface Guest {
   readonly name: string

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { genesisFile } from '../../../core/ledger/index.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'

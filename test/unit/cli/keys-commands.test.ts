@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadHomeWithKeys } from '../../../node/keys/index.ts'
+import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'

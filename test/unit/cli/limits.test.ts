@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { PROTOCOL_VERSION_MAX, PROTOCOL_VERSION_MIN } from '../../../apps/cli/limits.ts'
 import { isTooOld } from '../../../apps/office/network/require-version.ts'
-import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 
 describe('the commands that found a network', () => {
   it('begin with the newest protocol version', () => {

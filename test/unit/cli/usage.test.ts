@@ -3,8 +3,8 @@ import type { Command } from 'commander'
 import { failureOf } from '../../../apps/cli/error.ts'
 import { createProgram } from '../../../apps/cli/program.ts'
 import { requirePlatform } from '../../../apps/cli/run.ts'
-import { NodeError } from '../../../node/index.ts'
-import { StorageError } from '../../../storage/index.ts'
+import { NodeError } from '../../../node/system/error.ts'
+import { StorageError } from '../../../storage/errors.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
 describe('the command line', () => {

@@ -6,21 +6,22 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import decodeQR from 'qr/decode.js'
 import { CHALLENGES_MAX } from '../../../apps/cli/limits.ts'
-import { ballotName, letterLink, verifyChallenge } from '../../../client/index.ts'
 import { READ_IN_LINE_MS } from '../../../client/limits.ts'
+import { ballotName } from '../../../client/queries/ballot-name.ts'
+import { verifyChallenge } from '../../../client/voting/challenge.ts'
 import { createChallenge } from '../../../client/voting/challenge-file.ts'
-import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  type AnyBallot,
-  ballotCommitment,
-  ballotId,
-  createCredential,
-  credentialSecret,
-  publicCredentialsJson,
-  tracker,
-} from '../../../core/election/index.ts'
-import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
-import { createLibp2pTransport, type SubmitOutcome } from '../../../network/index.ts'
+import { letterLink } from '../../../client/voting/letter-link.ts'
+import { toBase64, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import { ballotCommitment } from '../../../core/election/formats/ballot-json.ts'
+import type { AnyBallot } from '../../../core/election/question-types.ts'
+import { createCredential, credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import type { SubmitOutcome } from '../../../network/messages/transactions.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'

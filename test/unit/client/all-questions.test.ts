@@ -1,11 +1,15 @@
 /** Ballots with lists, rankings and grades, from the voter's device to the board. */
 import { strict as assert } from 'node:assert'
 import type { CastOptions } from '../../../client/api.ts'
-import { asResult, type Client, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
 import { memoryBallotStore } from '../../../client/voting/ballot-store.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { ballotId, tracker } from '../../../core/election/index.ts'
-import type { Transaction } from '../../../core/ledger/index.ts'
+import { verifyChallenge } from '../../../client/voting/challenge.ts'
+import { verifyReceipt } from '../../../client/voting/receipt.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   aHub,
   aPeer,

@@ -1,7 +1,7 @@
 /** What `psephos/client` says about wrong arguments. No call here reaches a peer. */
 import { strict as assert } from 'node:assert'
 import { LightClient, PsephosError, Voter } from '../../../client/programs.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 
 const NETWORK = {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { ballotName, isBallotName, parseBallotName } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { ballotName, isBallotName, parseBallotName } from '../../../client/queries/ballot-name.ts'
+import { unwrap } from '../../../core/base/result.ts'
 
 const NAME = {
   networkId: Uint8Array.from({ length: 32 }, (_, i) => 251 + i),

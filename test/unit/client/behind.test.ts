@@ -1,9 +1,9 @@
 /** An honest copy has missed two ballots, and the validator is down for a moment. */
 import { strict as assert } from 'node:assert'
-import { ReachedHeights } from '../../../client/index.ts'
+import { ReachedHeights } from '../../../client/light/reached-heights.ts'
 import { BEHIND_WAIT_MS, POLL_INTERVAL_MS } from '../../../client/limits.ts'
-import { memoize } from '../../../core/base/index.ts'
-import { memberUuid } from '../../../core/ledger/index.ts'
+import { memoize } from '../../../core/base/memoize.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { aCopy, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { someLaggingPeers } from '../../support/client/lagging-peers.ts'

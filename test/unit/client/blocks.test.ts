@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { asResult, type Client } from '../../../client/index.ts'
-import type { CertifiedBlock } from '../../../network/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import type { CertifiedBlock } from '../../../network/messages/blocks.ts'
 import {
   aCertifiedBlock,
   aHub,

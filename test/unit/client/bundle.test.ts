@@ -16,7 +16,7 @@ const LOADING =
  */
 const ROOTS = `
 import { ByteVectorType, UintNumberType } from '@chainsafe/ssz'
-import { toHex } from './core/base/index.ts'
+import { toHex } from './core/base/bytes.ts'
 import { ByteListType, codec, ListBasicType, ListCompositeType } from './core/base/ssz/index.ts'
 const bytes = Uint8Array.from({ length: 70 }, (_, i) => i)
 globalThis.roots = [
@@ -70,7 +70,8 @@ describe('the library for pages', () => {
 
   it('computes without the kernel until it is loaded, and with it afterwards', async () => {
     const text = `
-      import { arithmetic, decodePoint, encodePoint, GENERATOR, loadArithmetic } from './core/crypto/index.ts'
+      import { encodePoint, GENERATOR } from './core/crypto/group.ts'
+      import { arithmetic, decodePoint, loadArithmetic } from './core/crypto/points.ts'
       const decoded = () => [arithmetic(), decodePoint(encodePoint(GENERATOR)).value.equals(GENERATOR)]
       const before = decoded()
       globalThis.done = loadArithmetic().then(() => [before, decoded()])`
@@ -84,7 +85,8 @@ describe('the library for pages', () => {
 
   it('multiplies by secrets without the kernel for them until it is loaded, and with it afterwards', async () => {
     const text = `
-      import { GENERATOR, multiplySecret, ORDER } from './core/crypto/index.ts'
+      import { GENERATOR, ORDER } from './core/crypto/group.ts'
+      import { multiplySecret } from './core/crypto/secrets.ts'
       import { loadSecretSums, startSecretSums } from './core/crypto/kernel/start.ts'
       const isOpposite = (point) => point.equals(GENERATOR.negate())
       const before = startSecretSums() ?? isOpposite(multiplySecret(GENERATOR, ORDER - 1n))
@@ -149,7 +151,7 @@ describe('the library for pages', () => {
   it('would not be made if something in it asked for Node', async () => {
     for (const text of [
       "import { readFile } from 'node:fs/promises'; await readFile('x')",
-      "export { openLevelDatabase } from './storage/index.ts'",
+      "export { openLevelDatabase } from './storage/level-database.ts'",
     ])
       await assert.rejects(bundleForBrowsers({ text }), /Could not resolve/)
   })

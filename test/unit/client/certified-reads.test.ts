@@ -1,17 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { asResult, type Client } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, multiply, randomScalar } from '../../../core/crypto/index.ts'
-import { createTrusteeKey, createUuid, encodeTrusteeKey } from '../../../core/election/index.ts'
-import {
-  type ElectionRecord,
-  electionCeremony,
-  encodeRecord,
-  proveNoElection,
-  verifyCeremony,
-} from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR, multiply } from '../../../core/crypto/group.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { createTrusteeKey, encodeTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { proveNoElection } from '../../../core/ledger/proofs/absence.ts'
+import { verifyCeremony } from '../../../core/ledger/proofs/verify-proofs.ts'
 import { encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
-import { NetworkError } from '../../../network/index.ts'
+import { encodeRecord } from '../../../core/ledger/record/record.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import {
   aCopy,
   aHub,

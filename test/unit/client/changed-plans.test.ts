@@ -2,12 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { setImmediate } from 'node:timers/promises'
 import type { OwnPaper, Voter } from '../../../client/api.ts'
-import { followMeeting, type MeetingProceedings } from '../../../client/index.ts'
 import { BEHIND_REPEATS_MAX, MEETING_PAUSE_MS } from '../../../client/limits.ts'
-import type { ElectionSeries } from '../../../core/election/rules/index.ts'
-import { memberUuid, seriesId, statusOf } from '../../../core/ledger/index.ts'
-import type { ElectionResponse, PeerLies } from '../../support/client/certified-peers.ts'
-import { aSleepClock } from '../../support/client/certified-peers.ts'
+import { followMeeting, type MeetingProceedings } from '../../../client/queries/motions.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { aSleepClock, type ElectionResponse, type PeerLies } from '../../support/client/certified-peers.ts'
 import { aClientOn, declare } from '../../support/client/ending-scenes.ts'
 import {
   ADA,

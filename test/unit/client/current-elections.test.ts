@@ -3,15 +3,11 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ListedElection } from '../../../client/api.ts'
-import {
-  encodeListingFilter,
-  genesisFile,
-  LIVE_FROM,
-  memberUuid,
-  NEWEST_MAX,
-} from '../../../core/ledger/index.ts'
-import { RECENT_MS, SHORT_LIST_MAX } from '../../../core/ledger/proofs/selection.ts'
-import { NetworkError } from '../../../network/index.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { encodeListingFilter, LIVE_FROM } from '../../../core/ledger/proofs/listing.ts'
+import { NEWEST_MAX, RECENT_MS, SHORT_LIST_MAX } from '../../../core/ledger/proofs/selection.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { listResponse, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aClosedMayor, countMayor, declareMayor } from '../../support/client/declared.ts'

@@ -1,12 +1,7 @@
 /** When a ballot goes to which peer, on virtual time. */
 import { strict as assert } from 'node:assert'
-import {
-  asResult,
-  CAST_TIMEOUT_MS,
-  GRACE_MS,
-  IN_LINE_MAX_MS,
-  SHORT_CAST_WAIT_MS,
-} from '../../../client/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { CAST_TIMEOUT_MS, GRACE_MS, IN_LINE_MAX_MS, SHORT_CAST_WAIT_MS } from '../../../client/limits.ts'
 import { aLongElection } from '../../support/client/long-election.ts'
 import { aSlowNetwork, type SlowPeer } from '../../support/network/slow-network.ts'
 

@@ -1,11 +1,17 @@
 /** What clients read after a disposal or a removal, from honest peers and from peers that cut too much. */
 import { strict as assert } from 'node:assert'
-import { type Client, type RecordedAct, wrapReader } from '../../../client/index.ts'
+import { type Client, wrapReader } from '../../../client/connection/client.ts'
 import { loadApiElection } from '../../../client/queries/api-election.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { ballotId, createUuid } from '../../../core/election/index.ts'
-import * as ledger from '../../../core/ledger/index.ts'
-import { DISPOSED_OF, LACKING_HISTORY, NetworkError } from '../../../network/index.ts'
+import type { RecordedAct } from '../../../client/records/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { isStub } from '../../../core/ledger/blocks/cut-block.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { DISPOSED_OF, LACKING_HISTORY, NetworkError } from '../../../network/network-error.ts'
 import { cutCertified, type PeerLies } from '../../support/client/certified-peers.ts'
 import { RecordedChain } from '../../support/client/listeners.ts'
 import { aCouncil, aCouncilDraft, aPortrait } from '../../support/ledger/appearance.ts'
@@ -30,8 +36,8 @@ async function aClient(recorded: RecordedChain, ...peers: readonly PeerLies[]): 
 }
 
 /** A peer that also cuts these transactions. */
-function cutting(isCut: (transaction: ledger.Transaction) => boolean): PeerLies {
-  const isChosen = (bytes: Uint8Array): boolean => isCut(unwrap(ledger.decodeTransaction(bytes)))
+function cutting(isCut: (transaction: Transaction) => boolean): PeerLies {
+  const isChosen = (bytes: Uint8Array): boolean => isCut(unwrap(decodeTransaction(bytes)))
   return { blocks: (blocks) => blocks.map((block) => cutCertified(block, isChosen)) }
 }
 
@@ -150,7 +156,7 @@ describe('a client, after a disposal', () => {
     assert.deepEqual(scene.recorded.warnings, [])
   })
 
-  const CUTS: Record<string, (transaction: ledger.Transaction) => boolean> = {
+  const CUTS: Record<string, (transaction: Transaction) => boolean> = {
     'a roll': ({ kind }) => kind === 'rollChunk',
     'the declaration': ({ kind }) => kind === 'request',
     'all ballots': ({ kind }) => kind === 'ballot',
@@ -174,7 +180,7 @@ describe('a client, after a disposal', () => {
       {},
     )
     const { transactions } = await client.block(4)
-    assert.deepEqual([transactions.length, transactions.filter(ledger.isStub).length], [28, 6])
+    assert.deepEqual([transactions.length, transactions.filter(isStub).length], [28, 6])
   })
 
   const COUNTS = {
@@ -251,7 +257,7 @@ describe('a removal', () => {
         (part) => part.kind === kind && part.answer === answer,
       )!
     const { file, pieces } = await findPart()
-    disposals.enact(chain, { ...disposals.aFileRemoval(chain, uuid), file, pieces } as ledger.Measure)
+    disposals.enact(chain, { ...disposals.aFileRemoval(chain, uuid), file, pieces } as Measure)
     assert.ok(!separatesPictures || (await findPart()).isRemoved)
 
     const client = await aClient(recorded, { transaction: () => undefined }, {})

@@ -3,16 +3,12 @@
  * HTTP servers on this machine.
  */
 import { strict as assert } from 'node:assert'
+import type { DeskNotice, Entry, EntryReceipt } from '../../../client/api/enrolment-messages.ts'
+import { logInAddress } from '../../../client/enrolment/address.ts'
+import { ticketsHash } from '../../../client/enrolment/receipts.ts'
 import { fetchEnrolmentStatus, handInAt, readDesk } from '../../../client/enrolment/requests.ts'
-import {
-  type DeskNotice,
-  type Entry,
-  type EntryReceipt,
-  logInAddress,
-  ticketsHash,
-} from '../../../client/index.ts'
 import { PsephosError } from '../../../client/programs.ts'
-import { toHex, utf8 } from '../../../core/base/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import {
   aNotice,

@@ -1,15 +1,12 @@
 import { strict as assert } from 'node:assert'
+import type { NetworkEvent } from '../../../client/api/events.ts'
 import { streamEvents } from '../../../client/records/follow-events.ts'
-import type { NetworkEvent } from '../../../client/records/index.ts'
 import { readRecords } from '../../../client/records/read.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { createUuid } from '../../../core/election/index.ts'
-import {
-  MAX_LIVE_ELECTIONS,
-  pollIdIn,
-  RANGE_RECORDS,
-  type RecordRangeProof,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { MAX_LIVE_ELECTIONS } from '../../../core/ledger/limits.ts'
+import { RANGE_RECORDS, type RecordRangeProof } from '../../../core/ledger/proofs/record-range.ts'
+import { pollIdIn } from '../../../core/ledger/record/poll-id.ts'
 import { flipped, type PeerLies } from '../../support/client/certified-peers.ts'
 import { RecordedChain, withoutMotions } from '../../support/client/listeners.ts'
 import { agreed, atSecond, frozenPoll, frozenWith, RANGE } from '../../support/ledger/changes.ts'

@@ -1,20 +1,15 @@
 import { strict as assert } from 'node:assert'
-import { tabulateNumbers } from '../../../client/counting/explain.ts'
-import {
-  type CountedNumbers,
-  type CountPart,
-  explainCount,
-  explainDetails,
-  PLAIN_ENGLISH,
-  winnerLines,
-} from '../../../client/counting/index.ts'
+import type { CountedNumbers } from '../../../client/counting/count-numbers.ts'
+import { explainCount, explainDetails, tabulateNumbers } from '../../../client/counting/explain.ts'
+import { type CountPart, winnerLines } from '../../../client/counting/parts.ts'
+import { PLAIN_ENGLISH } from '../../../client/counting/texts.ts'
 import {
   type CountingMethod,
   type CountSettings,
   countBallots,
   METHODS,
-} from '../../../core/election/counting/index.ts'
-import { methodExtra } from '../../../core/election/internal.ts'
+} from '../../../core/election/counting/count.ts'
+import { methodExtra } from '../../../core/election/numbers/stated-method.ts'
 
 const ANSWERS = ['Cy', 'Bo', 'Ada']
 

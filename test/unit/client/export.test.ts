@@ -1,16 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { asResult } from '../../../client/index.ts'
-import { concatAll, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  type ArchiveEntry,
-  type BoardHead,
-  type EventType,
-  nextEvent,
-  payloadHash,
-  readArchive,
-  writeArchive,
-} from '../../../core/election/index.ts'
-import { NetworkError } from '../../../network/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { concatAll, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { nextEvent, payloadHash } from '../../../core/election/archive/events.ts'
+import { readArchive } from '../../../core/election/archive/read-archive.ts'
+import type { BoardHead, EventType } from '../../../core/election/types.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import {
   aCopy,
   aHub,

@@ -2,15 +2,14 @@
 import { strict as assert } from 'node:assert'
 import type { Election } from '../../../client/api.ts'
 import { Voter } from '../../../client/pages.ts'
-import { concat, unwrap, utf8 } from '../../../core/base/index.ts'
-import {
-  type Booklet,
-  decodeBooklet,
-  decodePicture,
-  encodeBooklet,
-} from '../../../core/election/files/index.ts'
-import { MAX_PICTURE_SIDE, MAX_STATEMENT_LENGTH } from '../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, genesisFile } from '../../../core/ledger/index.ts'
+import { concat, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodeBooklet, encodeBooklet } from '../../../core/election/files/booklet.ts'
+import { decodePicture } from '../../../core/election/files/picture.ts'
+import type { Booklet } from '../../../core/election/files/types.ts'
+import { MAX_PICTURE_SIDE, MAX_STATEMENT_LENGTH } from '../../../core/election/rules/limits.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aCouncil, aCouncilDraft, aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'

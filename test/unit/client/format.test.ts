@@ -1,6 +1,6 @@
 /** The formatter of desk, reports and pages. */
 import { strict as assert } from 'node:assert'
-import { createFormat } from '../../../client/format/index.ts'
+import { createFormat } from '../../../client/format/format.ts'
 
 const english = createFormat('en')
 

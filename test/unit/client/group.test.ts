@@ -8,9 +8,9 @@ import {
   readGroup,
   readWholeGroup,
 } from '../../../client/queries/group.ts'
-import { electionRecord, pollDrafts } from '../../../core/ledger/index.ts'
 import { listElectionsCountedWith } from '../../../core/ledger/record/group.ts'
-import { findElectionEntry } from '../../../core/ledger/state/state.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import { electionRecord, findElectionEntry } from '../../../core/ledger/state/state.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { electorateDrafts, meetingDraft, paperDrafts } from '../../support/ledger/endings.ts'

@@ -2,15 +2,17 @@
  * A letter whose code a voter's device exchanges for a credential, against a peer whose chain is the test's.
  */
 import { strict as assert } from 'node:assert'
-import { asResult, type Client } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
 import {
   createCredential,
   credentialSecret,
   publicCredential,
-  type RollEntry,
-} from '../../../core/election/index.ts'
-import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import {
   aHub,
   aPeer,

@@ -3,9 +3,9 @@
  * and people have changed it.
  */
 import { strict as assert } from 'node:assert'
-import { letterLink, parseLetterLink } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { parsePageAddress } from '../../../network/index.ts'
+import { letterLink, parseLetterLink } from '../../../client/voting/letter-link.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { parsePageAddress } from '../../../network/page-addresses.ts'
 
 const PAGE = 'https://vote.example.org/'
 const LINK = { election: 'TheBridgeVote27', code: 'L3ZAs-KRownQ-HAFQG-wxSFgx' }

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import type { CastProgress, Voter } from '../../../client/api.ts'
 import { openVoter } from '../../../client/voter.ts'
-import { createCredential } from '../../../core/election/index.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
+import { createCredential } from '../../../core/election/voters/credentials.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aChain,

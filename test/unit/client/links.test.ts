@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { letterLink, parseLetterLink } from '../../../client/index.ts'
 import { readLink, writeLink } from '../../../client/links.ts'
+import { letterLink, parseLetterLink } from '../../../client/voting/letter-link.ts'
 import { BASE58 } from '../../../core/election/voters/base58.ts'
 
 const SITE = 'https://vote.example.org/town/'

@@ -3,16 +3,17 @@
  * trusts.
  */
 import { strict as assert } from 'node:assert'
-import { asResult, type HandedTicket, type PreparedLogIn } from '../../../client/index.ts'
-import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  credentialSecret,
-  logInNonce,
-  publicCredential,
-  verifyEnrolment,
-} from '../../../core/election/index.ts'
-import { exchangeUuid, groupOf, parseAnyBallot } from '../../../core/election/internal.ts'
-import { proveElection } from '../../../core/ledger/index.ts'
+import type { PreparedLogIn } from '../../../client/api/enrolment.ts'
+import type { HandedTicket } from '../../../client/api/enrolment-messages.ts'
+import { asResult } from '../../../client/error.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { exchangeUuid, groupOf } from '../../../core/election/exchange/exchange.ts'
+import { parseAnyBallot } from '../../../core/election/formats/ballot-json.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
+import { verifyEnrolment } from '../../../core/election/voters/enrolment.ts'
+import { logInNonce } from '../../../core/election/voters/log-in.ts'
+import { proveElection } from '../../../core/ledger/proofs/queries.ts'
 import { aHub, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {

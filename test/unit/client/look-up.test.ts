@@ -1,7 +1,7 @@
 /** When one peer's response about a voter is enough, on virtual time. */
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
-import { GRACE_MS, LOOK_UP_CACHE_MS, READ_IN_LINE_MS, WITNESS_MS } from '../../../client/index.ts'
+import { GRACE_MS, LOOK_UP_CACHE_MS, READ_IN_LINE_MS, WITNESS_MS } from '../../../client/limits.ts'
 import { aLongElection, type LongElection } from '../../support/client/long-election.ts'
 import {
   ADA,

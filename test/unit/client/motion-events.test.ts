@@ -1,7 +1,10 @@
 import { strict as assert } from 'node:assert'
-import type { NetworkEvent } from '../../../client/records/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { governance, type Measure, type Transaction, transactionId } from '../../../core/ledger/index.ts'
+import type { NetworkEvent } from '../../../client/api/events.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { Measure } from '../../../core/ledger/state/measure.ts'
+import { governance } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { RecordedChain } from '../../support/client/listeners.ts'
 import {
   aChange,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { sortNotices } from '../../../client/format/index.ts'
+import { sortNotices } from '../../../client/format/notices.ts'
 
 describe('notices', () => {
   it('reach their audience while they are true, the most urgent one first', () => {

@@ -1,14 +1,10 @@
 /** Whole clients beside the founder of a network that began alone, with and without a checkpoint. */
 import { strict as assert } from 'node:assert'
-import {
-  asResult,
-  type LightStore,
-  openLightStore,
-  orThrow,
-  type TrustRoot,
-  verifyReceipt,
-} from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { asResult, orThrow } from '../../../client/error.ts'
+import { type LightStore, openLightStore } from '../../../client/light/trusted-store.ts'
+import type { TrustRoot } from '../../../client/types.ts'
+import { verifyReceipt } from '../../../client/voting/receipt.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { LightClient, type OpenOptions, PsephosError, Voter } from '../../../client/programs.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 

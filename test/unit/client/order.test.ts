@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { shownOrder } from '../../../client/drawing/index.ts'
+import { shownOrder } from '../../../client/drawing/order.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 
 function countOrders(question: Parameters<typeof shownOrder>[0], times: number): ReadonlyMap<string, number> {

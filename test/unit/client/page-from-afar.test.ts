@@ -1,7 +1,7 @@
 /** How often a voters' page crosses the distance to the nodes, which it asks over HTTP. */
 import { strict as assert } from 'node:assert'
 import { Voter } from '../../../client/programs.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'

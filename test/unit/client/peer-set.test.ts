@@ -2,8 +2,9 @@ import { strict as assert } from 'node:assert'
 import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS } from '../../../client/limits.ts'
 import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
 import { createSemaphore } from '../../../client/rpc/semaphore.ts'
-import { ok, refuse } from '../../../core/base/index.ts'
-import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../../../network/index.ts'
+import { ok, refuse } from '../../../core/base/result.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { PeerName, Transport } from '../../../network/types.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 /** A transport whose peers all answer with their name; `names` maps an address to a peer. */

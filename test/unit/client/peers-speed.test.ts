@@ -1,21 +1,21 @@
 /** How long a client waits for a peer, and why the quickest answer does not decide. */
 
 import { strict as assert } from 'node:assert'
+import { wrapReader } from '../../../client/connection/client.ts'
 import { createReader } from '../../../client/connection/connect.ts'
-import { asResult, wrapReader } from '../../../client/index.ts'
+import { asResult } from '../../../client/error.ts'
 import { readElection } from '../../../client/queries/certified-reads.ts'
 import { fetchList } from '../../../client/queries/election-list.ts'
 import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
-import { ok, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  electionCeremony,
-  electionRecord,
-  MAX_PROVED_VOTERS,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
-import type { Transport } from '../../../network/index.ts'
-import { SILENT, sleep } from '../../../node/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { ok, unwrap } from '../../../core/base/result.ts'
+import { MAX_PROVED_VOTERS } from '../../../core/ledger/limits.ts'
+import { electionCeremony, electionRecord } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Transport } from '../../../network/types.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
+import { sleep } from '../../../node/system/time/clock.ts'
 import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 import { aHub, aPeer, startPeer, viewOf } from '../../support/client/certified-peers.ts'
 import {

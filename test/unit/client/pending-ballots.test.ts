@@ -9,8 +9,10 @@ import {
 } from '../../../client/voting/ballot-store.ts'
 import { pendingBallots } from '../../../client/voting/pending-ballots.ts'
 import type { SignedBallot } from '../../../client/voting/signed-ballot.ts'
-import { type AnyBallot, type Ballot, ballotId } from '../../../core/election/index.ts'
-import { openIndexedDatabase } from '../../../storage/browser.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import type { AnyBallot } from '../../../core/election/question-types.ts'
+import type { Ballot } from '../../../core/election/types.ts'
+import { openIndexedDatabase } from '../../../storage/indexed-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aBallot, aChain, anOpenElection, beleniosOf } from '../../support/ledger/ledger-builders.ts'
 

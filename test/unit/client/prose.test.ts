@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { proseHtml } from '../../../apps/office/documents/report/drawing.ts'
-import { accentsOf, drawProse, plainProse } from '../../../client/drawing/index.ts'
-import { MAX_TRANSACTION_BYTES } from '../../../core/ledger/index.ts'
+import { accentsOf } from '../../../client/drawing/accents.ts'
+import { drawProse, plainProse } from '../../../client/drawing/prose.ts'
+import { MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
 
 /** Returns the HTML of a text, without the element around it and the attributes of links. */
 const shapeOf = (text: string): string =>

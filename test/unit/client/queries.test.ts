@@ -1,18 +1,21 @@
 import { strict as assert } from 'node:assert'
-import { asResult, type BoardMark, type Client, ELECTIONS_PAGE_MIN } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { ballotId, tracker } from '../../../core/election/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { ELECTIONS_PAGE_MIN } from '../../../client/limits.ts'
+import type { BoardMark } from '../../../client/types.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import { recount } from '../../../core/ledger/count/recount.ts'
 import { newCeremony } from '../../../core/ledger/dkg/ceremony.ts'
+import { MAX_PROVED_VOTERS } from '../../../core/ledger/limits.ts'
+import { createDraftElectionState, updateRoots } from '../../../core/ledger/state/election-state.ts'
 import {
   electionCeremony,
   governance as governanceOf,
-  MAX_PROVED_VOTERS,
-  recount,
   type State,
   stateRoot,
-} from '../../../core/ledger/index.ts'
-import { createDraftElectionState, updateRoots } from '../../../core/ledger/state/election-state.ts'
-import { withElection } from '../../../core/ledger/state/state.ts'
+  withElection,
+} from '../../../core/ledger/state/state.ts'
 import { certify, type PeerLies, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'

@@ -3,9 +3,13 @@
  * unnoticed.
  */
 import { strict as assert } from 'node:assert'
-import { asResult, type Client, type ElectionRecords } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { blockId, decodeTransaction, transactionId } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import type { ElectionRecords } from '../../../client/records/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import { decodeTransaction, transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aHub, aPeer, aSleepClock, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {

@@ -2,8 +2,10 @@
 
 import { strict as assert } from 'node:assert'
 import { send, UnconfirmedRejectionError } from '../../../apps/office/network/transactions.ts'
-import { asResult, type Client, RESUBMIT_AFTER_MS } from '../../../client/index.ts'
-import type { Transaction } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { RESUBMIT_AFTER_MS } from '../../../client/limits.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   aHub,
   aPeer,

@@ -1,8 +1,10 @@
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
 import { PROMPT_LOOK_UP_MS } from '../../../client/limits.ts'
-import { type AnyBallot, ballotId, credentialSecret, tracker } from '../../../core/election/index.ts'
-import { createAnyBallot } from '../../../core/election/internal.ts'
+import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import type { AnyBallot } from '../../../core/election/question-types.ts'
+import { credentialSecret } from '../../../core/election/voters/credentials.ts'
 import { FREE_BALLOTS } from '../../../core/ledger/limits.ts'
 import {
   aCopy,

@@ -9,7 +9,8 @@ import {
   retryWhileAway,
 } from '../../../client/queries/certified-reads.ts'
 import { lookUpElection } from '../../../client/queries/look-up-election.ts'
-import { createHttpTransport, type Fetch } from '../../../network/index.ts'
+import type { Fetch } from '../../../network/http/requests.ts'
+import { createHttpTransport } from '../../../network/http/transport.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aChain, anOpenElection } from '../../support/ledger/ledger-builders.ts'

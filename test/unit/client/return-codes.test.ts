@@ -1,18 +1,15 @@
 /** How the client gets return codes from trustees that lag, lie or stay silent. */
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { GENERATOR } from '../../../core/crypto/index.ts'
-import type { Election, Question } from '../../../core/election/index.ts'
-import {
-  computeDigits,
-  type EnvelopeSubject,
-  makeEnvelopes,
-  openReturnShare,
-  proveShare,
-} from '../../../core/election/return-codes/index.ts'
-import { returnKeyBody } from '../../../core/ledger/index.ts'
-import { NetworkError } from '../../../network/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR } from '../../../core/crypto/group.ts'
+import { computeDigits } from '../../../core/election/return-codes/digits.ts'
+import { type EnvelopeSubject, makeEnvelopes } from '../../../core/election/return-codes/envelopes.ts'
+import { openReturnShare, proveShare } from '../../../core/election/return-codes/key.ts'
+import type { Election, Question } from '../../../core/election/types.ts'
+import { returnKeyBody } from '../../../core/ledger/drafts/return-key.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import { aHub, aPeer, aSleepClock, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import { ADA, aVoterOn, openWithCodes, publicIn } from '../../support/client/voters-with-codes.ts'

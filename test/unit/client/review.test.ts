@@ -1,14 +1,12 @@
 /** What clients and trustees without a validator read of a count that validators reviewed. */
 import { strict as assert } from 'node:assert'
-import { asResult } from '../../../client/index.ts'
-import { ok } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  electionCeremony,
-  encodeRecord,
-  ReviewedShuffles,
-  resultOf,
-} from '../../../core/ledger/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { ok } from '../../../core/base/result.ts'
+import { encodeRecord } from '../../../core/ledger/record/record.ts'
+import { resultOf } from '../../../core/ledger/record/result.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import { ReviewedShuffles } from '../../../core/ledger/trustee/reviewed-shuffles.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { createShuffleVerifier } from '../../../node/trustee/shuffle-verifier.ts'
 import { aHub, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'

@@ -3,9 +3,12 @@
 import { strict as assert } from 'node:assert'
 import { paperText } from '../../../apps/office/acts/paper/paper-text.ts'
 import { FOR_SCRIPTS } from '../../../apps/office/base/format/wording.ts'
-import { asResult, type Client } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { electionCeremony, type TransactionOf, waitingText } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
+import { waitingText } from '../../../core/ledger/trustee/waiting-text.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { asResult, type Client } from '../../../client/index.ts'
-import type { TransactionOf } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import { type PeerLies, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { interleaveValidatorAddresses } from '../../../network/index.ts'
+import { interleaveValidatorAddresses } from '../../../network/page-addresses.ts'
 
 describe('the addresses at which a client asks validators', () => {
   it('have one peer id for each validator, and all first addresses come before a second one', () => {

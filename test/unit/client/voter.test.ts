@@ -1,24 +1,22 @@
 import { strict as assert } from 'node:assert'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
 import {
-  asResult,
-  type Client,
   GRACE_MS,
   POLL_INTERVAL_MS,
   RESUBMIT_AFTER_MS,
   SUBMIT_BATCH_MAX,
   SUBMIT_PEERS_MAX,
-  verifyChallenge,
-} from '../../../client/index.ts'
+} from '../../../client/limits.ts'
 import { type BallotStore, memoryBallotStore } from '../../../client/voting/ballot-store.ts'
-import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  ballotCommitment,
-  ballotId,
-  createCredential,
-  credentialSecret,
-  tracker,
-} from '../../../core/election/index.ts'
-import { decodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
+import { verifyChallenge } from '../../../client/voting/challenge.ts'
+import { toBase64, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import { ballotCommitment } from '../../../core/election/formats/ballot-json.ts'
+import { createCredential, credentialSecret } from '../../../core/election/voters/credentials.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   aHub,
   aPeer,

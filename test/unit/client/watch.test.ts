@@ -1,7 +1,7 @@
 /** Telephones and programs that wait for a change, on virtual time. */
 import { strict as assert } from 'node:assert'
 import type { OwnPaper } from '../../../client/api.ts'
-import { asResult } from '../../../client/index.ts'
+import { asResult } from '../../../client/error.ts'
 import {
   MEETING_PAUSE_MS,
   POLL_INTERVAL_MS,
@@ -14,17 +14,13 @@ import {
 import { waitFor } from '../../../client/queries/wait.ts'
 import { ElectionWatch } from '../../../client/queries/watch.ts'
 import { followMeeting } from '../../../client/voting/meeting.ts'
-import { memberUuid, takesBallots } from '../../../core/ledger/index.ts'
-import {
-  encodeChanges,
-  MAX_WATCH_MS,
-  MAX_WATCHED_CHANGES,
-  NetworkError,
-  PROTOCOL_LIMITS,
-  type RequestHandler,
-  WATCH_MS,
-  type WatchResponse,
-} from '../../../network/index.ts'
+import { memberUuid } from '../../../core/ledger/record/series.ts'
+import { takesBallots } from '../../../core/ledger/record/status.ts'
+import { MAX_WATCH_MS, MAX_WATCHED_CHANGES, WATCH_MS } from '../../../network/limits.ts'
+import { encodeChanges, type WatchResponse } from '../../../network/messages/voting.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { RequestHandler } from '../../../network/types.ts'
 import { ADA, aMeetingWithCodes, COPY, change, withCodes } from '../../support/client/voters-with-codes.ts'
 import { type WatchBehaviour, watchingPeers } from '../../support/client/watching-peers.ts'
 import { atSecond } from '../../support/ledger/changes.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { computePatienceMs, findAbsentValidators } from '../../../consensus/index.ts'
+import { computePatienceMs, findAbsentValidators } from '../../../consensus/absence.ts'
 
 const TIMING = { roundTimeoutMs: 3000, roundTimeoutStepMs: 1000, roundTimeoutCapMs: 30_000 }
 const HERE = { silentMs: 0, hasLeft: false, isCutOff: false }

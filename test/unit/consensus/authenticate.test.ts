@@ -1,15 +1,9 @@
 import assert from 'node:assert/strict'
-import {
-  authenticate,
-  type Certificate,
-  type Message,
-  type Signed,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-  verifyCertificate,
-} from '../../../consensus/index.ts'
-import { sign } from '../../../core/crypto/index.ts'
+import { authenticate } from '../../../consensus/authenticate.ts'
+import { verifyCertificate } from '../../../consensus/certificate.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Certificate, Message, Signed, StatementKind, StatementOf } from '../../../consensus/types.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
 import { block, NETWORK, realValidators, validatorKey } from '../../support/consensus/builders.ts'
 
 const validators = realValidators(4)

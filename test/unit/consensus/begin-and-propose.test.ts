@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { createState, report } from '../../../consensus/index.ts'
+import { report } from '../../../consensus/report.ts'
+import { createState } from '../../../consensus/state.ts'
 import {
   aHeight,
   block,

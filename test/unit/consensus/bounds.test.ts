@@ -1,13 +1,9 @@
 import assert from 'node:assert/strict'
-import {
-  type Input,
-  MAX_BLOCKS_REMEMBERED,
-  MAX_ROUNDS_AHEAD,
-  MAX_ROUNDS_BEHIND,
-  report,
-  type State,
-  step,
-} from '../../../consensus/index.ts'
+import { MAX_BLOCKS_REMEMBERED, MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from '../../../consensus/limits.ts'
+import { report } from '../../../consensus/report.ts'
+import type { State } from '../../../consensus/state.ts'
+import { step } from '../../../consensus/step.ts'
+import type { Input } from '../../../consensus/types.ts'
 import {
   aHeight,
   block,

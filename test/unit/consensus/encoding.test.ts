@@ -1,21 +1,9 @@
 import assert from 'node:assert/strict'
-import {
-  decodeMessage,
-  decodeStatement,
-  encodeMessage,
-  encodeStatement,
-  MAX_HEIGHT,
-  MAX_MESSAGE_BYTES,
-  MAX_ROUND,
-  MAX_VALIDATORS,
-  type Message,
-  type Signed,
-  type Statement,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-} from '../../../consensus/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { MAX_HEIGHT, MAX_ROUND, MAX_VALIDATORS } from '../../../consensus/limits.ts'
+import { decodeMessage, encodeMessage, MAX_MESSAGE_BYTES } from '../../../consensus/message.ts'
+import { decodeStatement, encodeStatement, statementBytes } from '../../../consensus/statement.ts'
+import type { Message, Signed, Statement, StatementKind, StatementOf } from '../../../consensus/types.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { aHeight, block, NETWORK, signed } from '../../support/consensus/builders.ts'
 
 describe('what gets signed', () => {

@@ -2,15 +2,12 @@ import assert from 'node:assert/strict'
 import {
   decodeEvidence,
   EVIDENCE_BYTES,
-  type Evidence,
   encodeEvidence,
-  type Input,
-  type Signed,
-  type Statement,
-  statementBytes,
   verifyEvidence,
-} from '../../../consensus/index.ts'
-import { sign } from '../../../core/crypto/index.ts'
+} from '../../../consensus/evidence.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import type { Evidence, Input, Signed, Statement } from '../../../consensus/types.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
 import {
   aHeight,
   block,

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
-import { type Input, type State, wasPrepared } from '../../../consensus/index.ts'
+import type { State } from '../../../consensus/state.ts'
+import type { Input } from '../../../consensus/types.ts'
+import { wasPrepared } from '../../../consensus/vote-counting.ts'
 import { aHeight, block, drafts, message, run } from '../../support/consensus/builders.ts'
 
 const h = aHeight({ self: 3 })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { type Message, type MessageRefusalCode, report } from '../../../consensus/index.ts'
+import { report } from '../../../consensus/report.ts'
+import type { Message, MessageRefusalCode } from '../../../consensus/types.ts'
 import { aHeight, block, drafts, message, only, run, signed } from '../../support/consensus/builders.ts'
 
 /** The one refusal that a message earns, and that nothing else happened. */

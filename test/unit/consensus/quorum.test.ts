@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
-import { maxFaulty, proposerOf, quorum } from '../../../consensus/index.ts'
+import { maxFaulty, proposerOf, quorum } from '../../../consensus/quorum.ts'
 
 const sizes = Array.from({ length: 300 }, (_, index) => index + 1)
 

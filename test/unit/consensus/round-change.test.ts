@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict'
-import { type Effect, MAX_ROUND, type Message, report, type State } from '../../../consensus/index.ts'
+import { MAX_ROUND } from '../../../consensus/limits.ts'
+import { report } from '../../../consensus/report.ts'
+import type { State } from '../../../consensus/state.ts'
+import type { Effect, Message } from '../../../consensus/types.ts'
 import {
   type AppliedInputs,
   aHeight,

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Input, RULES, type Rule, type State, step } from '../../../consensus/index.ts'
+import { RULES, type Rule } from '../../../consensus/rule-numbers.ts'
+import type { State } from '../../../consensus/state.ts'
+import { step } from '../../../consensus/step.ts'
+import type { Input } from '../../../consensus/types.ts'
 import { aHeight, block } from '../../support/consensus/builders.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { report } from '../../../consensus/index.ts'
+import { report } from '../../../consensus/report.ts'
 import { aHeight, block, drafts, finalised, only, run } from '../../support/consensus/builders.ts'
 
 describe('prepares', () => {

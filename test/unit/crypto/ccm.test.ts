@@ -1,14 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { createCipheriv, createDecipheriv } from 'node:crypto'
-import { concat, fromHex, toHex, utf8 } from '../../../core/base/index.ts'
-import { encryptBlocks, openBlocks } from '../../../core/crypto/ccm/ccm.ts'
+import { concat, fromHex, toHex, utf8 } from '../../../core/base/bytes.ts'
 import {
   CCM_NONCE_BYTES,
   CCM_TAG_BYTES,
   decryptCcm,
+  encryptBlocks,
   encryptCcm,
   MAX_CCM_BYTES,
-} from '../../../core/crypto/ccm/index.ts'
+  openBlocks,
+} from '../../../core/crypto/ccm/ccm.ts'
 import { seeded } from '../../support/election/builders.ts'
 
 /**

@@ -1,25 +1,21 @@
 import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { toBigEndian } from '../../../core/base/index.ts'
+import { toBigEndian } from '../../../core/base/bytes.ts'
+import { GENERATOR_EIGHTH, octupled } from '../../../core/crypto/eighths.ts'
 import {
-  decodePoint,
   encodePoint,
-  findPointFaults,
   GENERATOR,
-  GENERATOR_EIGHTH,
   IDENTITY,
-  linearCombination,
   multiply,
-  multiplySecret,
   ORDER,
-  octupled,
   type Point,
-  pointFromHex,
   pointsToHex,
   pointToHex,
   precompute,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
+import { decodePoint, findPointFaults, linearCombination, pointFromHex } from '../../../core/crypto/points.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 
 const P = 2n ** 255n - 19n

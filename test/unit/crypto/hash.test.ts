@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { sha256 as nobleSha256 } from '@noble/hashes/sha2.js'
-import { toHex, utf8 } from '../../../core/base/index.ts'
-import { hashToScalar, ORDER, sha256 } from '../../../core/crypto/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { hashToScalar, sha256 } from '../../../core/crypto/hash.ts'
 
 describe('SHA-256', () => {
   const texts = ['', 'abc', 'ψῆφος', '\u0000', '\ufeffmark', `lone \ud800 and \udc00`, 'x'.repeat(100_000)]

@@ -2,23 +2,20 @@ import { strict as assert } from 'node:assert'
 import { createPublicKey, verify } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { sha512 } from '@noble/hashes/sha2.js'
-import { concat, fromHex, utf8 } from '../../../core/base/index.ts'
-import {
-  createSigner,
-  IDENTITY,
-  isStrictPublicKey,
-  isStrictSignature,
-  modOrder,
-  ORDER,
-  type Point,
-  publicKeyOf,
-  randomScalar,
-  sign,
-  verifySignature,
-} from '../../../core/crypto/index.ts'
+import { concat, fromHex, utf8 } from '../../../core/base/bytes.ts'
+import { IDENTITY, modOrder, ORDER, type Point } from '../../../core/crypto/group.ts'
 import { MAX_CACHED_KEYS } from '../../../core/crypto/limits.ts'
 import { OPENSSL } from '../../../core/crypto/openssl.ts'
-import { verifyEquation } from '../../../core/crypto/signatures.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import {
+  createSigner,
+  isStrictPublicKey,
+  isStrictSignature,
+  publicKeyOf,
+  sign,
+  verifyEquation,
+  verifySignature,
+} from '../../../core/crypto/signatures.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 
 const hex = (text: string): Uint8Array => fromHex(text.replaceAll(' ', '')) ?? assert.fail('hexadecimal')

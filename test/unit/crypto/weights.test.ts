@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { Random } from '../../../core/crypto/index.ts'
+import type { Random } from '../../../core/crypto/random.ts'
 import { digitBits, drawWeights } from '../../../core/crypto/weights.ts'
 import { seeded } from '../../support/election/builders.ts'
 

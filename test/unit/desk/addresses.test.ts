@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { PeerAddresses } from '../../../apps/desk/model/addresses.ts'
 import type { DeskSettings } from '../../../apps/desk/store/folder.ts'
-import type { CertifiedGenesis, TrustRoot } from '../../../client/index.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../client/types.ts'
 
 const tcp = (name: string): string => `/dns/${name}.example/tcp/7000/p2p/${name}`
 const web = (name: string): string => `https://${name}.example/`

@@ -11,7 +11,8 @@ import {
   writeRoll,
 } from '../../../apps/office/register/codes/credentials.ts'
 import { issueHere } from '../../../apps/office/register/codes/issue.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const UUID = 'xVDErXArD7asnG'

@@ -7,8 +7,9 @@ import { loadTexts as custodyTexts } from '../../../apps/locales/compiled/custod
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { custodyHtml } from '../../../apps/office/documents/report/custody.ts'
 import { foundersOf } from '../../../apps/office/network/party-names.ts'
-import { custodyLocale } from '../../../apps/pages/index.ts'
-import { certifiedGenesis, custodyOf } from '../../../client/index.ts'
+import { custodyLocale } from '../../../apps/pages/parts/custody-locale.ts'
+import { custodyOf } from '../../../client/custody/holders.ts'
+import { certifiedGenesis } from '../../../client/queries/offices.ts'
 import { aChain, aDraft, aGenesis, aTrustee } from '../../support/ledger/ledger-builders.ts'
 
 async function inArabic(name: string): Promise<string> {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { Keyring } from '../../../apps/desk/model/keyring.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
-import { elections } from '../../../core/ledger/index.ts'
+import { elections } from '../../../core/ledger/state/state.ts'
 import { withShiftedClock } from '../../support/basics/shifted-clock.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { dayIn, formFields } from '../../support/desk/desk-drafts.ts'

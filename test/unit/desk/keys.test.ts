@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { loadKey } from '../../../node/keys/files/key-files.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'

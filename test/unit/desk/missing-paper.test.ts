@@ -4,8 +4,9 @@ import { singleMember } from '../../../apps/desk/model/members.ts'
 import { tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { describeGaps } from '../../../apps/desk/pages/results/tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import type { CountedMember } from '../../../client/index.ts'
-import { type ElectionRecord, electionCeremony } from '../../../core/ledger/index.ts'
+import type { CountedMember } from '../../../client/queries/group-result.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import {
   aChain,
   aDraft,

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { startDesk } from '../../../apps/desk/index.ts'
+import { startDesk } from '../../../apps/desk/server.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aBrowser, atADesk, requestPage } from '../../support/desk/desk.ts'
 

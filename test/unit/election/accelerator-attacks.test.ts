@@ -5,30 +5,33 @@
 
 import { strict as assert } from 'node:assert'
 import { invert } from '@noble/curves/abstract/modular.js'
-import { concat, toHex, unwrap } from '../../../core/base/index.ts'
+import { concat, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { COORDINATES_BYTES, encodeCoordinates } from '../../../core/crypto/coordinates.ts'
+import { eighthOf, octupled } from '../../../core/crypto/eighths.ts'
 import {
-  arithmetic,
-  COORDINATES_BYTES,
-  eighthOf,
-  encodeCoordinates,
   encodePoint,
   GENERATOR,
   IDENTITY,
   modOrder,
   multiply,
   ORDER,
-  octupled,
   type Point,
   pointsToHex,
-  type Random,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
-import { verifyAccelerated } from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
+import {
+  type BatchTools,
+  verifyAccelerated,
+} from '../../../core/election/batch-verification/verify-accelerated.ts'
 import { buildIntervalPrefix, buildS, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
-import { accelerateBallot, type Ballot, type BatchTools, verifyBallot } from '../../../core/election/index.ts'
 import { MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
+import type { Ballot } from '../../../core/election/types.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import {
   anAcceleratedBallot,

@@ -1,32 +1,29 @@
 import { strict as assert } from 'node:assert'
-import { equalBytes, unwrap } from '../../../core/base/index.ts'
-import {
-  arithmetic,
-  COORDINATES_BYTES,
-  encodePoint,
-  MAX_BATCH_POINTS,
-  multiply,
-} from '../../../core/crypto/index.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { COORDINATES_BYTES } from '../../../core/crypto/coordinates.ts'
+import { encodePoint, multiply } from '../../../core/crypto/group.ts'
+import { MAX_BATCH_POINTS } from '../../../core/crypto/limits.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { createAcceleratedBallot, createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
 import { acceleratorBytes, layOutAccelerator } from '../../../core/election/batch-verification/accelerator.ts'
-import { verifyAccelerated } from '../../../core/election/batch-verification/verify-accelerated.ts'
 import {
-  accelerateBallot,
-  ballotJson,
-  createAcceleratedBallot,
-  createBallot,
-  encodeBallot,
-  type Question,
   type SentBallot,
-  verifyBallot,
+  verifyAccelerated,
   verifySentBallots,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/batch-verification/verify-accelerated.ts'
+import { ballotJson } from '../../../core/election/formats/ballot-json.ts'
+import { encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
 import {
   MAX_ACCELERATOR_BYTES,
   MAX_BATCH_BALLOTS,
   MAX_CHOICES,
   MAX_QUESTIONS,
 } from '../../../core/election/limits.ts'
+import type { Question } from '../../../core/election/types.ts'
 import {
   anAcceleratedBallot,
   asSent,

@@ -4,8 +4,9 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { GENERATOR, pointFromHex, pointToHex } from '../../../core/crypto/index.ts'
-import { auditArchive } from '../../../core/election/index.ts'
+import { GENERATOR, pointToHex } from '../../../core/crypto/group.ts'
+import { pointFromHex } from '../../../core/crypto/points.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
 import { signMessage } from '../../../core/election/proofs/schnorr.ts'
 import { type LooseFile, pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { seeded } from '../../support/election/builders.ts'

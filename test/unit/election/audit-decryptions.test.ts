@@ -1,8 +1,14 @@
 import { strict as assert } from 'node:assert'
-import { bigEndian, fromUtf8, toBigEndian, utf8 } from '../../../core/base/index.ts'
-import { decodePoint, encodePoint } from '../../../core/crypto/index.ts'
-import { decodeProofsFile, MAX_PROOFS_FILE_BYTES } from '../../../core/election/audit/proofs-file.ts'
-import { type AuditReport, auditArchive, encodeProofsFile } from '../../../core/election/index.ts'
+import { bigEndian, fromUtf8, toBigEndian, utf8 } from '../../../core/base/bytes.ts'
+import { encodePoint } from '../../../core/crypto/group.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import {
+  decodeProofsFile,
+  encodeProofsFile,
+  MAX_PROOFS_FILE_BYTES,
+} from '../../../core/election/audit/proofs-file.ts'
+import type { AuditReport } from '../../../core/election/audit/report.ts'
 import { encodeNumbers, isEncodedNumbers } from '../../../core/election/numbers/encode-points.ts'
 import { aDecryptedRanking, type DecryptedRanking, proofsOf } from '../../support/election/false-factors.ts'
 

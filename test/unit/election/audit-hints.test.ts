@@ -2,14 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { arithmetic, provideKernel } from '../../../core/crypto/points.ts'
 import { sourceOf } from '../../../core/election/archive/read-tar.ts'
-import {
-  type AuditReport,
-  ballotCount,
-  createExaminer,
-  createHintMaker,
-  openAudit,
-} from '../../../core/election/audit/index.ts'
-import { auditArchive } from '../../../core/election/index.ts'
+import { auditArchive, openAudit } from '../../../core/election/audit/audit.ts'
+import { createExaminer } from '../../../core/election/audit/examine.ts'
+import { createHintMaker } from '../../../core/election/audit/hints.ts'
+import type { AuditReport } from '../../../core/election/audit/report.ts'
+import { ballotCount } from '../../../core/election/audit/work.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { aQuestion, seeded } from '../../support/election/builders.ts'
 import { aWholeElection } from '../../support/election/whole-election.ts'

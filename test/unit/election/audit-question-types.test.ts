@@ -4,9 +4,9 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import { GENERATOR, multiply, pointToHex } from '../../../core/crypto/index.ts'
-import { auditArchive } from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { GENERATOR, multiply, pointToHex } from '../../../core/crypto/group.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
 import { encryptNumbers } from '../../../core/election/numbers/encrypt.ts'
 import { decodeNumbers } from '../../../core/election/numbers/points.ts'
 import { anArchiveOfAnyType } from '../../support/election/any-election.ts'

@@ -3,14 +3,15 @@
  * voter it finds for each ballot.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, utf8 } from '../../../core/base/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
 import { sourceOf } from '../../../core/election/archive/read-tar.ts'
 import { TAR_BLOCK_BYTES } from '../../../core/election/archive/tar.ts'
-import { findBadCredential } from '../../../core/election/audit/index.ts'
+import { findBadCredential } from '../../../core/election/audit/roll.ts'
 import { findVoters } from '../../../core/election/audit/voters.ts'
 import { createBallotWork } from '../../../core/election/audit/work.ts'
-import { compareCredentials, parseRoll, publicCredentialsJson } from '../../../core/election/index.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
 import { publicCredentials } from '../../../core/election/voters/credentials.ts'
+import { parseRoll, publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import { STREAM_CHUNK_VOTERS } from '../../../core/election/voters/roll-stream.ts'
 import { packFile } from '../../support/election/archive-files.ts'
 import { seeded } from '../../support/election/builders.ts'

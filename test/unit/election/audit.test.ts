@@ -1,28 +1,22 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { unwrap } from '../../../core/base/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { writeArchive } from '../../../core/election/archive/archive.ts'
+import { ownedDecryptionJson, payloadHash, setupJson } from '../../../core/election/archive/events.ts'
 import { sourceOf } from '../../../core/election/archive/read-tar.ts'
-import {
-  ballotCount,
-  createExaminer,
-  loadFile,
-  openAudit,
-  readFiles,
-} from '../../../core/election/audit/index.ts'
-import {
-  type AuditReport,
-  auditArchive,
-  ballotJson,
-  createPartialDecryption,
-  ownedDecryptionJson,
-  partialDecryptionJson,
-  payloadHash,
-  publicCredentialsJson,
-  setupJson,
-  trusteesJson,
-  writeArchive,
-} from '../../../core/election/index.ts'
+import { auditArchive, openAudit } from '../../../core/election/audit/audit.ts'
+import { createExaminer } from '../../../core/election/audit/examine.ts'
+import { loadFile, readFiles } from '../../../core/election/audit/files.ts'
+import type { AuditReport } from '../../../core/election/audit/report.ts'
+import { ballotCount } from '../../../core/election/audit/work.ts'
+import { trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
+import { ballotJson } from '../../../core/election/formats/ballot-json.ts'
 import { MAX_AUDIT_FAILURES } from '../../../core/election/limits.ts'
+import {
+  createPartialDecryption,
+  partialDecryptionJson,
+} from '../../../core/election/tally/partial-decryption.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import {
   type LooseFile,
   pack,

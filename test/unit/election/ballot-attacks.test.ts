@@ -1,29 +1,24 @@
 /** T01 to T08 of the threat table, performed. */
 import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
+import { toBase64, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import {
   encodePoint,
   GENERATOR,
-  hashToScalar,
   modOrder,
   multiply,
   ORDER,
   type Point,
   pointsToHex,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
+import { ballotJson, parseBallot } from '../../../core/election/formats/ballot-json.ts'
 import { buildIntervalPrefix, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
-import {
-  type Ballot,
-  ballotId,
-  ballotJson,
-  type Election,
-  type EncryptedAnswer,
-  type Proof,
-  parseBallot,
-  verifyBallot,
-} from '../../../core/election/index.ts'
+import type { Ballot, Election, EncryptedAnswer, Proof } from '../../../core/election/types.ts'
 import {
   aBallot,
   anElection,

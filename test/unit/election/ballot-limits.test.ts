@@ -1,17 +1,9 @@
 /** The limits of ballots, rolls and elections: at the limit and one past it. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/index.ts'
-import {
-  type Ballot,
-  ballotJson,
-  decodeBallot,
-  type EncryptedAnswer,
-  encodeBallot,
-  parseBallot,
-  parseElection,
-  parsePublicCredentials,
-} from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/group.ts'
+import { ballotJson, parseBallot } from '../../../core/election/formats/ballot-json.ts'
+import { decodeBallot, encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
 import {
   MAX_BALLOT_BYTES,
   MAX_BALLOT_JSON,
@@ -23,6 +15,9 @@ import {
   MAX_ROLL_JSON,
   MAX_UUID_LENGTH,
 } from '../../../core/election/limits.ts'
+import { parseElection } from '../../../core/election/setup/election.ts'
+import type { Ballot, EncryptedAnswer } from '../../../core/election/types.ts'
+import { parsePublicCredentials } from '../../../core/election/voters/roll.ts'
 import { anElection, aQuestion } from '../../support/election/builders.ts'
 
 const point = encodePoint(GENERATOR)

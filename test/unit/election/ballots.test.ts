@@ -1,19 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { toBase64, unwrap } from '../../../core/base/index.ts'
-import { arithmetic, ORDER, sha256 } from '../../../core/crypto/index.ts'
-import {
-  type Ballot,
-  ballotId,
-  ballotJson,
-  createBallot,
-  decodeBallot,
-  encodeBallot,
-  parseBallot,
-  tracker,
-  verifyAnyBallots,
-  verifyBallot,
-} from '../../../core/election/index.ts'
+import { toBase64 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
+import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { ballotId, tracker } from '../../../core/election/ballots/tracker.ts'
+import { verifyAnyBallots, verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
+import { ballotJson, parseBallot } from '../../../core/election/formats/ballot-json.ts'
+import { decodeBallot, encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
 import { MAX_BALLOT_BYTES, MAX_BALLOT_JSON } from '../../../core/election/limits.ts'
+import type { Ballot } from '../../../core/election/types.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import {
   aBallot,

@@ -1,14 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { arithmetic } from '../../../core/crypto/index.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
 import { ballotPlan, isRecord } from '../../../core/election/batch-verification/batch-plan.ts'
-import {
-  createElection,
-  type Election,
-  type ElectionParameters,
-  encodeBallot,
-  type Question,
-} from '../../../core/election/index.ts'
+import { encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
 import { MAX_UUID_LENGTH } from '../../../core/election/limits.ts'
+import { createElection } from '../../../core/election/setup/election.ts'
+import type { Election, ElectionParameters, Question } from '../../../core/election/types.ts'
 import { anAcceleratedBallot, outcomes, TOOLS } from '../../support/election/accelerated.ts'
 import { anElection, aQuestion } from '../../support/election/builders.ts'
 

@@ -1,21 +1,25 @@
 import { strict as assert } from 'node:assert'
-import { sha256, toHex, unwrap } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, IDENTITY, multiply, pointToHex } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/base/sha256.ts'
+import { encodePoint, GENERATOR, IDENTITY, multiply, pointToHex } from '../../../core/crypto/group.ts'
+import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
 import {
-  compareCredentials,
   createCredential,
   credentialSecret,
+  isCredential,
+  publicCredential,
+} from '../../../core/election/voters/credentials.ts'
+import {
   flatRoll,
   hashedRoll,
-  isCredential,
   parsePublicCredentials,
   parseRoll,
   placeOnRoll,
-  publicCredential,
   publicCredentialsJson,
-  type RollEntry,
-} from '../../../core/election/index.ts'
-import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
+} from '../../../core/election/voters/roll.ts'
 import { STREAM_CHUNK_VOTERS } from '../../../core/election/voters/roll-stream.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 

@@ -1,17 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { GENERATOR, IDENTITY, pointToHex } from '../../../core/crypto/index.ts'
-import {
-  choiceCount,
-  createElection,
-  createUuid,
-  isUuid,
-  parseAnyQuestions,
-  parseElection,
-  parseQuestions,
-  questionsJson,
-} from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { GENERATOR, IDENTITY, pointToHex } from '../../../core/crypto/group.ts'
+import { parseAnyQuestions } from '../../../core/election/formats/questions-json.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../core/election/limits.ts'
+import { createElection, createUuid, isUuid, parseElection } from '../../../core/election/setup/election.ts'
+import { choiceCount, parseQuestions, questionsJson } from '../../../core/election/setup/questions.ts'
 import {
   anElection,
   aQuestion,

@@ -1,13 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { encodePoint, IDENTITY } from '../../../core/crypto/index.ts'
+import { encodePoint, IDENTITY } from '../../../core/crypto/group.ts'
 import {
   createCredential,
-  createEnrolment,
   credentialSecret,
-  type Enrolment,
   publicCredential,
-  verifyEnrolment,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/voters/credentials.ts'
+import { createEnrolment, type Enrolment, verifyEnrolment } from '../../../core/election/voters/enrolment.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import {
   hasPayload,
   headAfterBallots,

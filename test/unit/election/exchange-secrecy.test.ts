@@ -1,17 +1,15 @@
 /** Who can tell whose credential is whose after an exchange: a threshold of trustees, and nobody else. */
 import { strict as assert } from 'node:assert'
-import { equalBytes } from '../../../core/base/index.ts'
-import {
-  decodePoint,
-  encodePoints,
-  GENERATOR,
-  modOrder,
-  multiply,
-  POINT_BYTES,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
-import { type EncodedCiphertext, isNumbersAnswer, publicCredential } from '../../../core/election/index.ts'
-import { createAnyElection, createExchangeBallot, exchangeQuestion } from '../../../core/election/internal.ts'
+import { equalBytes } from '../../../core/base/bytes.ts'
+import { encodePoints, GENERATOR, modOrder, multiply, POINT_BYTES } from '../../../core/crypto/group.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
+import { exchangeQuestion } from '../../../core/election/exchange/exchange.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import { isNumbersAnswer } from '../../../core/election/question-types.ts'
+import type { EncodedCiphertext } from '../../../core/election/types.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 import { collectNumbersRows, createShuffle } from '../../support/election/plain-mixing.ts'

@@ -1,19 +1,24 @@
 import { strict as assert } from 'node:assert'
-import { toHex, utf8 } from '../../../core/base/index.ts'
-import { decodePoint, GENERATOR, IDENTITY, multiplySecret, type Point } from '../../../core/crypto/index.ts'
-import { isUuid, logInNonce, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { GENERATOR, IDENTITY, type Point } from '../../../core/crypto/group.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { listBallotFaults } from '../../../core/election/ballots/verify-ballot.ts'
+import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
 import {
-  createAnyElection,
-  createExchangeBallot,
   type ExchangeTerms,
   exchangedCredentials,
   exchangeIn,
   exchangeQuestion,
   exchangeUuid,
   groupOf,
-  isNumbersAnswer,
-  listBallotFaults,
-} from '../../../core/election/internal.ts'
+} from '../../../core/election/exchange/exchange.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import { isNumbersAnswer } from '../../../core/election/question-types.ts'
+import { isUuid } from '../../../core/election/setup/election.ts'
+import { publicCredential } from '../../../core/election/voters/credentials.ts'
+import { logInNonce } from '../../../core/election/voters/log-in.ts'
+import { parsePublicCredentials } from '../../../core/election/voters/roll.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 
 const ELECTION = 'WnyhTPYF4WmyKH'

@@ -1,16 +1,22 @@
 import { strict as assert } from 'node:assert'
-import { bigEndian, concatAll, toBigEndian, unwrap } from '../../../core/base/index.ts'
-import { decodeCurvePoint } from '../../../core/crypto/group.ts'
-import { encodePoint, GENERATOR, IDENTITY, multiply, ORDER, type Point } from '../../../core/crypto/index.ts'
+import { bigEndian, concatAll, toBigEndian } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import {
+  decodeCurvePoint,
+  encodePoint,
+  GENERATOR,
+  IDENTITY,
+  multiply,
+  ORDER,
+  type Point,
+} from '../../../core/crypto/group.ts'
+import { FACTOR_PROOF_BYTES } from '../../../core/election/limits.ts'
+import { proveFactors, verifyFactors } from '../../../core/election/proofs/factor-proof.ts'
 import {
   createPartialDecryption,
-  type EncryptedTally,
-  FACTOR_PROOF_BYTES,
-  type PartialDecryption,
-  proveFactors,
-  verifyFactors,
   verifyPartialDecryption,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/tally/partial-decryption.ts'
+import type { EncryptedTally, PartialDecryption } from '../../../core/election/types.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { aFalseDecryption } from '../../support/election/false-factors.ts'
 

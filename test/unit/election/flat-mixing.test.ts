@@ -4,51 +4,44 @@
 
 import { strict as assert } from 'node:assert'
 import { invert } from '@noble/curves/abstract/modular.js'
-import { bigEndian, concat, concatAll, fromUtf8, sha256Hex, unwrap } from '../../../core/base/index.ts'
+import { bigEndian, concat, concatAll, fromUtf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256Hex } from '../../../core/base/sha256.ts'
 import {
   encodePoints,
   GENERATOR,
-  hashToScalar,
   IDENTITY,
   modOrder,
   multiply,
   ORDER,
   type Point,
   pointsToHex,
-} from '../../../core/crypto/index.ts'
+} from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../core/election/formats/tally-json.ts'
+import { decodeLongDecryption, decodeShuffle } from '../../../core/election/mixnet/bytes.ts'
+import { makeShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
+import { compactDecryption } from '../../../core/election/mixnet/decryption-form.ts'
+import { computeFlatResult, decryptRows } from '../../../core/election/mixnet/plaintexts.ts'
+import { findDecryptionError, makeDecryption } from '../../../core/election/mixnet/proved-decryption.ts'
 import {
-  proveFactors,
-  type TrusteeKind,
-  verifyFactors,
-  verifyPartialDecryption,
-} from '../../../core/election/index.ts'
-import {
-  anyDecryptionJson,
-  anyResultJson,
-  anyTallyJson,
-  compactDecryption,
-  computeFlatResult,
-  decodeLongDecryption,
-  decodeShuffle,
-  decryptionText,
-  findDecryptionError,
-  findShuffleError,
-  flatRow,
-  flatTally,
+  chunksOf,
   joined,
-  makeDecryption,
-  makeShuffle,
-  resultText,
   type StoredBytes,
-  shuffleJson,
-  shuffleText,
-  sortRow,
-  tallyText,
+  scalarWords,
   wholeOf,
-} from '../../../core/election/internal.ts'
-import { decryptRows } from '../../../core/election/mixnet/plaintexts.ts'
-import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
-import { buildDecryptionPrefix } from '../../../core/election/tally/partial-decryption.ts'
+  wordAt,
+} from '../../../core/election/mixnet/record-list.ts'
+import { flatRow, flatTally, sortRow } from '../../../core/election/mixnet/rows.ts'
+import { shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
+import { decryptionText, resultText, shuffleText, tallyText } from '../../../core/election/mixnet/texts.ts'
+import { findShuffleError } from '../../../core/election/mixnet/verify-shuffle.ts'
+import { proveFactors, verifyFactors } from '../../../core/election/proofs/factor-proof.ts'
+import {
+  buildDecryptionPrefix,
+  verifyPartialDecryption,
+} from '../../../core/election/tally/partial-decryption.ts'
+import type { TrusteeKind } from '../../../core/election/types.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 import { aFlatRow, MALFORMED_POINTS, withAdded, withWord } from '../../support/election/flat-rows.ts'

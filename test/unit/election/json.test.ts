@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { ORDER } from '../../../core/crypto/index.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
 import {
   arrayShape,
   booleanShape,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { MAX_BATCH_POINTS } from '../../../core/crypto/index.ts'
+import { MAX_BATCH_POINTS } from '../../../core/crypto/limits.ts'
 import {
   MAX_ACCELERATOR_POINTS,
   MAX_BALLOT_BYTES,

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { arithmetic, GENERATOR, multiply, ORDER } from '../../../core/crypto/index.ts'
+import { GENERATOR, multiply, ORDER } from '../../../core/crypto/group.ts'
+import { arithmetic } from '../../../core/crypto/points.ts'
 import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
 
 const power = (exponent: bigint): ReturnType<typeof multiply> => multiply(GENERATOR, exponent)

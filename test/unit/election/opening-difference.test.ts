@@ -3,20 +3,22 @@
  * all types.
  */
 import { strict as assert } from 'node:assert'
-import { bigEndian, toBigEndian, unwrap } from '../../../core/base/index.ts'
-import { decodePoint, encodePoint } from '../../../core/crypto/index.ts'
+import { bigEndian, toBigEndian } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint } from '../../../core/crypto/group.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
+import { encryptAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { recorded } from '../../../core/election/ballots/opening.ts'
+import { verifyOpening } from '../../../core/election/ballots/verify-opening.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import { encodeNumbers } from '../../../core/election/numbers/encode-points.ts'
 import {
   type AnyAnswer,
-  createAnyElection,
   isListsAnswer,
   isNumbersAnswer,
   type ListsAnswer,
-  recorded,
   type UnsignedAnyBallot,
-  verifyOpening,
-} from '../../../core/election/index.ts'
-import { encryptAnyBallot } from '../../../core/election/internal.ts'
-import { encodeNumbers } from '../../../core/election/numbers/encode-points.ts'
+} from '../../../core/election/question-types.ts'
 import { anElection, aVoter, replaced, seeded } from '../../support/election/builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
 

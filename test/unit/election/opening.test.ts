@@ -1,23 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { concat, toBase64, toHex, unwrap } from '../../../core/base/index.ts'
-import { type Random, randomScalar } from '../../../core/crypto/index.ts'
+import { concat, toBase64, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { encryptBallot, signBallot } from '../../../core/election/ballots/create-ballot.ts'
+import { encryptionBytes, type Opening, recorded } from '../../../core/election/ballots/opening.ts'
+import { verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
+import { shareRandomness, verifyOpening } from '../../../core/election/ballots/verify-opening.ts'
 import {
-  type Ballot,
   ballotCommitment,
   ballotJson,
-  type Election,
-  encryptBallot,
-  encryptionBytes,
-  type Opening,
   parseUnsignedBallot,
-  recorded,
-  shareRandomness,
-  signBallot,
-  type UnsignedBallot,
   unsignedBallotJson,
-  verifyBallot,
-  verifyOpening,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/formats/ballot-json.ts'
+import type { Ballot, Election, UnsignedBallot } from '../../../core/election/types.ts'
 import { aBallot, anElection, aVoter, replaced, seeded, signedBy } from '../../support/election/builders.ts'
 
 const election = anElection()

@@ -3,18 +3,17 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { unwrap } from '../../../core/base/index.ts'
-import { encodePoint, IDENTITY } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, IDENTITY } from '../../../core/crypto/group.ts'
+import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
 import {
   createPaperCode,
-  credentialSecret,
   isPaperCode,
   type PaperCode,
   paperCodeText,
   parsePaperCode,
-  publicCredential,
   verifyPaperCode,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/voters/paper-code.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'

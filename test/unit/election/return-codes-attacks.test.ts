@@ -6,10 +6,16 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { concat } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, hashToScalar, modOrder } from '../../../core/crypto/index.ts'
+import { concat } from '../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR, modOrder } from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
 import { extractChoiceRandomness } from '../../../core/election/ballots/opening.ts'
-import * as product from '../../../core/election/return-codes/index.ts'
+import * as dealKeyFile from '../../../core/election/return-codes/deal-key.ts'
+import * as digitsFile from '../../../core/election/return-codes/digits.ts'
+import type { EnvelopeSubject } from '../../../core/election/return-codes/envelopes.ts'
+import * as envelopesFile from '../../../core/election/return-codes/envelopes.ts'
+import * as keyFile from '../../../core/election/return-codes/key.ts'
+import * as linesFile from '../../../core/election/return-codes/lines.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anElection, aQuestion, seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 import {
@@ -26,6 +32,7 @@ import {
   times,
 } from '../../support/election/envelopes.ts'
 
+const product = { ...dealKeyFile, ...digitsFile, ...envelopesFile, ...keyFile, ...linesFile }
 type Code = typeof product
 type Plant = readonly [file: string, right: string, wrong: string]
 
@@ -39,7 +46,7 @@ interface Attack {
 const YES_NO = aQuestion({ answers: ['Yes', 'No'], min: 1, max: 1 })
 
 /** A ballot for Yes, in an election that needs both of its two members. */
-function aYes(): { readonly asked: product.EnvelopeSubject; readonly share: bigint } {
+function aYes(): { readonly asked: EnvelopeSubject; readonly share: bigint } {
   const election = anElection({ questions: [YES_NO] })
   const { key, shares } = aDealtKey(election.uuid, 2, 2)
   return { asked: anEnvelopeSubject(election, key, [[1, 0]]).asked, share: shares[0]! }
@@ -109,7 +116,8 @@ const ATTACKS: readonly Attack[] = [
       'P = g^hash': [
         'digits.ts',
         'function hashToPoint(text: string): Point {',
-        `import { GENERATOR, hashToScalar } from '../../crypto/index.ts'
+        `import { GENERATOR } from '../../crypto/group.ts'
+       import { hashToScalar } from '../../crypto/hash.ts'
        function hashToPoint(text) { return GENERATOR.multiply(hashToScalar(text))`,
       ],
     },
@@ -180,7 +188,8 @@ function planted([file, right, wrong]: Plant): Promise<Code> {
       const changed = name === file ? text.replace(right, wrong) : text
       await writeFile(join(copy, name), changed.replaceAll("from '../", `from '${folder}../`))
     }
-    return import(pathToFileURL(join(copy, 'index.ts')).href)
+    const files = (await readdir(folder)).map((name) => import(pathToFileURL(join(copy, name)).href))
+    return Object.assign({}, ...(await Promise.all(files)))
   })
 }
 

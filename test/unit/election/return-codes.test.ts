@@ -1,28 +1,30 @@
 /** The lines of a letter, the printer's key, and honest envelopes. */
 import { strict as assert } from 'node:assert'
-import { concat, toBigEndian, unwrap } from '../../../core/base/index.ts'
-import { encodePoint, IDENTITY, ORDER } from '../../../core/crypto/index.ts'
+import { concat, toBigEndian } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, IDENTITY, ORDER } from '../../../core/crypto/group.ts'
 import { startSecretSums } from '../../../core/crypto/kernel/start.ts'
 import { plainSecretSums } from '../../../core/crypto/plain-secrets.ts'
 import { provideSecrets } from '../../../core/crypto/secrets.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
+import { MAX_RETURN_LINES } from '../../../core/election/limits.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { isKeyOf } from '../../../core/election/return-codes/deal-key.ts'
+import { computeDigits } from '../../../core/election/return-codes/digits.ts'
 import {
-  computeDigits,
-  findReturnKeyError,
-  isKeyOf,
-  linesOf,
   MAX_ENVELOPES_BYTES,
-  MAX_RETURN_LINES,
   makeEnvelopes,
   openEnvelopes,
+  verifyEnvelopes,
+} from '../../../core/election/return-codes/envelopes.ts'
+import {
+  findReturnKeyError,
   openReturnShare,
   proveShare,
   type ReturnKey,
-  returnLinesError,
-  verifyEnvelopes,
   verifyShare,
-} from '../../../core/election/return-codes/index.ts'
-import { PROTOCOL_LIMITS } from '../../../network/index.ts'
+} from '../../../core/election/return-codes/key.ts'
+import { linesOf, returnLinesError } from '../../../core/election/return-codes/lines.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
 import {
   anElection,
   aQuestion,

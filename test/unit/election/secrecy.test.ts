@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { isDisclosure, isDisclosureLikely, weightGroups } from '../../../core/election/index.ts'
+import { isDisclosure, isDisclosureLikely, weightGroups } from '../../../core/election/voters/secrecy.ts'
 
 /** Each pair is a number of voters and their weight. */
 const voters = (...pairs: readonly (readonly [number, number])[]) =>

@@ -3,8 +3,9 @@
  * same way.
  */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { decodePoint, encodePoints, GENERATOR, modOrder, multiply } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoints, GENERATOR, modOrder, multiply } from '../../../core/crypto/group.ts'
+import { decodePoint } from '../../../core/crypto/points.ts'
 import { parseShuffle, type ShuffleProof, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
 import { findQuestionShuffleError } from '../../../core/election/mixnet/verify-shuffle.ts'
 import { encodeNumbers } from '../../../core/election/numbers/encode-points.ts'

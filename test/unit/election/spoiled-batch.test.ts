@@ -2,10 +2,12 @@
  * A ballot with bytes that are not a point must not change the verdict on ballots that are verified with it.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, hashToScalar, multiply } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR, multiply } from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import { verifyBallots } from '../../../core/election/ballots/verify-ballot.ts'
 import { buildProofPrefixes, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
-import { type Ballot, type Proof, verifyBallots } from '../../../core/election/index.ts'
+import type { Ballot, Proof } from '../../../core/election/types.ts'
 import {
   aBallot,
   anElection,

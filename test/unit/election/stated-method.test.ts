@@ -1,12 +1,8 @@
 /** The counting method in the `extra` of a question. */
 import { strict as assert } from 'node:assert'
-import { METHODS } from '../../../core/election/counting/index.ts'
-import {
-  methodExtra,
-  type NumbersQuestion,
-  type StatedMethod,
-  statedMethod,
-} from '../../../core/election/internal.ts'
+import { METHODS } from '../../../core/election/counting/count.ts'
+import { methodExtra, type StatedMethod, statedMethod } from '../../../core/election/numbers/stated-method.ts'
+import type { NumbersQuestion } from '../../../core/election/question-types.ts'
 
 const asked = (extra?: string): NumbersQuestion => ({
   type: 'NonHomomorphic',

@@ -1,21 +1,15 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/group.ts'
+import { ownedDecryptionJson } from '../../../core/election/archive/events.ts'
 import { parseOwned } from '../../../core/election/archive/read-events.ts'
+import { createTrusteeKey, trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
 import { listThresholdErrors } from '../../../core/election/dkg/verify-parameters.ts'
+import { parseTrustees } from '../../../core/election/dkg/verify-trustees.ts'
 import {
-  createTrusteeKey,
   decodePartialDecryption,
   encodePartialDecryption,
-  ownedDecryptionJson,
-  type PartialDecryption,
-  parseTrustees,
-  partialDecryptionJson,
-  resultJson,
-  type TrusteeKind,
-  tallyJson,
-  trusteesJson,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/formats/decryption-ssz.ts'
 import {
   MAX_CHOICES,
   MAX_DECRYPTION_BYTES,
@@ -25,9 +19,13 @@ import {
   MAX_TRUSTEES,
   MAX_TRUSTEES_JSON,
 } from '../../../core/election/limits.ts'
-import { parseTally } from '../../../core/election/tally/encrypted-tally.ts'
-import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
-import { parseResult } from '../../../core/election/tally/result.ts'
+import { parseTally, tallyJson } from '../../../core/election/tally/encrypted-tally.ts'
+import {
+  parsePartialDecryption,
+  partialDecryptionJson,
+} from '../../../core/election/tally/partial-decryption.ts'
+import { parseResult, resultJson } from '../../../core/election/tally/result.ts'
+import type { PartialDecryption, TrusteeKind } from '../../../core/election/types.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { aCeremony } from '../../support/election/ceremony.ts'
 

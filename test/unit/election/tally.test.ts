@@ -1,33 +1,36 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { IDENTITY } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { IDENTITY } from '../../../core/crypto/group.ts'
+import { createTrusteeKey, electionKey, verificationKeys } from '../../../core/election/dkg/trustee-keys.ts'
+import {
+  decodePartialDecryption,
+  encodePartialDecryption,
+} from '../../../core/election/formats/decryption-ssz.ts'
+import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
 import {
   addBallots,
   addToTally,
-  canCombine,
-  computeResult,
-  createPartialDecryption,
-  createTrusteeKey,
-  decodePartialDecryption,
   decodeTally,
-  type Election,
-  type EncryptedTally,
-  electionKey,
   emptyTally,
-  encodePartialDecryption,
   encodeTally,
-  type PartialDecryption,
-  partialDecryptionJson,
+  parseSizedTally,
+  parseTally,
   sizedTallyJson,
-  type TrusteeKind,
   tallyJson,
-  verificationKeys,
+} from '../../../core/election/tally/encrypted-tally.ts'
+import {
+  createPartialDecryption,
+  parsePartialDecryption,
+  partialDecryptionJson,
   verifyPartialDecryption,
-} from '../../../core/election/index.ts'
-import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
-import { parseSizedTally, parseTally } from '../../../core/election/tally/encrypted-tally.ts'
-import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
-import { resultJson } from '../../../core/election/tally/result.ts'
+} from '../../../core/election/tally/partial-decryption.ts'
+import { canCombine, computeResult, resultJson } from '../../../core/election/tally/result.ts'
+import type {
+  Election,
+  EncryptedTally,
+  PartialDecryption,
+  TrusteeKind,
+} from '../../../core/election/types.ts'
 import {
   aBallot,
   anElection,

@@ -1,29 +1,23 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  encodePoint,
-  GENERATOR,
-  hashToScalar,
-  IDENTITY,
-  multiply,
-  ORDER,
-  pointToHex,
-} from '../../../core/crypto/index.ts'
-import { listTrusteeErrors } from '../../../core/election/dkg/verify-trustees.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR, IDENTITY, multiply, ORDER, pointToHex } from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
 import {
   createTrusteeKey,
   decodeTrusteeKey,
   electionKey,
   encodeTrusteeKey,
-  parseTrustees,
-  type ThresholdParameters,
-  type TrusteeKind,
   trusteesJson,
   verificationKeys,
   verifyTrusteeKey,
+} from '../../../core/election/dkg/trustee-keys.ts'
+import {
+  listTrusteeErrors,
+  parseTrustees,
   verifyTrustees,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/dkg/verify-trustees.ts'
+import type { ThresholdParameters, TrusteeKind } from '../../../core/election/types.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { replaced, seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 import { aCeremony, type CeremonyOptions } from '../../support/election/ceremony.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { createCredential, parseCredential } from '../../../core/election/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { createCredential, parseCredential } from '../../../core/election/voters/credentials.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 const CREDENTIAL = 'fCxoE-Hdmx2H-gSsbX-ug1vgc'

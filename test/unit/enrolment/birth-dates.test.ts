@@ -2,7 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { findUnusualDates, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 
 const RULE = { name: 'name', birthdate: 'birthday' }
 const MONTH_FIRST = 'name;birthday\nAda;05.02.1990\nBo;05.13.1990\n'

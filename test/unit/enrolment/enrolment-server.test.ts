@@ -3,15 +3,10 @@ import assert from 'node:assert/strict'
 import { generateKeyPairSync } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
 import { SignJWT } from 'jose'
-import {
-  type DeskNotice,
-  type DeskRefusal,
-  type Entry,
-  type EntryReceipt,
-  readDesk,
-  receiptError,
-} from '../../../client/index.ts'
-import { createCredential } from '../../../core/election/index.ts'
+import type { DeskNotice, DeskRefusal, Entry, EntryReceipt } from '../../../client/api/enrolment-messages.ts'
+import { receiptError } from '../../../client/enrolment/receipts.ts'
+import { readDesk } from '../../../client/enrolment/requests.ts'
+import { createCredential } from '../../../core/election/voters/credentials.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import {
   anEnrolmentServer,

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { type IdentityClaims, type PersonRule, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 
 const LIST = unwrap(readVoterList(utf8('Name;Vorname;Nummer\nRot;Ada Lu;1\n\nLu Rot;Ada;2\nBlau;;3\n')))
 const PARTS = { given_name: 'Vorname', family_name: 'Name' }

@@ -3,7 +3,8 @@ import { strict as assert } from 'node:assert'
 import { type IndexedVoter, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { CLAIM_LENGTH_MAX } from '../../../apps/enrolment/limits.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 
 const LIST = unwrap(readVoterList(utf8('name,email\nKim Berg,kim@uni.example\nMal Roth,mal@uni.example\n')))
 

@@ -5,7 +5,8 @@ import { join } from 'node:path'
 import { type PersonRule, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const FILE = `election: ENroLmentE1ect

@@ -1,22 +1,20 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { motionStep } from '../../../core/ledger/governance/governance.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { ADDRESS_INTERVAL_BLOCKS, MAX_AMENDMENTS, MAX_MEASURE_BYTES } from '../../../core/ledger/limits.ts'
+import { proveGovernance } from '../../../core/ledger/proofs/proofs.ts'
+import { verifyGovernance } from '../../../core/ledger/proofs/verify-proofs.ts'
 import {
-  type Amending,
   type Amendment,
-  checkTransaction,
-  encodeMeasure,
+  decodeAmendments,
+  encodeAmendments,
   genesisAt,
-  governance,
-  MAX_MEASURE_BYTES,
-  motionStep,
-  proveGovernance,
   setEnds,
-  stateRoot,
-  type Transaction,
-  verifyGovernance,
-} from '../../../core/ledger/index.ts'
-import { ADDRESS_INTERVAL_BLOCKS, MAX_AMENDMENTS } from '../../../core/ledger/limits.ts'
-import { decodeAmendments, encodeAmendments } from '../../../core/ledger/state/amendments.ts'
+} from '../../../core/ledger/state/amendments.ts'
+import { type Amending, encodeMeasure } from '../../../core/ledger/state/measure.ts'
+import { governance, stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aChange,

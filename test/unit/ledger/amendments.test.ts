@@ -1,30 +1,24 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import {
-  type Amending,
-  checkTransaction,
-  decodeTransaction,
-  encodeTransaction,
-  type GenesisValidator,
-  genesisAt,
-  governance,
-  type Measure,
-  type OfficeChange,
-  proveGovernance,
-  setEnds,
-  stateRoot,
-  type Transaction,
-  validatorsAt,
-  validatorsRoot,
-  verifyGovernance,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { MAX_NAME_LENGTH } from '../../../core/ledger/limits.ts'
+import { proveGovernance } from '../../../core/ledger/proofs/proofs.ts'
+import { verifyGovernance } from '../../../core/ledger/proofs/verify-proofs.ts'
 import {
   decodeAmendments,
   encodeAmendments,
+  genesisAt,
   hasBeenValidator,
+  setEnds,
+  validatorsAt,
 } from '../../../core/ledger/state/amendments.ts'
+import type { Amending, Measure, OfficeChange } from '../../../core/ledger/state/measure.ts'
+import { governance, stateRoot, validatorsRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { GenesisValidator } from '../../../core/ledger/types.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import {

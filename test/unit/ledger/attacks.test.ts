@@ -1,24 +1,20 @@
 /** Attacks on elections that the ledger answers, named by their numbers in test/claims.md. */
 import { strict as assert } from 'node:assert'
-import { compareBytes, unwrap } from '../../../core/base/index.ts'
-import { ORDER, sha256 } from '../../../core/crypto/index.ts'
+import { compareBytes } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { ballotJson, parseBallot } from '../../../core/election/formats/ballot-json.ts'
 import {
-  type Ballot,
-  ballotId,
-  ballotJson,
   decodePartialDecryption,
   encodePartialDecryption,
-  type PartialDecryption,
-  parseBallot,
-} from '../../../core/election/index.ts'
-import {
-  checkTransaction,
-  executeBlock,
-  isOnBoard,
-  type RejectionCode,
-  type Transaction,
-  verifyTransaction,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/election/formats/decryption-ssz.ts'
+import type { Ballot, PartialDecryption } from '../../../core/election/types.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import { checkTransaction, verifyTransaction } from '../../../core/ledger/kinds/check.ts'
+import { isOnBoard } from '../../../core/ledger/state/state.ts'
+import type { RejectionCode, Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   aBallot,
   aChain,

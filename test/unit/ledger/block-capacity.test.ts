@@ -1,18 +1,15 @@
 /** The work that a block may cause: its points, and what a validator refuses before it begins. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { blockRoom } from '../../../core/ledger/blocks/capacity.ts'
+import { executeBlock, neededBallots } from '../../../core/ledger/blocks/execute.ts'
+import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
 import { wholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
-import {
-  blockRoom,
-  type Decoded,
-  encodeTransaction,
-  executeBlock,
-  neededBallots,
-  type Transaction,
-  transactionsRoot,
-} from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
+import type { Decoded } from '../../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import {
   aBallot,

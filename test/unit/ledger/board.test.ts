@@ -1,14 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  type ArchiveEntry,
-  auditArchive,
-  ballotId,
-  compareArchives,
-  payloadHash,
-  writeArchive,
-} from '../../../core/election/index.ts'
-import { archiveTimestamp } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { compareArchives } from '../../../core/election/archive/compare.ts'
+import { payloadHash } from '../../../core/election/archive/events.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { archiveTimestamp } from '../../../core/ledger/count/board.ts'
 import {
   aBallot,
   aChain,

@@ -1,15 +1,15 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { decodeBlock, encodeBlock } from '../../../core/ledger/blocks/block.ts'
 import {
-  decodeBlock,
   decodeReferring,
-  decodeTransaction,
-  encodeBlock,
   encodeReferring,
-  MAX_BLOCK_TRANSACTIONS,
   missingFrom,
   resolve,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/blocks/compact-block.ts'
+import { MAX_BLOCK_TRANSACTIONS } from '../../../core/ledger/limits.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aBlockOfBallots } from '../../support/ledger/compact-blocks.ts'
 
 describe('a block by reference', () => {

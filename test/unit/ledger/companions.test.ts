@@ -1,13 +1,23 @@
 /** The companion of a draft: how it reaches the ledger, and what it costs there. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
-import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
-import * as ledger from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { MAX_COMPANION_BYTES } from '../../../core/election/rules/limits.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { MAX_DRAFT_BYTES } from '../../../core/ledger/limits.ts'
+import { proveRecord } from '../../../core/ledger/proofs/proofs.ts'
+import { proveBallot } from '../../../core/ledger/proofs/queries.ts'
+import { encodeBallotProof } from '../../../core/ledger/proofs/queries-ssz.ts'
+import { verifyRecord } from '../../../core/ledger/proofs/verify-proofs.ts'
+import { verifyBallot } from '../../../core/ledger/proofs/verify-queries.ts'
 import { toAnnexedRecord } from '../../../core/ledger/record/annex.ts'
+import { type AccompaniedDraft, companionOf, lacksCompanion } from '../../../core/ledger/record/companion.ts'
 import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
-import { draftCodec } from '../../../core/ledger/record/record.ts'
+import { draftCodec, encodeRecord } from '../../../core/ledger/record/record.ts'
+import { pollDrafts, verifyPoll } from '../../../core/ledger/record/verify-poll.ts'
+import { electionRecord, elections, stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
@@ -41,11 +51,9 @@ describe('the companion of a draft', () => {
     const chain = aChain()
     anOpenElection(chain, { draft: aDraftWith(COMPANION, { questions: RULED_QUESTIONS }) })
     restart(chain)
-    const record = unwrap(
-      ledger.verifyRecord(ledger.stateRoot(chain.state), ledger.proveRecord(chain.state, uuid)!),
-    )
-    assert.deepEqual(ledger.companionOf(record), COMPANION)
-    assert.ok(!ledger.lacksCompanion(record))
+    const record = unwrap(verifyRecord(stateRoot(chain.state), proveRecord(chain.state, uuid)!))
+    assert.deepEqual(companionOf(record), COMPANION)
+    assert.ok(!lacksCompanion(record))
   })
 
   it('cannot be withheld or replaced by a peer', () => {
@@ -53,8 +61,8 @@ describe('the companion of a draft', () => {
     extend(chain, [draftBy(chain, ATHENS)])
     const { companion: _, ...bare } = recordOf(chain, uuid)
     for (const record of [bare, { ...bare, companion: TOKYO.companion }]) {
-      const proof = { ...ledger.proveRecord(chain.state, uuid)!, record: ledger.encodeRecord(record) }
-      assert.ok(!ledger.verifyRecord(ledger.stateRoot(chain.state), proof).ok)
+      const proof = { ...proveRecord(chain.state, uuid)!, record: encodeRecord(record) }
+      assert.ok(!verifyRecord(stateRoot(chain.state), proof).ok)
     }
   })
 
@@ -69,7 +77,7 @@ describe('the companion of a draft', () => {
     uuid: exchangeUuid(uuid, 0),
     questions: [exchangeQuestion({ election: uuid, weight: 1n, group: 0, groups: 1, isReserve: false })],
   }
-  const refused: readonly (readonly [string, ledger.AccompaniedDraft, RegExp])[] = [
+  const refused: readonly (readonly [string, AccompaniedDraft, RegExp])[] = [
     ['is named but missing', ONLY_NAMED, /the draft has none/],
     ['is not named', { ...aDraft(), companion: ATHENS.companion }, /does not name its hash/],
     ['has another hash', { ...ATHENS, companion: TOKYO.companion }, /does not name its hash/],
@@ -100,9 +108,9 @@ describe('the companion of a draft', () => {
   it('can be missing in a block of version 3, but not in a mempool', () => {
     const chain = aChainOfVersion(3)
     const draft = draftBy(chain, ONLY_NAMED)
-    assert.ok(!ledger.checkTransaction(chain.state, draft, chain.state.head.time + 1).ok)
+    assert.ok(!checkTransaction(chain.state, draft, chain.state.head.time + 1).ok)
     const { state } = unwrap(executeForged(chain, [draft]))
-    assert.ok(ledger.lacksCompanion(ledger.electionRecord(state, uuid)!))
+    assert.ok(lacksCompanion(electionRecord(state, uuid)!))
   })
 
   it('can have its largest size beside the largest draft, and not a byte more', () => {
@@ -111,9 +119,9 @@ describe('the companion of a draft', () => {
       { ...QUESTIONS[0]!, answers: Array.from({ length: 125 }, (_, i) => `${i}`.padEnd(1024, 'a')) },
     ]
     const left = MAX_DRAFT_BYTES - draftCodec.encode(aDraftWith('', { questions, description: 'a' })).length
-    const sized = (bytes: number): ledger.Transaction =>
+    const sized = (bytes: number): Transaction =>
       draftBy(chain, aDraftWith(companionOfSize(bytes), { questions, description: 'a'.repeat(1 + left) }))
-    assert.ok(!ledger.decodeTransaction(ledger.encodeTransaction(sized(MAX_COMPANION_BYTES + 1))).ok)
+    assert.ok(!decodeTransaction(encodeTransaction(sized(MAX_COMPANION_BYTES + 1))).ok)
     extend(chain, [sized(MAX_COMPANION_BYTES)])
     restart(chain)
     assert.equal(recordOf(chain, uuid).companion?.length, MAX_COMPANION_BYTES)
@@ -143,11 +151,11 @@ describe('the companion of a draft', () => {
         hashed,
         'the cached root is used again',
       )
-      const proof = ledger.proveBallot(chain.state, { uuid })
-      unwrap(ledger.verifyBallot(ledger.stateRoot(chain.state), { uuid }, proof))
+      const proof = proveBallot(chain.state, { uuid })
+      unwrap(verifyBallot(stateRoot(chain.state), { uuid }, proof))
       return {
         writes: changes.map(({ value }) => value?.length),
-        proof: ledger.encodeBallotProof(proof).length,
+        proof: encodeBallotProof(proof).length,
       }
     })
     assert.deepEqual(large, plain)
@@ -157,15 +165,12 @@ describe('the companion of a draft', () => {
     const isPoll = (companions: readonly (typeof ATHENS)[]): boolean => {
       const chain = aChain()
       const names = { poll: 'The bridge', electorates: ['North', 'South'] }
-      const { id, drafts } = ledger.pollDrafts(chain.networkId, keyOf('administrator 1'), names, [
-        ATHENS,
-        ATHENS,
-      ])
+      const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, [ATHENS, ATHENS])
       extend(
         chain,
         drafts.map(({ uuid, name }, i) => draftBy(chain, { ...companions[i]!, uuid, name })),
       )
-      return ledger.verifyPoll(chain.networkId, id, ledger.elections(chain.state)).ok
+      return verifyPoll(chain.networkId, id, elections(chain.state)).ok
     }
     assert.ok(isPoll([ATHENS, ATHENS]))
     assert.ok(!isPoll([ATHENS, TOKYO]))

@@ -1,23 +1,20 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
+import { decodeBlock, encodeBlock } from '../../../core/ledger/blocks/block.ts'
 import {
-  type Block,
-  type BlockHeader,
   cutBlock,
   cutTransactionsRoot,
-  decodeBlock,
-  decodeTransaction,
-  decodeWholeBlock,
-  encodeBlock,
   isCutBlock,
   isStub,
-  isTransactionProved,
-  MAX_BLOCK_TRANSACTIONS,
   matchesCutRoot,
   mergeCutBlocks,
   proveTransaction,
-  transactionsRoot,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/blocks/cut-block.ts'
+import { isTransactionProved, transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
+import { decodeWholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
+import { MAX_BLOCK_TRANSACTIONS } from '../../../core/ledger/limits.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block, BlockHeader } from '../../../core/ledger/types.ts'
 
 function aBlock(count: number): Block {
   const transactions = Array.from({ length: count }, (_, i) =>

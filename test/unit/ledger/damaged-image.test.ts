@@ -1,15 +1,16 @@
 /** The loader names the part of a stored state that is damaged, before it compares any root. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
-import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { MAX_COMPANION_BYTES } from '../../../core/election/rules/limits.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import { BoardParts } from '../../../core/ledger/loading/image-parts.ts'
 import { extendPartsHash } from '../../../core/ledger/mixing/mixing.ts'
+import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import * as image from '../../../core/ledger/state/image.ts'
 import { ENTRY_BYTES } from '../../../core/ledger/state/roll.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import {
   aChain,
   aFrozenElection,

@@ -1,8 +1,10 @@
 /** The limits on the work that the check of a draft can cause. */
 
 import { strict as assert } from 'node:assert'
-import { exchangeUuid } from '../../../core/election/internal.ts'
-import { checkTransaction, encodeTransaction, type Transaction } from '../../../core/ledger/index.ts'
+import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,

@@ -1,16 +1,13 @@
 /** The ids of exchanges and polls: which drafts may use them, and how lists read them. */
 
 import { strict as assert } from 'node:assert'
-import { asResult } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  checkedExchangesAmong,
-  exchangeQuestion,
-  exchangesAmong,
-  exchangeUuid,
-} from '../../../core/election/internal.ts'
-import { checkTransaction, electorateUuid } from '../../../core/ledger/index.ts'
+import { asResult } from '../../../client/error.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { checkedExchangesAmong, exchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { MAX_EXCHANGES } from '../../../core/ledger/limits.ts'
+import { electorateUuid } from '../../../core/ledger/record/poll.ts'
 import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aVoterOf } from '../../support/client/chain-voter.ts'

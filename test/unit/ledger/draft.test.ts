@@ -1,7 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { anyQuestionsJson, type Question } from '../../../core/election/index.ts'
-import { checkDraft, type ElectionDraft, type Party, parseDraft } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { anyQuestionsJson } from '../../../core/election/formats/questions-json.ts'
+import type { Question } from '../../../core/election/types.ts'
+import { checkDraft } from '../../../core/ledger/drafts/draft.ts'
+import { parseDraft } from '../../../core/ledger/drafts/parse-draft.ts'
 import {
   MAX_ANSWERS,
   MAX_CHOICES,
@@ -16,6 +19,7 @@ import {
   MAX_UUID_LENGTH,
 } from '../../../core/ledger/limits.ts'
 import { draftCodec } from '../../../core/ledger/record/record.ts'
+import type { ElectionDraft, Party } from '../../../core/ledger/types.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
   aChain,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { subjectOf, subjectsOf } from '../../../core/ledger/index.ts'
+import { subjectOf, subjectsOf } from '../../../core/ledger/blocks/election-index.ts'
 import {
   aBallot,
   aChain,

@@ -1,22 +1,20 @@
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
+import { concat, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { archiveTimestamp } from '../../../core/ledger/count/board.ts'
+import { convictionOf, convictions } from '../../../core/ledger/governance/evidence.ts'
+import { MAX_VALIDATORS } from '../../../core/ledger/limits.ts'
+import { proveConvictions, proveRecord } from '../../../core/ledger/proofs/proofs.ts'
+import { verifyConvictions, verifyRecord } from '../../../core/ledger/proofs/verify-proofs.ts'
+import { stateRoot } from '../../../core/ledger/state/state.ts'
 import {
-  archiveTimestamp,
-  type ConvictionsProof,
-  convictionOf,
-  convictions,
   decodeTransaction,
   encodeTransaction,
-  proveConvictions,
-  proveRecord,
-  stateRoot,
   transactionId,
-  verifyConvictions,
-  verifyRecord,
-} from '../../../core/ledger/index.ts'
-import { MAX_VALIDATORS } from '../../../core/ledger/limits.ts'
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ConvictionsProof } from '../../../core/ledger/types.ts'
 import { CONTRADICTIONS, evidenceAgainst, TWO_COMMITS } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,

@@ -1,20 +1,16 @@
 /** One trustee of four, of which three decrypt, publishes false factors with proofs that Belenios accepts. */
 import { strict as assert } from 'node:assert'
-import { concat, unwrap } from '../../../core/base/index.ts'
-import {
-  decodeTally,
-  type EncryptedTally,
-  encodePartialDecryption,
-  proveFactors,
-} from '../../../core/election/index.ts'
-import { encodeLongDecryption } from '../../../core/election/internal.ts'
-import {
-  electionCeremony,
-  recount,
-  resultOf,
-  splitMixing,
-  splitProvedDecryption,
-} from '../../../core/ledger/index.ts'
+import { concat } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePartialDecryption } from '../../../core/election/formats/decryption-ssz.ts'
+import { encodeLongDecryption } from '../../../core/election/mixnet/bytes.ts'
+import { proveFactors } from '../../../core/election/proofs/factor-proof.ts'
+import { decodeTally } from '../../../core/election/tally/encrypted-tally.ts'
+import type { EncryptedTally } from '../../../core/election/types.ts'
+import { recount } from '../../../core/ledger/count/recount.ts'
+import { splitMixing, splitProvedDecryption } from '../../../core/ledger/mixing/mixing-work.ts'
+import { resultOf } from '../../../core/ledger/record/result.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import { aFalseDecryption } from '../../support/election/false-factors.ts'
 import { shareOf } from '../../support/ledger/ceremony-builders.ts'
 import {

@@ -1,17 +1,19 @@
 import { strict as assert } from 'node:assert'
-import { bigEndian, concat, toBigEndian, toHex, unwrap } from '../../../core/base/index.ts'
-import { ORDER } from '../../../core/crypto/index.ts'
-import { ballotId, MAX_ARCHIVE_BALLOTS, signReplacement } from '../../../core/election/index.ts'
+import { bigEndian, concat, toBigEndian, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ORDER } from '../../../core/crypto/group.ts'
+import { signReplacement } from '../../../core/election/ballots/replacement.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { MAX_ARCHIVE_BALLOTS } from '../../../core/election/limits.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { FREE_BALLOTS, SLOW_PERIOD_MS } from '../../../core/ledger/limits.ts'
+import { ballotThatCounts, requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import {
-  ballotThatCounts,
-  checkTransaction,
   decodeTransaction,
   encodeTransaction,
-  type TransactionOf,
   transactionId,
-} from '../../../core/ledger/index.ts'
-import { FREE_BALLOTS, SLOW_PERIOD_MS } from '../../../core/ledger/limits.ts'
-import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { upgradeTo } from '../../support/ledger/governance-builders.ts'
 import {

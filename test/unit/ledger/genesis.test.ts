@@ -1,13 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import {
-  DEFAULT_PARAMETERS,
-  genesisFile,
-  NEWEST_VERSION,
-  networkIdOf,
-  parseGenesis,
-} from '../../../core/ledger/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { DEFAULT_PARAMETERS, genesisFile, networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
 import {
   MAX_ADDRESS_LENGTH,
   MAX_ADDRESSES,
@@ -19,6 +14,7 @@ import {
   MAX_VALIDATORS,
   MIN_NOTICE_BLOCKS,
 } from '../../../core/ledger/limits.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 import { aGenesis, aTrustee, keyOf } from '../../support/ledger/ledger-builders.ts'
 
 type Json = Record<string, unknown>

@@ -1,20 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import {
-  type Governance,
-  type GovernanceProof,
-  governance,
-  NEWEST_VERSION,
-  proveGovernance,
-  proveRecord,
-  stateRoot,
-  transactionId,
-  verifyGovernance,
-  verifyRecord,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR, MAX_VALIDATORS } from '../../../core/ledger/limits.ts'
-import { decodeGovernance, encodeGovernance } from '../../../core/ledger/state/governance-ssz.ts'
+import { type GovernanceProof, proveGovernance, proveRecord } from '../../../core/ledger/proofs/proofs.ts'
+import { verifyGovernance, verifyRecord } from '../../../core/ledger/proofs/verify-proofs.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import {
+  decodeGovernance,
+  encodeGovernance,
+  type Governance,
+} from '../../../core/ledger/state/governance-ssz.ts'
+import { governance, stateRoot } from '../../../core/ledger/state/state.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import {

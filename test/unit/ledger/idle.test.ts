@@ -1,11 +1,7 @@
 import { strict as assert } from 'node:assert'
-import {
-  computeHeartbeatMs,
-  electionCeremony,
-  memberUuid,
-  restsUntil,
-  seriesId,
-} from '../../../core/ledger/index.ts'
+import { computeHeartbeatMs, restsUntil } from '../../../core/ledger/blocks/idle.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
 
 import { BlockTimes } from '../../../node/consensus/block-times.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'

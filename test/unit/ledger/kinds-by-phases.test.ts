@@ -4,14 +4,10 @@
  * the acts of a request.
  */
 import { strict as assert } from 'node:assert'
-import {
-  checkTransaction,
-  genesisState,
-  NEWEST_VERSION,
-  OLDEST_VERSION,
-  type Transaction,
-  type TransactionKind,
-} from '../../../core/ledger/index.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { genesisState } from '../../../core/ledger/kinds/release.ts'
+import { NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import type { Transaction, TransactionKind } from '../../../core/ledger/transactions/transaction.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { anAttempt, complaintBy, dealingBy } from '../../support/ledger/ceremony-builders.ts'

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { TransactionKind } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
 import {
   abbreviateNames,
@@ -11,6 +10,7 @@ import {
   truncateReason,
 } from '../../../core/ledger/reasons.ts'
 import { LIFECYCLE } from '../../../core/ledger/state/lifecycle.ts'
+import type { TransactionKind } from '../../../core/ledger/transactions/transaction.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const PROTOCOL: string = readFileSync(join(ROOT, 'docs/specification/life.md'), 'utf8')

@@ -3,27 +3,23 @@
  * slow.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  type Amending,
-  type Amendment,
-  checkTransaction,
-  decodeGovernanceProof,
-  encodeGovernanceProof,
-  measureNetworkLifetimeUsage,
-  proveGovernance,
-  type State,
-  stateRoot,
-  type Transaction,
-  validatorsRoot,
-  verifyGovernance,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { measureNetworkLifetimeUsage } from '../../../core/ledger/governance/lifetime.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import {
   MAX_AMENDMENTS,
   MAX_AMENDMENTS_EVER,
   MAX_QUOTA_EVER,
   MAX_VALIDATORS,
 } from '../../../core/ledger/limits.ts'
+import { proveGovernance } from '../../../core/ledger/proofs/proofs.ts'
+import { decodeGovernanceProof, encodeGovernanceProof } from '../../../core/ledger/proofs/queries-ssz.ts'
+import { verifyGovernance } from '../../../core/ledger/proofs/verify-proofs.ts'
+import type { Amendment } from '../../../core/ledger/state/amendments.ts'
+import type { Amending } from '../../../core/ledger/state/measure.ts'
+import { type State, stateRoot, validatorsRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChange, aMotion, aMotionFor } from '../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'

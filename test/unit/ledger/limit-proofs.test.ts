@@ -1,14 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { tabulate, toHex, unwrap } from '../../../core/base/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
-import { MAX_LIMIT_DIGITS, MAX_PROVED_LIMITS } from '../../../core/election/rules/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { tabulate } from '../../../core/base/lists.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { MAX_LIMIT_DIGITS, MAX_PROVED_LIMITS } from '../../../core/election/rules/limits.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { isOnBoard } from '../../../core/ledger/state/state.ts'
 import {
-  checkTransaction,
   decodeTransaction,
   encodeTransaction,
-  isOnBoard,
   transactionId,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aBudget } from '../../support/election/budgets.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {

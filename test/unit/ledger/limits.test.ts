@@ -1,9 +1,8 @@
 /** Limits that no test could reach by filling something: the state is given the size instead. */
 
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { checkTransaction, decodeRecord, decodeTransaction, type State } from '../../../core/ledger/index.ts'
-import { checkTransactionInContext } from '../../../core/ledger/kinds/check.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { checkTransaction, checkTransactionInContext } from '../../../core/ledger/kinds/check.ts'
 import { RELEASE } from '../../../core/ledger/kinds/release.ts'
 import {
   BOARD_DEPTH,
@@ -18,9 +17,11 @@ import {
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
 import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
+import { decodeRecord } from '../../../core/ledger/record/record.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, type State, withElection } from '../../../core/ledger/state/state.ts'
 import { NO_VOTERS } from '../../../core/ledger/state/voter-indexes.ts'
+import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { createZeroMerkleList } from '../../../core/ledger/trees/list-tree.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {

@@ -1,20 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import {
-  decodeRecord,
-  type ElectionRecord,
-  electionCeremony,
-  encodeRecord,
-  loadElectionLists,
-  loadLiveState,
-  stateRoot,
-  type Transaction,
-  type Unsigned,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { MAX_STRIKES } from '../../../core/ledger/limits.ts'
+import { loadElectionLists, loadLiveState } from '../../../core/ledger/loading/load.ts'
 import { SLICE_VALUES } from '../../../core/ledger/loading/slices.ts'
 import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
+import { decodeRecord, encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
   encodeBoardDbKey,
   encodeCeremonyDbKey,
@@ -26,6 +18,10 @@ import {
   packBoardEntries,
 } from '../../../core/ledger/state/image.ts'
 import { countRecentBallots, rebuildRecentBallots } from '../../../core/ledger/state/recent-ballots.ts'
+import { electionCeremony, stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { agreed, replacing } from '../../support/ledger/changes.ts'
 import { TWO_REGISTRARS } from '../../support/ledger/endings.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'

@@ -1,16 +1,13 @@
 /** The rules for a draft that names the maker of its codes. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { exchangeUuid } from '../../../core/election/internal.ts'
-import type { ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
-import {
-  type ElectionDraft,
-  hasMakerSignedRegister,
-  MAX_ROLL_REPLACEMENTS,
-  memberUuid,
-  seriesId,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import type { ElectionSeries, Provisions } from '../../../core/election/rules/provisions.ts'
+import { hasMakerSignedRegister } from '../../../core/ledger/changes/spares.ts'
+import { MAX_ROLL_REPLACEMENTS } from '../../../core/ledger/limits.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import * as end from '../../support/ledger/endings.ts'

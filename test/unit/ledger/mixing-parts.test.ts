@@ -1,13 +1,14 @@
 /** Shuffles and decryptions that need several parts. The record is given the number of ballots. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { checkTransaction, type Transaction } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { extendPartsHash } from '../../../core/ledger/mixing/mixing.ts'
 import { splitMixing, splitProvedDecryption } from '../../../core/ledger/mixing/mixing-work.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
 import { encodeMixingPartDbKey } from '../../../core/ledger/state/image.ts'
 import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   aChain,
   anOpenElection,

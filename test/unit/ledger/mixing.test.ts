@@ -1,21 +1,22 @@
 /** Elections with questions of all types: lists, and rankings that trustees shuffle on the ledger. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { type ArchiveEntry, auditArchive, writeArchive } from '../../../core/election/index.ts'
-import { shuffleBytes } from '../../../core/election/internal.ts'
-import {
-  awaitedTrustees,
-  type ElectionDraft,
-  type ElectionRecord,
-  electionCeremony,
-  resultOf,
-  rowsToShuffle,
-  splitMixing,
-  stateRoot,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import { shuffleBytes } from '../../../core/election/mixnet/bytes.ts'
+import { awaitedTrustees } from '../../../core/ledger/dkg/ceremony.ts'
+import { rowsToShuffle, splitMixing } from '../../../core/ledger/mixing/mixing-work.ts'
+import { resultOf } from '../../../core/ledger/record/result.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import {
+  electionCeremony,
+  requireElectionLists,
+  stateRoot,
+  withElection,
+} from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
 import {
   aChain,
   aChainOfVersion,

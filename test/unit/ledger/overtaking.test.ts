@@ -1,14 +1,10 @@
 /** A distant decision blocks no urgent one: rules M6 and M7. */
 import { strict as assert } from 'node:assert'
+import { restsUntil } from '../../../core/ledger/blocks/idle.ts'
 import { maxOfficeLeadBlocks } from '../../../core/ledger/governance/measure-rules.ts'
-import {
-  checkTransaction,
-  genesisAt,
-  holdersOf,
-  type Office,
-  type OfficeChange,
-  restsUntil,
-} from '../../../core/ledger/index.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import { genesisAt, holdersOf } from '../../../core/ledger/state/amendments.ts'
+import type { Office, OfficeChange } from '../../../core/ledger/state/measure.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aChange,

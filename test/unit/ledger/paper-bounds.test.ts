@@ -1,10 +1,11 @@
 /** Each bound on paper totals, at the bound and one past it. */
 import { strict as assert } from 'node:assert'
-import type { AnyQuestion } from '../../../core/election/index.ts'
-import { type ElectionRecord, faultOfTotals, type PaperTotals } from '../../../core/ledger/index.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { faultOfTotals } from '../../../core/ledger/paper/budget-totals.ts'
 import { paperVotingCountersOf } from '../../../core/ledger/paper/paper.ts'
 import { areSameTotals, findLegacyPaperAgreement } from '../../../core/ledger/paper/paper-totals.ts'
 import { findPilesError } from '../../../core/ledger/record/piles.ts'
+import type { ElectionRecord, PaperTotals } from '../../../core/ledger/types.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChain, aFrozenElection, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'

@@ -1,8 +1,16 @@
 /** The details of paper totals: weight, invalid ballots, and piles of rankings. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
-import * as ledger from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { MAX_PAPER_PILE_BYTES } from '../../../core/ledger/limits.ts'
+import { faultOfTotals } from '../../../core/ledger/paper/budget-totals.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { proveOutline, verifyOutline } from '../../../core/ledger/proofs/outline.ts'
+import { unbalancedQuestion } from '../../../core/ledger/record/paper-details.ts'
+import { maxPaperPiles, pilesOf } from '../../../core/ledger/record/piles.ts'
+import { stateRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import type { PaperDetails, PaperPile, PaperTotals } from '../../../core/ledger/types.ts'
 import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
@@ -51,7 +59,7 @@ describe('the details of paper totals', () => {
       const before = recordOf(chain, uuid).paper
       restart(chain)
       assert.deepEqual(recordOf(chain, uuid).paper, before)
-      return ledger.agreedTotals(recordOf(chain, uuid))
+      return agreedTotals(recordOf(chain, uuid))
     }
     assert.equal(states('registrar 3', DETAILED_TOTALS, 1), undefined)
     assert.equal(states('registrar 1', BARE, 1), undefined)
@@ -67,12 +75,12 @@ describe('the details of paper totals', () => {
       aPaperCount(chain, uuid, 'registrar 1', DETAILED_TOTALS),
       aPaperCount(chain, uuid, 'registrar 2', withRow(0, [1n, 1n, 1n])),
     ])
-    assert.equal(ledger.agreedTotals(recordOf(chain, uuid)), undefined)
+    assert.equal(agreedTotals(recordOf(chain, uuid)), undefined)
   })
 
   it('have only whole numbers from 0 to 255 on a ballot', () => {
     const record = recordOf(closed(), uuid)
-    const faultOf = (number: number) => ledger.faultOfTotals(record, withPiles(pile(3, 1, 0, number)))
+    const faultOf = (number: number) => faultOfTotals(record, withPiles(pile(3, 1, 0, number)))
     for (const number of [0, 255]) assert.equal(faultOf(number), undefined)
     for (const number of [-1, 0.5, 256]) assert.match(faultOf(number) ?? '', /from 0 to 255/)
   })
@@ -82,7 +90,7 @@ describe('the details of paper totals', () => {
     const states = (name: string, totals: PaperTotals): PaperTotals | undefined => {
       extend(chain, [aPaperCount(chain, uuid, name, totals)])
       restart(chain)
-      return ledger.agreedTotals(recordOf(chain, uuid))
+      return agreedTotals(recordOf(chain, uuid))
     }
     assert.equal(states('registrar 3', DETAILED_TOTALS), undefined)
     assert.equal(states('registrar 1', BARE), undefined)
@@ -95,10 +103,10 @@ describe('the details of paper totals', () => {
     const chain = closed({}, aChainOfVersion(4))
     const stated = aPaperCount(chain, uuid, 'registrar 1', DETAILED_TOTALS)
     for (const totals of [BARE, withPiles(pile(3, 1, 0, 0))])
-      assertRefused(chain, { ...stated, totals } as ledger.Transaction, 'bad-signature', 'verify')
+      assertRefused(chain, { ...stated, totals } as Transaction, 'bad-signature', 'verify')
     extend(chain, [stated])
-    const proof = ledger.proveOutline(chain.state, uuid, ['paper'])!
-    const { paper } = unwrap(ledger.verifyOutline(ledger.stateRoot(chain.state), proof, ['paper']))
+    const proof = proveOutline(chain.state, uuid, ['paper'])!
+    const { paper } = unwrap(verifyOutline(stateRoot(chain.state), proof, ['paper']))
     assert.deepEqual(paper?.totals[0]?.totals, BARE)
   })
 
@@ -117,13 +125,13 @@ describe('the details of paper totals', () => {
 
   it('need protocol version 4, and can then complete older totals', () => {
     const chain = closed({}, aChainOfVersion(3))
-    const both = (totals: PaperTotals, number: number): readonly ledger.Transaction[] =>
+    const both = (totals: PaperTotals, number: number): readonly Transaction[] =>
       ['registrar 1', 'registrar 2'].map((name) => aPaperCount(chain, uuid, name, totals, number))
     extend(chain, both(BARE, 1))
     assertRefused(chain, both(DETAILED_TOTALS, 2)[0]!, 'wrong-version', 'check')
     upgradeToVersion4(chain)
     extend(chain, both(DETAILED_TOTALS, 2))
-    assert.deepEqual(ledger.agreedTotals(recordOf(chain, uuid)), DETAILED_TOTALS)
+    assert.deepEqual(agreedTotals(recordOf(chain, uuid)), DETAILED_TOTALS)
   })
 
   it('are refused unless they account for every ballot in one way', () => {
@@ -149,15 +157,15 @@ describe('the details of paper totals', () => {
     ]
     for (const [totals, detail] of refused)
       assertRefused(chain, aPaperCount(chain, uuid, 'registrar 1', totals), 'totals-invalid', 'check', detail)
-    assert.equal(ledger.faultOfTotals(recordOf(chain, uuid), withPiles(pile(3, 255, 0, 0))), undefined)
-    assert.match(ledger.faultOfTotals(recordOf(chain, uuid), withPiles(pile(3, 256, 0, 0))) ?? '', /0 to 255/)
+    assert.equal(faultOfTotals(recordOf(chain, uuid), withPiles(pile(3, 255, 0, 0))), undefined)
+    assert.match(faultOfTotals(recordOf(chain, uuid), withPiles(pile(3, 256, 0, 0))) ?? '', /0 to 255/)
   })
 
   it('allow from min to max different answers on each valid ballot', () => {
     const question = { question: 'Who?', answers: ['A', 'B', 'C'], blank: false, min: 1, max: 2 }
     const details = { weight: 3n, invalid: [1n], numbers: [[]] }
     const fits = (...row: readonly bigint[]): boolean =>
-      ledger.unbalancedQuestion([question], { ballots: 3, counts: [row], details }) === undefined
+      unbalancedQuestion([question], { ballots: 3, counts: [row], details }) === undefined
     assert.deepEqual([fits(1n, 1n, 0n), fits(2n, 1n, 1n)], [true, true])
     assert.deepEqual([fits(1n, 0n, 0n), fits(2n, 2n, 1n), fits(3n, 0n, 0n)], [false, false, false])
   })
@@ -166,7 +174,7 @@ describe('the details of paper totals', () => {
     const record = recordOf(closed({ draft: {}, voters: 3, weights: [2n, 3n, 5n] }), uuid)
     const fits = (ballots: number, weight: bigint): boolean => {
       const details = { weight, invalid: [weight], numbers: [[]] }
-      return ledger.faultOfTotals(record, { ballots, counts: [[0n, 0n]], details }) === undefined
+      return faultOfTotals(record, { ballots, counts: [[0n, 0n]], details }) === undefined
     }
     assert.deepEqual([fits(0, 0n), fits(3, 3n), fits(3, 10n)], [true, true, true])
     assert.deepEqual([fits(0, 1n), fits(3, 2n), fits(3, 11n)], [false, false, false])
@@ -175,7 +183,7 @@ describe('the details of paper totals', () => {
   it('have the same piles in whatever order the ballots were typed', () => {
     const typed = [pile(1, 10, 1), pile(1, 2, 1), pile(0, 1, 1), pile(2, 10, 1)]
     for (const order of [typed, typed.toReversed()])
-      assert.deepEqual(ledger.pilesOf(order), [pile(1, 2, 1), pile(3, 10, 1)])
+      assert.deepEqual(pilesOf(order), [pile(1, 2, 1), pile(3, 10, 1)])
   })
 
   it('can fill their limit over several questions, and have no pile more', () => {
@@ -188,8 +196,8 @@ describe('the details of paper totals', () => {
       draft: aDraft({ questions: [question, question] }),
       roll: { ...small.roll!, voters: 8192 },
     }
-    const half = ledger.maxPaperPiles(question) / 2
-    assert.equal(2 * half * 32, ledger.MAX_PAPER_PILE_BYTES)
+    const half = maxPaperPiles(question) / 2
+    assert.equal(2 * half * 32, MAX_PAPER_PILE_BYTES)
     const piles = (length: number): readonly PaperPile[] =>
       Array.from({ length }, (_, i) => pile(1, i >> 8, i & 255, ...new Array<number>(26).fill(0)))
     const totals = (more: number): PaperTotals => ({
@@ -201,9 +209,9 @@ describe('the details of paper totals', () => {
         numbers: [piles(half), piles(half + more)],
       },
     })
-    assert.equal(ledger.faultOfTotals(record, totals(0)), undefined)
-    assert.match(ledger.faultOfTotals(record, totals(1)) ?? '', /245792 bytes, at most 245760/)
+    assert.equal(faultOfTotals(record, totals(0)), undefined)
+    assert.match(faultOfTotals(record, totals(1)) ?? '', /245792 bytes, at most 245760/)
     const largest = aPaperCount(chain, uuid, 'registrar 1', totals(0))
-    assert.deepEqual(unwrap(ledger.decodeTransaction(ledger.encodeTransaction(largest))), largest)
+    assert.deepEqual(unwrap(decodeTransaction(encodeTransaction(largest))), largest)
   })
 })

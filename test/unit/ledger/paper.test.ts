@@ -1,33 +1,22 @@
 import { strict as assert } from 'node:assert'
-import { differenceOf } from '../../../client/index.ts'
-import { equalBytes, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  type ArchiveEntry,
-  auditArchive,
-  ballotId,
-  compareCredentials,
-  writeArchive,
-} from '../../../core/election/index.ts'
-import {
-  agreedTotals,
-  archiveTimestamp,
-  isOnBoard,
-  proveBallot,
-  proveBoardGrowth,
-  proveCounting,
-  proveRecord,
-  proveSummary,
-  stateRoot,
-  type Transaction,
-  undecidedStrikes,
-  verifyBallot,
-  verifyBoardGrowth,
-  verifyCounting,
-  verifyRecord,
-  verifySummary,
-} from '../../../core/ledger/index.ts'
+import { differenceOf } from '../../../client/records/compare-audit.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { archiveTimestamp } from '../../../core/ledger/count/board.ts'
 import { MAX_STRIKES } from '../../../core/ledger/limits.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { proveCounting, proveRecord } from '../../../core/ledger/proofs/proofs.ts'
+import { proveBallot, proveBoardGrowth, proveSummary } from '../../../core/ledger/proofs/queries.ts'
+import { verifyCounting, verifyRecord } from '../../../core/ledger/proofs/verify-proofs.ts'
+import { verifyBallot, verifyBoardGrowth, verifySummary } from '../../../core/ledger/proofs/verify-queries.ts'
 import { STRUCK_OFF } from '../../../core/ledger/state/election-state.ts'
+import { isOnBoard, stateRoot } from '../../../core/ledger/state/state.ts'
+import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   aBallot,
   aChain,

@@ -1,20 +1,15 @@
 /** The pieces of an election's files: who may publish them, and what they cost. */
 import { strict as assert } from 'node:assert'
-import { referenceTo } from '../../../core/election/files/index.ts'
-import {
-  encodeCompanion,
-  type FileReference,
-  MAX_DOCUMENT_BYTES,
-  PIECE_BYTES,
-} from '../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  checkTransaction,
-  encodeRecord,
-  missingPieces,
-  type Transaction,
-} from '../../../core/ledger/index.ts'
+import { referenceTo } from '../../../core/election/files/pieces.ts'
+import type { FileReference } from '../../../core/election/rules/appearance.ts'
+import { encodeCompanion } from '../../../core/election/rules/companion.ts'
+import { MAX_DOCUMENT_BYTES, PIECE_BYTES } from '../../../core/election/rules/limits.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
+import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
+import { missingPieces } from '../../../core/ledger/record/preconditions.ts'
 import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
+import { encodeRecord } from '../../../core/ledger/record/record.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { aDocument } from '../../support/ledger/appearance.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import {

@@ -4,12 +4,13 @@
  */
 import { strict as assert } from 'node:assert'
 import { findQuotaError } from '../../../core/ledger/drafts/draft-quota.ts'
-import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
 import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
 import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import type { CeremonySize } from '../../../core/ledger/transactions/kind.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
   aChain,

@@ -1,15 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import {
-  type ElectionDraft,
-  type ElectionRecord,
-  electorateUuid,
-  isPollId,
-  MAX_ELECTORATES,
-  pollDrafts,
-  pollFault,
-  verifyPoll,
-} from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { MAX_ELECTORATES } from '../../../core/ledger/limits.ts'
+import { electorateUuid, isPollId } from '../../../core/ledger/record/poll.ts'
+import { pollDrafts, pollFault, verifyPoll } from '../../../core/ledger/record/verify-poll.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
 import {
   aChain,
   aDraft,

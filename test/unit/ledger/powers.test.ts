@@ -3,17 +3,15 @@
  * tally.
  */
 import { strict as assert } from 'node:assert'
-import { sign } from '../../../core/crypto/index.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
+import { proveElection, proveSummary } from '../../../core/ledger/proofs/queries.ts'
+import { encodeRecord } from '../../../core/ledger/record/record.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { Transaction, TransactionKind } from '../../../core/ledger/transactions/transaction.ts'
 import {
-  electionCeremony,
-  encodeRecord,
-  proveElection,
-  proveSummary,
-  type Transaction,
-  type TransactionKind,
+  encodeTransactionForSigning,
   type Unsigned,
-} from '../../../core/ledger/index.ts'
-import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   aBallot,
   aChain,

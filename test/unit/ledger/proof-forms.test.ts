@@ -1,6 +1,6 @@
 /** Each condition of the verifiers for absence, growth, outlines and lists, broken alone. */
 import { strict as assert } from 'node:assert'
-import { type CodedError, type Result, unwrap } from '../../../core/base/index.ts'
+import { type CodedError, type Result, unwrap } from '../../../core/base/result.ts'
 import { MAX_BALLOTS } from '../../../core/ledger/limits.ts'
 import * as absence from '../../../core/ledger/proofs/absence.ts'
 import { proveExtends } from '../../../core/ledger/proofs/consistency.ts'

@@ -1,32 +1,26 @@
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '@chainsafe/ssz'
 import * as fc from 'fast-check'
-import { compareBytes, concat, sha256, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
+import { compareBytes, concat, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/base/sha256.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { convictions } from '../../../core/ledger/governance/evidence.ts'
+import { genesisState } from '../../../core/ledger/kinds/release.ts'
+import { proveNotOnRoll } from '../../../core/ledger/proofs/absence.ts'
+import { proveOutline, verifyOutline } from '../../../core/ledger/proofs/outline.ts'
+import { proveCounting, proveOnBoard, proveRecord } from '../../../core/ledger/proofs/proofs.ts'
+import { verifyNotOnRoll } from '../../../core/ledger/proofs/verify-absence.ts'
 import {
-  type BoardProof,
-  type CountingProof,
-  convictions,
-  elections,
-  genesisState,
-  NEWEST_VERSION,
-  proveCounting,
-  proveOnBoard,
-  proveOutline,
-  proveRecord,
-  type RecordProof,
-  type State,
-  stateRoot,
-  validatorsRoot,
   verifyCounting,
   verifyExtends,
   verifyOnBoard,
-  verifyOutline,
   verifyRecord,
-} from '../../../core/ledger/index.ts'
-import { proveNotOnRoll } from '../../../core/ledger/proofs/absence.ts'
-import { verifyNotOnRoll } from '../../../core/ledger/proofs/verify-absence.ts'
+} from '../../../core/ledger/proofs/verify-proofs.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
+import { elections, type State, stateRoot, validatorsRoot } from '../../../core/ledger/state/state.ts'
+import type { BoardProof, CountingProof, RecordProof } from '../../../core/ledger/types.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {

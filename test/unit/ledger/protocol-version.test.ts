@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
 import {
   blockId,
   decodeBlock,
@@ -7,16 +8,19 @@ import {
   decodeHeaderOf,
   encodeBlock,
   encodeHeader,
-  executeBlock,
-  governance,
+} from '../../../core/ledger/blocks/block.ts'
+import { executeBlock } from '../../../core/ledger/blocks/execute.ts'
+import { RELEASE } from '../../../core/ledger/kinds/release.ts'
+import { proveGovernance } from '../../../core/ledger/proofs/proofs.ts'
+import { verifyGovernance } from '../../../core/ledger/proofs/verify-proofs.ts'
+import {
+  applies,
+  NEWEST_VERSION,
   newestOf,
-  protocolVersionAt,
-  proveGovernance,
-  RELEASE,
+  OLDEST_VERSION,
   rulesOf,
-  verifyGovernance,
-} from '../../../core/ledger/index.ts'
-import { applies, NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+} from '../../../core/ledger/protocol-version.ts'
+import { governance, protocolVersionAt } from '../../../core/ledger/state/state.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {

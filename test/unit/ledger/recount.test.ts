@@ -1,7 +1,9 @@
 /** A client's own count from a record and a ceremony, which a dishonest quorum may have certified. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { type Ceremony, type ElectionRecord, electionCeremony, recount } from '../../../core/ledger/index.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { recount } from '../../../core/ledger/count/recount.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { Ceremony, ElectionRecord } from '../../../core/ledger/types.ts'
 import { aVote } from '../../support/ledger/changes.ts'
 import {
   aChain,

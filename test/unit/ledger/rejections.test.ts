@@ -1,23 +1,15 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  GENERATOR,
-  hashToScalar,
-  IDENTITY,
-  multiply,
-  pointToHex,
-  sha256,
-} from '../../../core/crypto/index.ts'
-import {
-  compareCredentials,
-  createTrusteeKey,
-  encodeTrusteeKey,
-  payloadHash,
-  publicCredentialsJson,
-  type RollEntry,
-} from '../../../core/election/index.ts'
-import { checkTransaction, type Transaction } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { GENERATOR, IDENTITY, multiply, pointToHex } from '../../../core/crypto/group.ts'
+import { hashToScalar, sha256 } from '../../../core/crypto/hash.ts'
+import { payloadHash } from '../../../core/election/archive/events.ts'
+import { createTrusteeKey, encodeTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
+import type { RollEntry } from '../../../core/election/types.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
+import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT } from '../../../core/ledger/limits.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   aBallot,
   aChain,

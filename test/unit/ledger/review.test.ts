@@ -1,19 +1,15 @@
 /** The rules V1 to V6 of a count that validators review. */
 import { strict as assert } from 'node:assert'
-import { concatAll, unwrap } from '../../../core/base/index.ts'
-import { auditArchive } from '../../../core/election/index.ts'
-import { shuffleBytes } from '../../../core/election/internal.ts'
-import {
-  awaitedTrustees,
-  checkTransaction,
-  electionCeremony,
-  mixingTurnMs,
-  resultOf,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { concatAll } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import { shuffleBytes } from '../../../core/election/mixnet/bytes.ts'
+import { awaitedTrustees } from '../../../core/ledger/dkg/ceremony.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { maxMixedVoters } from '../../../core/ledger/mixing/mixnet.ts'
 import { awaitsValidators, mixingPieces } from '../../../core/ledger/mixing/review.ts'
+import { mixingTurnMs } from '../../../core/ledger/mixing/turns.ts'
+import { resultOf } from '../../../core/ledger/record/result.ts'
 import {
   findVoterCiphertexts,
   iterateVoterCiphertexts,
@@ -21,7 +17,9 @@ import {
   withVoterCiphertexts,
 } from '../../../core/ledger/state/cast-numbers.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import { electionCeremony, requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend, recordOf, signed } from '../../support/ledger/ledger-builders.ts'

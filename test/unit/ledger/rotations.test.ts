@@ -1,6 +1,8 @@
 /** A trustee's rotation, which protocol version 7 tells from the removal of a key. */
 import { strict as assert } from 'node:assert'
-import { type ElectionDraft, electionCeremony, type OfficeChange } from '../../../core/ledger/index.ts'
+import type { OfficeChange } from '../../../core/ledger/state/measure.ts'
+import { electionCeremony } from '../../../core/ledger/state/state.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import * as end from '../../support/ledger/endings.ts'

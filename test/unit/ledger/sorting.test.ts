@@ -3,10 +3,11 @@
  * sorts, so it is given less room.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { ballotId, nextEvent } from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { nextEvent } from '../../../core/election/archive/events.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
 import { continueRebuildingBoard, countBoardRebuildProgress } from '../../../core/ledger/count/sorting.ts'
-import { stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
   computeFirstBoardHead,
@@ -15,7 +16,7 @@ import {
 } from '../../../core/ledger/state/election-state.ts'
 import { encodeElectionRecordDbKey, encodeHeadDbKey, headCodec } from '../../../core/ledger/state/image.ts'
 import { beginSortingOutBallots } from '../../../core/ledger/state/lifecycle.ts'
-import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, stateRoot, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,

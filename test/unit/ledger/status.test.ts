@@ -1,8 +1,25 @@
 /** The questions about an election's status. */
 import assert from 'node:assert/strict'
-import * as ledger from '../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  canStrikeVotersOff,
+  type ElectionStatus,
+  hasCountBegun,
+  hasEnded,
+  hasEndedWithoutResult,
+  hasResult,
+  isBeforeClosing,
+  isBeforeCount,
+  isDecryptingOrTallied,
+  isDraft,
+  isOpenOrAwaitingCount,
+  isUpcoming,
+  statusOf,
+  takesBallots,
+  type WithStatus,
+} from '../../../core/ledger/record/status.ts'
 
-const RECORDS: Readonly<Record<ledger.ElectionStatus, ledger.WithStatus>> = {
+const RECORDS: Readonly<Record<ElectionStatus, WithStatus>> = {
   draft: { phase: 'draft' },
   frozen: { phase: 'frozen', course: { awaitsOpening: true } },
   open: { phase: 'open', course: { reopenUntil: 1 } },
@@ -22,30 +39,30 @@ const RECORDS: Readonly<Record<ledger.ElectionStatus, ledger.WithStatus>> = {
 
 describe('the status of an election', () => {
   it('follows from its phase, its course and its ending', () => {
-    assert.deepEqual(Object.values(RECORDS).map(ledger.statusOf), Object.keys(RECORDS))
+    assert.deepEqual(Object.values(RECORDS).map(statusOf), Object.keys(RECORDS))
   })
 
   it('is the stated one in an answer of the client, which has no course', () => {
-    assert.equal(ledger.statusOf({ phase: 'open', status: 'on-hold' }), 'on-hold')
+    assert.equal(statusOf({ phase: 'open', status: 'on-hold' }), 'on-hold')
   })
 
   for (const [question, statuses] of [
-    [ledger.isDraft, 'draft'],
-    [ledger.isUpcoming, 'draft, frozen'],
-    [ledger.isBeforeClosing, 'draft, frozen, open'],
-    [ledger.isBeforeCount, 'draft, frozen, open, on-hold, closed'],
-    [ledger.isOpenOrAwaitingCount, 'open, on-hold, closed'],
-    [ledger.awaitsCount, 'on-hold, closed'],
-    [ledger.takesBallots, 'open'],
-    [ledger.canStrikeVotersOff, 'frozen, open, on-hold, closed'],
-    [ledger.hasCountBegun, 'sorting, decrypting, tallied, declared'],
-    [ledger.isDecryptingOrTallied, 'decrypting, tallied, declared'],
-    [ledger.hasResult, 'tallied, declared'],
-    [ledger.hasEndedWithoutResult, 'cancelled, abandoned, failed'],
-    [ledger.hasEnded, 'tallied, declared, cancelled, abandoned, failed'],
+    [isDraft, 'draft'],
+    [isUpcoming, 'draft, frozen'],
+    [isBeforeClosing, 'draft, frozen, open'],
+    [isBeforeCount, 'draft, frozen, open, on-hold, closed'],
+    [isOpenOrAwaitingCount, 'open, on-hold, closed'],
+    [awaitsCount, 'on-hold, closed'],
+    [takesBallots, 'open'],
+    [canStrikeVotersOff, 'frozen, open, on-hold, closed'],
+    [hasCountBegun, 'sorting, decrypting, tallied, declared'],
+    [isDecryptingOrTallied, 'decrypting, tallied, declared'],
+    [hasResult, 'tallied, declared'],
+    [hasEndedWithoutResult, 'cancelled, abandoned, failed'],
+    [hasEnded, 'tallied, declared, cancelled, abandoned, failed'],
   ] as const)
     it(`satisfies ${question.name} only if it is ${statuses}`, () => {
-      assert.equal(Object.values(RECORDS).filter(question).map(ledger.statusOf).join(', '), statuses)
+      assert.equal(Object.values(RECORDS).filter(question).map(statusOf).join(', '), statuses)
       assert.equal(question(undefined), false)
     })
 })

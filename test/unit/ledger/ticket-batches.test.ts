@@ -1,6 +1,6 @@
 /** Tickets are opened in batches, so that a registrar cannot have the ticket of one voter opened alone. */
 import { strict as assert } from 'node:assert'
-import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 import { closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,

@@ -1,6 +1,6 @@
 /** The book of the tickets that registrars have named. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import {
   emptyTicketBook,
   type NamedTicket,

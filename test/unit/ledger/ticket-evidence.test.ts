@@ -1,14 +1,16 @@
 /** The check of a batch of tickets, with one piece of its evidence wrong at a time. */
 import { strict as assert } from 'node:assert'
-import { type CodedError, type Result, toHex, unwrap } from '../../../core/base/index.ts'
-import { exchangeUuid } from '../../../core/election/internal.ts'
-import { checkTransaction, type Transaction, type TransactionOf } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { type CodedError, type Result, unwrap } from '../../../core/base/result.ts'
+import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { requireElectionLists } from '../../../core/ledger/state/state.ts'
 import {
   type BatchEvidence,
   provenCiphertexts,
   provenCredentials,
 } from '../../../core/ledger/tickets/ticket-evidence.ts'
+import type { Transaction, TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import {
   anAct,
   closeElection,

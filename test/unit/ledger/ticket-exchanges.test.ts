@@ -1,18 +1,13 @@
 /** Which tickets a strike may name, before and from protocol version 4. */
 
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  electionCeremony,
-  MAX_VOTERS,
-  provenCiphertexts,
-} from '../../../core/ledger/index.ts'
-import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
-import { requireElectionLists } from '../../../core/ledger/state/state.ts'
-import { strikesWeight } from '../../../core/ledger/tickets/ticket-evidence.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { MAX_BATCH_TICKETS, MAX_VOTERS } from '../../../core/ledger/limits.ts'
+import { electionCeremony, requireElectionLists } from '../../../core/ledger/state/state.ts'
+import { provenCiphertexts, strikesWeight } from '../../../core/ledger/tickets/ticket-evidence.ts'
 import { checkTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,

@@ -1,36 +1,26 @@
 /** Voters on paper who are struck off by their tickets, because nobody knows their credentials. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  encodePoint,
-  GENERATOR,
-  hashToScalar,
-  modOrder,
-  multiplySecret,
-  ORDER,
-  pointToHex,
-  randomScalar,
-} from '../../../core/crypto/index.ts'
-import {
-  type AnyElection,
-  type ArchiveEntry,
-  auditArchive,
-  type PartialDecryption,
-  verifyPartialDecryption,
-  writeArchive,
-} from '../../../core/election/index.ts'
-import { decodeRow, encodeLongDecryption, exchangeUuid } from '../../../core/election/internal.ts'
-import {
-  archiveTimestamp,
-  MIN_BATCH_TICKETS,
-  proveCounting,
-  stateRoot,
-  ticketRow,
-} from '../../../core/ledger/index.ts'
-import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodePoint, GENERATOR, modOrder, ORDER, pointToHex } from '../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../core/crypto/hash.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { type ArchiveEntry, writeArchive } from '../../../core/election/archive/archive.ts'
+import { auditArchive } from '../../../core/election/audit/audit.ts'
+import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { encodeLongDecryption } from '../../../core/election/mixnet/bytes.ts'
+import { decodeRow } from '../../../core/election/numbers/tally.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
+import { verifyPartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import type { PartialDecryption } from '../../../core/election/types.ts'
+import { archiveTimestamp } from '../../../core/ledger/count/board.ts'
+import { MAX_BATCH_TICKETS, MIN_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
+import { proveCounting } from '../../../core/ledger/proofs/proofs.ts'
 import { computeVerificationKey } from '../../../core/ledger/record/trustees.ts'
 import { STRUCK_OFF } from '../../../core/ledger/state/election-state.ts'
-import { requireElectionLists } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, stateRoot } from '../../../core/ledger/state/state.ts'
+import { ticketRow } from '../../../core/ledger/tickets/ticket-proofs.ts'
 import { copyListValueAt } from '../../../core/ledger/trees/list-tree.ts'
 import {
   aBallot,

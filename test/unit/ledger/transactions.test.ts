@@ -1,19 +1,21 @@
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import { sha256, verifySignature } from '../../../core/crypto/index.ts'
-import { ballotId } from '../../../core/election/index.ts'
-import { isLists } from '../../../core/election/internal.ts'
-import {
-  decodeTransaction,
-  dependsOnState,
-  encodeTransaction,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { concat, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { verifySignature } from '../../../core/crypto/signatures.ts'
+import { ballotId } from '../../../core/election/ballots/tracker.ts'
+import { isLists } from '../../../core/election/question-types.ts'
+import { dependsOnState } from '../../../core/ledger/kinds/kinds.ts'
 import { CHUNK_ENTRIES, MAX_TEXT_BYTES, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
 import { QUESTIONS } from '../../../core/ledger/record/questions-ssz.ts'
 import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
-import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import {
+  decodeTransaction,
+  encodeTransaction,
+  encodeTransactionForSigning,
+  transactionId,
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCeremonyRun, anAttempt, complaintBy } from '../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'

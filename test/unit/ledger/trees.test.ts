@@ -6,9 +6,9 @@ import {
   ListCompositeType,
   UintBigintType,
 } from '@chainsafe/ssz'
-import { toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { compareCredentials } from '../../../core/election/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
 import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
 import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
 import {

@@ -1,9 +1,11 @@
 /** The limits on rolls that a registrar has published, and that wait for signatures. */
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../core/election/index.ts'
-import { checkTransaction, type Transaction, withStep } from '../../../core/ledger/index.ts'
+import { createUuid } from '../../../core/election/setup/election.ts'
+import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS } from '../../../core/ledger/limits.ts'
 import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
+import { withStep } from '../../../core/ledger/transactions/steps.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import {
   aChain,
   aDraft,

@@ -1,6 +1,6 @@
 /** The ledger remembers a valid partial decryption only for the tally that it was verified against. */
 import { strict as assert } from 'node:assert'
-import { verifyTransaction } from '../../../core/ledger/index.ts'
+import { verifyTransaction } from '../../../core/ledger/kinds/check.ts'
 import {
   aBallot,
   aChain,

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { LANGUAGES, rangeValues } from '../../../apps/locales/index.ts'
+import { LANGUAGES } from '../../../apps/locales/languages.ts'
+import { rangeValues } from '../../../apps/locales/range.ts'
 import { printable } from '../../../apps/office/base/format/text.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 

@@ -3,14 +3,11 @@ import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
 import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { pipeline } from 'node:stream'
-import {
-  MAX_CONNECTIONS,
-  PROTOCOL_LIMITS,
-  RequestSlots,
-  type SlotHolder,
-  type Transport,
-} from '../../../network/index.ts'
+import { MAX_CONNECTIONS } from '../../../network/limits.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
 import { createRequestAdmission } from '../../../network/rpc/admission.ts'
+import { RequestSlots, type SlotHolder } from '../../../network/rpc/request-slots.ts'
+import type { Transport } from '../../../network/types.ts'
 import { libp2p } from '../../support/contract/transport-libp2p.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { multiaddr } from '@multiformats/multiaddr'
-import { derivePeerName } from '../../../network/index.ts'
 import { createDnsaddrResolvers } from '../../../network/peers/dnsaddr.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
 const KEY = new Uint8Array(32).fill(1)

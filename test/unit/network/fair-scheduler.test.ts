@@ -4,8 +4,11 @@ import assert from 'node:assert/strict'
 import { createDeadline } from '../../../network/deadline.ts'
 import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue } from '../../../network/gossip/validation-queue.ts'
-import * as network from '../../../network/index.ts'
-import { type OfferedTransaction, type Transport, withHttpResponder } from '../../../network/index.ts'
+import { withHttpResponder } from '../../../network/http/responses.ts'
+import { MAX_CHARGE_MS, MIN_SLICE_MS } from '../../../network/limits.ts'
+import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
+import { TOPIC_LIMITS } from '../../../network/topic-limits.ts'
+import type { GossipHandler, Topic, Transport } from '../../../network/types.ts'
 import { MIN_WAITING_TRANSACTIONS, SUBMISSION_LOOK_MS } from '../../../node/mempool/limits.ts'
 import { SubmissionQueue } from '../../../node/mempool/submission-queue.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
@@ -17,16 +20,16 @@ const loop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 function aHost() {
   const time = { ms: 0 }
   const takeTurn = createFairCpuScheduler(isPersistent, () => time.ms)
-  const handler: network.GossipHandler = async (_, payload) => {
+  const handler: GossipHandler = async (_, payload) => {
     for (let i = 0; i < 20; i++) await Promise.resolve()
     time.ms += payload[0]!
     return 'accept'
   }
-  const queueOf = (topic: network.Topic) => {
+  const queueOf = (topic: Topic) => {
     const turnOf = (from: string): Promise<void> => takeTurn(from, topic)
     const queue = createValidationQueue(
       handler,
-      network.TOPIC_LIMITS[topic],
+      TOPIC_LIMITS[topic],
       () => {},
       createDeadline,
       isPersistent,
@@ -48,7 +51,7 @@ describe('T32 the turns of gossiped messages', () => {
     const { time, consensus } = aHost()
     const flood = consensus('cheat', 2000, 5)
     await loop()
-    assert.equal(time.ms, network.MIN_SLICE_MS)
+    assert.equal(time.ms, MIN_SLICE_MS)
     assert.equal(await flood, 10_000)
   })
 
@@ -92,7 +95,7 @@ describe('T32 the turns of gossiped messages', () => {
     const { consensus } = aHost()
     const flood = consensus('cheat', 200, 10)
     await consensus('honest', 1, 255)
-    assert.ok((await consensus('honest', 1, 1)) <= network.MAX_CHARGE_MS + 11)
+    assert.ok((await consensus('honest', 1, 1)) <= MAX_CHARGE_MS + 11)
     await flood
   })
 })

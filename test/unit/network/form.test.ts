@@ -1,9 +1,24 @@
 /** Requests as forms, and the way back to bare requests for nodes that know no forms. */
 import assert from 'node:assert/strict'
-import { utf8 } from '../../../core/base/index.ts'
-import * as network from '../../../network/index.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { decodeForm, encodeForm, FORM_TYPE, maxFormBytes } from '../../../network/http/form.ts'
+import { WEB_PROTOCOLS } from '../../../network/http/responses.ts'
+import { createHttpTransport } from '../../../network/http/transport.ts'
+import { decodeLightRequest } from '../../../network/messages/blocks.ts'
+import {
+  decodeBallotRequest,
+  decodeEnvelopesRequest,
+  decodeVotersRequest,
+} from '../../../network/messages/queries.ts'
+import { decodeIds, decodeTransactionBatch } from '../../../network/messages/transactions.ts'
+import {
+  decodeCastRequest,
+  decodeVoterRequest,
+  decodeWatchRequest,
+} from '../../../network/messages/voting.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { Protocol } from '../../../network/types.ts'
 
-const { createHttpTransport, decodeForm, encodeForm, FORM_TYPE, maxFormBytes } = network
 const REQUESTS = [
   ...['-', '\r\n--psephos--\r\n', '\n---\n-.', '-'.repeat(999)].map((text) => utf8(text)),
   ...Array.from({ length: 300 }, (_, length) => Uint8Array.from({ length }, (_, i) => i)),
@@ -35,20 +50,20 @@ describe('a form', () => {
   })
 
   it('is no valid bare request of any protocol', () => {
-    const decoders: Partial<Record<network.Protocol, (bytes: Uint8Array) => { readonly ok: boolean }>> = {
-      submit: network.decodeTransactionBatch,
-      transactions: network.decodeIds,
-      ballot: network.decodeBallotRequest,
-      envelopes: network.decodeEnvelopesRequest,
-      light: network.decodeLightRequest,
-      voter: network.decodeVoterRequest,
-      voters: network.decodeVotersRequest,
-      cast: network.decodeCastRequest,
-      watch: network.decodeWatchRequest,
+    const decoders: Partial<Record<Protocol, (bytes: Uint8Array) => { readonly ok: boolean }>> = {
+      submit: decodeTransactionBatch,
+      transactions: decodeIds,
+      ballot: decodeBallotRequest,
+      envelopes: decodeEnvelopesRequest,
+      light: decodeLightRequest,
+      voter: decodeVoterRequest,
+      voters: decodeVotersRequest,
+      cast: decodeCastRequest,
+      watch: decodeWatchRequest,
     }
     for (const form of REQUESTS.map(encodeForm))
-      for (const protocol of network.WEB_PROTOCOLS)
-        if (form.length <= network.PROTOCOL_LIMITS[protocol].requestBytes)
+      for (const protocol of WEB_PROTOCOLS)
+        if (form.length <= PROTOCOL_LIMITS[protocol].requestBytes)
           assert.equal(decoders[protocol]?.(form).ok, false, protocol)
   })
 })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../../../network/index.ts'
+import { SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../../../network/limits.ts'
 import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
 import type { PeerScoreOptions } from '../../../network/tuning.ts'
 

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { createDeadline } from '../../../network/deadline.ts'
-import { MAX_DETAIL_BYTES, NetworkError, type ProtocolLimits } from '../../../network/index.ts'
+import { MAX_DETAIL_BYTES } from '../../../network/limits.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import type { ProtocolLimits } from '../../../network/protocol-limits.ts'
 import { encodeResponse, maxFrameBytes, readResponse } from '../../../network/rpc/response-frames.ts'
 
 const LIMITS: ProtocolLimits = {

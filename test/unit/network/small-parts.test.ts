@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { awaitUnlessAborted, createDeadline, iterateUntilAborted, sleep } from '../../../network/deadline.ts'
 import { computeGossipMessageId } from '../../../network/hosts/gossip.ts'
-import { MAX_ADDRESSES_PER_PEER, NetworkError } from '../../../network/index.ts'
-import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
+import { MAX_ADDRESSES_PER_PEER } from '../../../network/limits.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import { createAddressBook } from '../../../network/peers/address-book.ts'
+import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/peers/addresses.ts'
 import { networkIdHexPrefix, protocolId, topicName } from '../../../network/protocol-ids.ts'
 
 const ID = Uint8Array.from({ length: 32 }, (_, index) => index)

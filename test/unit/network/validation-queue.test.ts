@@ -1,13 +1,9 @@
 import assert from 'node:assert/strict'
 import { createDeadline } from '../../../network/deadline.ts'
 import { createValidationQueue } from '../../../network/gossip/validation-queue.ts'
-import {
-  MAX_CONNECTIONS,
-  TOPIC_LIMITS,
-  type Topic,
-  type TopicLimits,
-  type ValidationResult,
-} from '../../../network/index.ts'
+import { MAX_CONNECTIONS } from '../../../network/limits.ts'
+import { TOPIC_LIMITS, type TopicLimits } from '../../../network/topic-limits.ts'
+import type { Topic, ValidationResult } from '../../../network/types.ts'
 
 const LIMITS: TopicLimits = { payloadBytes: 10, messages: 4, queuedBytes: 35, concurrency: 2 }
 const bytes = (length: number): Uint8Array => new Uint8Array(length)

@@ -6,16 +6,13 @@ import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { requireUsableAddresses } from '../../../apps/cli/governance/addresses.ts'
-import { genesisFile } from '../../../core/ledger/index.ts'
-import {
-  createLibp2pTransport,
-  derivePeerName,
-  type Libp2pOptions,
-  type Libp2pTransport,
-} from '../../../network/index.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { createLibp2pTransport } from '../../../network/hosts/libp2p-transport.ts'
+import type { Libp2pOptions, Libp2pTransport } from '../../../network/peers/host.ts'
+import { derivePeerName } from '../../../network/peers/peer-id.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { createHome, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
-import { hideKeys } from '../../../node/keys/index.ts'
+import { hideKeys } from '../../../node/keys/unlocked-keys.ts'
 import type { RootLogger } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { NetworkError } from '../../../network/index.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import { stripClientIds } from '../../../node/adapters.ts'
-import { NodeError } from '../../../node/index.ts'
+import { NodeError } from '../../../node/system/error.ts'
 import { toAdvisedError } from '../../../node/system/process/lifetime.ts'
-import { StorageError } from '../../../storage/index.ts'
+import { StorageError } from '../../../storage/errors.ts'
 
 describe('a daemon', () => {
   it('T38 writes down the peers it is configured with, and no others', () => {

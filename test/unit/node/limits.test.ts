@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { MAX_ACCELERATOR_BYTES } from '../../../core/election/limits.ts'
-import * as ledger from '../../../core/ledger/index.ts'
-import * as network from '../../../network/index.ts'
+import * as ledger from '../../../core/ledger/limits.ts'
+import * as network from '../../../network/limits.ts'
 import { VALIDATION_TIMEOUT_MS } from '../../../network/limits.ts'
 import { TOPIC_LIMITS } from '../../../network/topic-limits.ts'
 import * as sync from '../../../node/block-sync/limits.ts'
@@ -9,7 +9,7 @@ import * as chain from '../../../node/chain/limits.ts'
 import * as consensus from '../../../node/consensus/limits.ts'
 import * as gossip from '../../../node/gossip/limits.ts'
 import * as mempool from '../../../node/mempool/limits.ts'
-import * as storage from '../../../storage/index.ts'
+import * as storage from '../../../storage/limits.ts'
 
 describe("a node's limits", () => {
   it('fit those of the network', () => {

@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict'
 import { NetworkFollower, type NetworkView } from '../../../apps/pages/results/keepers/follower.ts'
 import { GRID_BLOCKS, MAX_BURST_BYTES } from '../../../apps/pages/results/keepers/limits.ts'
-import type { Client } from '../../../client/index.ts'
-import { encodeBlock, restsUntil } from '../../../core/ledger/index.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { encodeBlock } from '../../../core/ledger/blocks/block.ts'
+import { restsUntil } from '../../../core/ledger/blocks/idle.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { flipped, type PeerLies, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import {

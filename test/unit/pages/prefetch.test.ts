@@ -4,17 +4,14 @@
  */
 import assert from 'node:assert/strict'
 import { prefetchElection } from '../../../apps/pages/parts/prefetch.ts'
-import { toHex } from '../../../core/base/index.ts'
-import { encodeListingFilter } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { encodeListingFilter } from '../../../core/ledger/proofs/listing.ts'
+import { RESPONSE_TYPE } from '../../../network/http/form.ts'
+import type { Fetch } from '../../../network/http/requests.ts'
+import { encodeStreamedHttpBody } from '../../../network/http/responses.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
-import {
-  encodeElectionsRequest,
-  encodeStreamedHttpBody,
-  encodeUuid,
-  type Fetch,
-  type Protocol,
-  RESPONSE_TYPE,
-} from '../../../network/index.ts'
+import { encodeElectionsRequest, encodeUuid } from '../../../network/messages/queries.ts'
+import type { Protocol } from '../../../network/types.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(7)
 const PAGE = 'https://vote.town.example/vote/?lang=de'

@@ -1,9 +1,9 @@
 /** The result that the recount page draws for a file. */
 import assert from 'node:assert/strict'
 import { drawRecountedVotes, type RecountSources } from '../../../apps/pages/results/recount/votes.ts'
-import type { AuditReport } from '../../../core/election/audit/index.ts'
-import type { Question } from '../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { AuditReport } from '../../../core/election/audit/report.ts'
+import type { Question } from '../../../core/election/types.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { drawnText } from '../../support/client/drawn-text.ts'
 
 const QUESTION: Question = { question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }

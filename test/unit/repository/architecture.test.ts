@@ -9,7 +9,6 @@ import { EXTERNAL } from '../../../scripts/build/settings.ts'
 import {
   checkDeskLayers,
   checkFolders,
-  checkIndexes,
   checkLayers,
   checkLedgerLayers,
   checkListTypes,
@@ -38,7 +37,7 @@ describe('the architecture', () => {
     }
   })
 
-  it('imports across folders in the allowed direction, and only through index.ts', () => {
+  it('imports across folders in the allowed direction', () => {
     assert.deepEqual(checkFolders(PRODUCT), [])
   })
 
@@ -216,15 +215,6 @@ describe('the architecture', () => {
     assert.deepEqual(checkListTypes(PRODUCT), [])
   })
 
-  it('has an index.ts in every folder that re-exports and does nothing else', () => {
-    // Nothing imports the command line, and other apps import the enrolment server's files directly.
-    const folders = SOURCE_FOLDERS.filter((folder) => !/^apps\/(?:cli|enrolment|office)/.test(folder))
-    const entered = parseLayers(readFileSync(join(ROOT, 'apps/office/README.md'), 'utf8'))
-      .filter((name) => name !== 'library')
-      .map((name) => `apps/office/${name}`)
-    assert.deepEqual(checkIndexes(PRODUCT, [...folders, ...entered]), [])
-  })
-
   it('bundles all packages except those that it installs', () => {
     const { dependencies } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
     assert.deepEqual(Object.keys(dependencies).sort(), [...EXTERNAL].sort())
@@ -278,32 +268,6 @@ describe('the check of imports', () => {
       'storage/a.ts:2: storage may not import network',
       'client/a.ts:1: client may not import node',
       'core/base/a.ts:1: imports test/support/x.ts, outside the product',
-    ])
-  })
-
-  it('convicts an import past an index.ts, and acquits what is allowed', () => {
-    const found = checkFolders([
-      aSourceFile('core/ledger/a.ts', "import { x } from '../election/ballots/tracker.ts'"),
-      aSourceFile(
-        'apps/cli/a.ts',
-        "import { x } from '../../client/voter.ts'\nimport { y } from '../../node/daemon.ts'",
-      ),
-      aSourceFile('core/ledger/b.ts', "import { x } from '../election/index.ts'\nimport { y } from './a.ts'"),
-      aSourceFile('client/b.ts', "import { x } from '../network/browser.ts'"),
-      aSourceFile('client/pages.ts', "import { x } from '../network/browser.ts'"),
-      aSourceFile('core/ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
-      aSourceFile('apps/cli/b.ts', "import { x } from '../../node/home/index.ts'"),
-      aSourceFile(
-        'apps/cli/c.ts',
-        "import '../office/mail/index.ts'\nawait import('../office/mail/send.ts')",
-      ),
-    ])
-    assert.deepEqual(found, [
-      'core/ledger/a.ts:1: imports core/election/ballots/tracker.ts past core/election/index.ts',
-      'apps/cli/a.ts:1: imports client/voter.ts past client/index.ts',
-      'apps/cli/a.ts:2: imports node/daemon.ts past node/index.ts',
-      'client/b.ts:1: imports network/browser.ts past network/index.ts',
-      'apps/cli/c.ts:2: imports apps/office/mail/send.ts past apps/office/mail/index.ts',
     ])
   })
 
@@ -382,22 +346,7 @@ describe('the check of list types', () => {
       ),
     ]
     assert.deepEqual(checkListTypes(files), [
-      'core/ledger/a.ts:1: ListBasicType comes from core/base/ssz/index.ts',
-    ])
-  })
-})
-
-describe('the check of index files', () => {
-  it('convicts a missing index.ts, and logic in one', () => {
-    const files = [
-      aSourceFile('core/base/index.ts', "/** Doc. */\nexport { a } from './a.ts'\nexport const b = 1"),
-      aSourceFile('core/crypto/index.ts', "export { a, type B } from './a.ts'\nexport type * from './b.ts'"),
-      aSourceFile('core/crypto/browser.ts', "import './a.ts'"),
-    ]
-    assert.deepEqual(checkIndexes(files, ['core/base', 'core/crypto', 'core/ledger']), [
-      'core/base/index.ts:3: something else than a re-export',
-      'core/crypto/browser.ts:1: something else than a re-export',
-      'core/ledger/: has no index.ts',
+      'core/ledger/a.ts:1: ListBasicType comes from core/base/ssz/lists.ts',
     ])
   })
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import { AssertionFailure } from '../../../core/base/index.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
 import {
   BUCKET,
   buildBucketKey,
@@ -9,14 +9,9 @@ import {
   encodeUint64,
   SCHEMA_VERSION,
 } from '../../../storage/buckets.ts'
-import {
-  type BatchOperation,
-  type ChainDatabase,
-  type ChainStore,
-  type FinalisedHeight,
-  openChainDatabase,
-  openChainStore,
-} from '../../../storage/index.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
+import type { BatchOperation, ChainDatabase, ChainStore, FinalisedHeight } from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aChainDatabase } from '../../support/storage/memory-chain.ts'
 

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type GuardPaths, saveLastSigned, saveWal } from '../../../storage/index.ts'
+import type { GuardPaths } from '../../../storage/double-sign-guards.ts'
+import { saveLastSigned } from '../../../storage/last-signed.ts'
+import { saveWal } from '../../../storage/wal.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { openDoubleSignGuards } from '../../support/storage/guards.ts'
 

@@ -2,30 +2,24 @@
 import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex, utf8 } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { portableFiles } from '../../../node/system/files/portable-files.ts'
 import { BUCKET, keyRangeOfBucket, scanRange } from '../../../storage/buckets.ts'
-import {
-  type ChainDatabase,
-  type ChainStore,
-  type DatabaseMaintenance,
-  type Erasure,
-  type ErasureProgress,
-  eraseFromStore,
-  type FinalisedHeight,
-  loadErasedSubjects,
-  loadHistoryDigestOffset,
-  noteErasedSubjects,
-  openAppendOnlyFileDatabase,
-  openChainDatabase,
-  openChainStore,
-  openLevelDatabase,
-  type RewritableChainStore,
-  withSegmentFiles,
-  ZERO_DIGEST_OFFSET,
-} from '../../../storage/index.ts'
+import { openChainStore, type RewritableChainStore } from '../../../storage/chain-store.ts'
+import { loadErasedSubjects, noteErasedSubjects } from '../../../storage/erased-subjects.ts'
+import { type Erasure, type ErasureProgress, eraseFromStore } from '../../../storage/erasure.ts'
+import { openAppendOnlyFileDatabase } from '../../../storage/file-database.ts'
+import { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from '../../../storage/history-check.ts'
+import { openChainDatabase, openLevelDatabase } from '../../../storage/level-database.ts'
+import { withSegmentFiles } from '../../../storage/segment-files.ts'
 import { Segments } from '../../../storage/segments.ts'
+import type {
+  ChainDatabase,
+  ChainStore,
+  DatabaseMaintenance,
+  FinalisedHeight,
+} from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { cutPowerAt, TEARS } from '../../support/storage/cut-chain.ts'
 import {

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict'
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { mock } from 'node:test'
-import { type BatchOperation, openAppendOnlyFileDatabase, systemFiles } from '../../../storage/index.ts'
+import { openAppendOnlyFileDatabase } from '../../../storage/file-database.ts'
+import { systemFiles } from '../../../storage/files.ts'
+import type { BatchOperation } from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const put = (key: number): BatchOperation => ({

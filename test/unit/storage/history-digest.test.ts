@@ -1,15 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { BUCKET, buildBucketKey, encodeUint32 } from '../../../storage/buckets.ts'
-import {
-  type ChainDatabase,
-  type FinalisedHeight,
-  loadHistoryDigestOffset,
-  openChainDatabase,
-  openChainStore,
-  type StateChange,
-  StorageError,
-  ZERO_DIGEST_OFFSET,
-} from '../../../storage/index.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { StorageError } from '../../../storage/errors.ts'
+import { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from '../../../storage/history-check.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
+import type { ChainDatabase, FinalisedHeight, StateChange } from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { eraseRecord } from '../../support/storage/damaged-blocks.ts'
 import { SMALL_SIZES } from '../../support/storage/memory-chain.ts'

@@ -2,14 +2,10 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import {
-  createMemoryFiles,
-  type LastSigned,
-  openLastSigned,
-  readLastSigned,
-  type SigningSlot,
-} from '../../../storage/index.ts'
+import { openLastSigned, readLastSigned } from '../../../storage/last-signed.ts'
 import { LAST_SIGNED_COPY_BYTES, MAX_LAST_SIGNED_BYTES } from '../../../storage/limits.ts'
+import { createMemoryFiles } from '../../../storage/memory-files.ts'
+import type { LastSigned, SigningSlot } from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 import { SimulatedFiles } from '../../tools/simulate/world/files.ts'

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { encodeUint64 } from '../../../storage/buckets.ts'
-import { copyLevelDatabase, type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { copyLevelDatabase } from '../../../storage/level-copy.ts'
+import { openLevelDatabase } from '../../../storage/level-database.ts'
+import type { Database } from '../../../storage/types.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 

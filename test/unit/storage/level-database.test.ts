@@ -3,8 +3,9 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { openLevelDatabase } from '../../../storage/level-database.ts'
 import { openScrubbedLevelDatabase } from '../../../storage/level-scrub.ts'
+import type { Database } from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { WITH_LOADER } from '../../support/source/loader.ts'
 
@@ -115,7 +116,7 @@ async function filled(path: string): Promise<void> {
  */
 async function killedWriter(path: string, batches: number): Promise<number> {
   const program = `
-    import { openLevelDatabase } from ${JSON.stringify(new URL('../../../storage/index.ts', import.meta.url).href)}
+    import { openLevelDatabase } from ${JSON.stringify(new URL('../../../storage/level-database.ts', import.meta.url).href)}
     const database = await openLevelDatabase(${JSON.stringify(path)})
     for (let i = 1; i < 256; i++) {
       const value = Uint8Array.of(i)

@@ -1,13 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import {
   openLevelDatabase,
-  openScrubbedLevelDatabase,
   repairLevelDatabase,
   requireWellFormedLevelTables,
-} from '../../../storage/index.ts'
+} from '../../../storage/level-database.ts'
+import { openScrubbedLevelDatabase } from '../../../storage/level-scrub.ts'
 import { crc32c, findMalformedBlocks, isDamagedTable } from '../../../storage/level-tables.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'

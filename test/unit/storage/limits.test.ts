@@ -1,9 +1,15 @@
 import assert from 'node:assert/strict'
-import { AssertionFailure } from '../../../core/base/index.ts'
+import { AssertionFailure } from '../../../core/base/assert.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, MAX_RECORD_BYTES } from '../../../core/ledger/limits.ts'
 import { assertDatabaseBatch } from '../../../storage/argument-checks.ts'
-import { MAX_BATCH_OPERATIONS, MAX_VALUE_BYTES, MAX_WAL_RECORD_BYTES } from '../../../storage/index.ts'
-import { BLOCKS_PER_MIGRATION_CHUNK, KEYS_PER_MIGRATION_CHUNK, STORE_SIZES } from '../../../storage/limits.ts'
+import {
+  BLOCKS_PER_MIGRATION_CHUNK,
+  KEYS_PER_MIGRATION_CHUNK,
+  MAX_BATCH_OPERATIONS,
+  MAX_VALUE_BYTES,
+  MAX_WAL_RECORD_BYTES,
+  STORE_SIZES,
+} from '../../../storage/limits.ts'
 
 const KEY: Uint8Array = Uint8Array.of(1)
 

@@ -2,16 +2,13 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import {
-  blockId,
-  networkIdOf,
-  parseGenesis,
-  stateRoot,
-  subjectOf,
-  subjectsOfBlock,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import { subjectOf, subjectsOfBlock } from '../../../core/ledger/blocks/election-index.ts'
+import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
+import { stateRoot } from '../../../core/ledger/state/state.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { openMigratedStore } from '../../../node/chain/migration.ts'
@@ -25,16 +22,12 @@ import {
   encodeUint64,
   SCHEMA_VERSION,
 } from '../../../storage/buckets.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
 import { HistoryBatch } from '../../../storage/history-digest.ts'
-import {
-  type ChainDatabase,
-  type ChainStore,
-  type MigrationProgress,
-  openChainDatabase,
-  openChainStore,
-} from '../../../storage/index.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
 import { MIGRATION_SLACK_BYTES } from '../../../storage/limits.ts'
-import { loadSchemaVersion, OLDEST_SCHEMA } from '../../../storage/migrations.ts'
+import { loadSchemaVersion, type MigrationProgress, OLDEST_SCHEMA } from '../../../storage/migrations.ts'
+import type { ChainDatabase, ChainStore } from '../../../storage/types.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'

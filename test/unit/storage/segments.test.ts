@@ -4,23 +4,18 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
 import { portableFiles } from '../../../node/system/files/portable-files.ts'
 import { BUCKET, buildBucketKey, encodeUint32, keyRangeOfBucket } from '../../../storage/buckets.ts'
-import {
-  type ChainDatabase,
-  type ChainStore,
-  copyLevelDatabase,
-  type FinalisedHeight,
-  openAppendOnlyFileDatabase,
-  openChainDatabase,
-  openChainStore,
-  withSegmentFiles,
-} from '../../../storage/index.ts'
+import { openChainStore } from '../../../storage/chain-store.ts'
+import { openAppendOnlyFileDatabase } from '../../../storage/file-database.ts'
+import { copyLevelDatabase } from '../../../storage/level-copy.ts'
+import { openChainDatabase } from '../../../storage/level-database.ts'
 import { STORE_SIZES } from '../../../storage/limits.ts'
-import { formatSegmentName, SEGMENT_NAME } from '../../../storage/segment-files.ts'
+import { formatSegmentName, SEGMENT_NAME, withSegmentFiles } from '../../../storage/segment-files.ts'
 import { buildLocationKey } from '../../../storage/segments.ts'
+import type { ChainDatabase, ChainStore, FinalisedHeight } from '../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { cutPowerAt, TEARS } from '../../support/storage/cut-chain.ts'
 import { aChainDatabase, createMemorySegments, SMALL_SIZES } from '../../support/storage/memory-chain.ts'

@@ -5,15 +5,10 @@ import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import * as fc from 'fast-check'
 import { NO_FILE, NO_FILES } from '../../../storage/files.ts'
-import {
-  createMemoryFiles,
-  MAX_WAL_BYTES,
-  openWal,
-  readWal,
-  type WriteAheadLog,
-} from '../../../storage/index.ts'
-import { MAX_WAL_HISTORY_BYTES } from '../../../storage/limits.ts'
-import { FileWal } from '../../../storage/wal.ts'
+import { MAX_WAL_BYTES, MAX_WAL_HISTORY_BYTES } from '../../../storage/limits.ts'
+import { createMemoryFiles } from '../../../storage/memory-files.ts'
+import type { WriteAheadLog } from '../../../storage/types.ts'
+import { FileWal, openWal, readWal } from '../../../storage/wal.ts'
 import {
   decodeWal,
   encodeWalFrame,

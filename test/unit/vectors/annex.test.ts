@@ -5,10 +5,13 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import { encodeBooklet, referenceTo } from '../../../core/election/files/index.ts'
-import { encodeTransaction, mixingPieces, pollDrafts } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { encodeBooklet } from '../../../core/election/files/booklet.ts'
+import { referenceTo } from '../../../core/election/files/pieces.ts'
+import { mixingPieces } from '../../../core/ledger/mixing/review.ts'
 import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   aDraftWith,
   COMPANION,

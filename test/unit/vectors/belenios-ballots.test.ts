@@ -1,22 +1,19 @@
 /** The ballots inside the archives that the official tool made. */
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
-import { toBase64, unwrap } from '../../../core/base/index.ts'
-import {
-  ballotJson,
-  decodeBallot,
-  encodeBallot,
-  parseBallot,
-  parseElection,
-  parsePublicCredentials,
-  verifyBallot,
-} from '../../../core/election/index.ts'
+import { toBase64 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { listBallotFaults, verifyBallot } from '../../../core/election/ballots/verify-ballot.ts'
 import {
   anyBallotJson,
-  listBallotFaults,
+  ballotJson,
   parseAnyBallot,
-  parseAnyElection,
-} from '../../../core/election/internal.ts'
+  parseBallot,
+} from '../../../core/election/formats/ballot-json.ts'
+import { decodeBallot, encodeBallot } from '../../../core/election/formats/ballot-ssz.ts'
+import { parseAnyElection } from '../../../core/election/formats/election-json.ts'
+import { parseElection } from '../../../core/election/setup/election.ts'
+import { parsePublicCredentials } from '../../../core/election/voters/roll.ts'
 
 describe('the ballots of the archives that the official tool made', () => {
   const folder = new URL('../../vectors/belenios/', import.meta.url)

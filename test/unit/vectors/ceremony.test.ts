@@ -6,33 +6,32 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import { encryptCcm } from '../../../core/crypto/ccm/index.ts'
-import { modOrder } from '../../../core/crypto/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encryptCcm } from '../../../core/crypto/ccm/ccm.ts'
+import { modOrder } from '../../../core/crypto/group.ts'
 import {
   ceremonyKeys,
+  createCertificate,
+  encodeTrusteeCertificate,
+  trusteeSeedOf,
+  verifyCertificate,
+} from '../../../core/election/dkg/certificate.ts'
+import {
   coefficientBytes,
   combinedCoefficients,
-  createCertificate,
-  createComplaint,
-  createMemberKey,
-  createPublicPolynomial,
-  createShare,
-  decodeShare,
-  encodeComplaint,
-  encodeMemberKey,
-  encodePublicPolynomial,
-  encodeTrusteeCertificate,
-  judgeComplaint,
-  openShare,
   polynomialAt,
-  thresholdParameters,
-  trusteeSeedOf,
-  trusteesJson,
-  verifyCertificate,
-  verifyMemberKey,
+} from '../../../core/election/dkg/coefficients.ts'
+import { createComplaint, encodeComplaint, judgeComplaint } from '../../../core/election/dkg/complaint.ts'
+import { createMemberKey, encodeMemberKey, verifyMemberKey } from '../../../core/election/dkg/member-key.ts'
+import { thresholdParameters } from '../../../core/election/dkg/messages.ts'
+import {
+  createPublicPolynomial,
+  encodePublicPolynomial,
   verifyPublicPolynomial,
-} from '../../../core/election/index.ts'
+} from '../../../core/election/dkg/polynomial.ts'
+import { createShare, decodeShare, openShare } from '../../../core/election/dkg/share.ts'
+import { trusteesJson } from '../../../core/election/dkg/trustee-keys.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { parseCertificate, parseOutput, parsePolynomial } from '../../support/election/tool-messages.ts'
 

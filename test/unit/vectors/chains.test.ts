@@ -7,15 +7,11 @@
  * ledger's tables.
  */
 import { strict as assert } from 'node:assert'
-import {
-  type Cause,
-  electionRecord,
-  elections,
-  NEWEST_VERSION,
-  OLDEST_VERSION,
-  type Phase,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import type { Cause } from '../../../core/ledger/reasons.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { electionRecord, elections } from '../../../core/ledger/state/state.ts'
+import type { Phase } from '../../../core/ledger/types.ts'
 import { assertAgendaHidesNothing } from '../../support/ledger/agenda.ts'
 import { FIRST_VERSIONS } from '../../support/ledger/first-versions.ts'
 import { assertAsRecorded, loadChains, movedElections, type ReplayedBlock } from './chains/recording.ts'

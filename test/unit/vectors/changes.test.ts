@@ -4,10 +4,12 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import type { ElectionSeries } from '../../../core/election/rules/index.ts'
-import { encodeTransaction, memberUuid, type PlanChange, seriesId } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
 import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
+import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { PlanChange } from '../../../core/ledger/types.ts'
 import {
   agreed,
   atSecond,

@@ -1,24 +1,13 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import {
-  authenticate,
-  decodeCertificate,
-  decodeEvidence,
-  decodeMessage,
-  decodeStatement,
-  type Evidence,
-  encodeCertificate,
-  encodeEvidence,
-  encodeMessage,
-  encodeStatement,
-  type Message,
-  type Statement,
-  statementBytes,
-  verifyCertificate,
-  verifyEvidence,
-} from '../../../consensus/index.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
-import { sign } from '../../../core/crypto/index.ts'
+import { authenticate } from '../../../consensus/authenticate.ts'
+import { decodeCertificate, encodeCertificate, verifyCertificate } from '../../../consensus/certificate.ts'
+import { decodeEvidence, encodeEvidence, verifyEvidence } from '../../../consensus/evidence.ts'
+import { decodeMessage, encodeMessage } from '../../../consensus/message.ts'
+import { decodeStatement, encodeStatement, statementBytes } from '../../../consensus/statement.ts'
+import type { Evidence, Message, Statement } from '../../../consensus/types.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { sign } from '../../../core/crypto/signatures.ts'
 
 /** The vectors were written by another program from the layout alone, with another Ed25519. */
 function vectors<T>(name: string): T {

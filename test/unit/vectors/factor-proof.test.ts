@@ -6,8 +6,9 @@ import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { fromHex, fromUtf8 } from '../../../core/base/index.ts'
-import { encodeProofsFile, verifyFactors } from '../../../core/election/index.ts'
+import { fromHex, fromUtf8 } from '../../../core/base/bytes.ts'
+import { encodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
+import { verifyFactors } from '../../../core/election/proofs/factor-proof.ts'
 
 type Point = InstanceType<typeof ed25519.Point>
 type Vector = Readonly<

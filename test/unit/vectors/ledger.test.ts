@@ -6,48 +6,48 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { blockId, encodeHeader } from '../../../core/ledger/blocks/block.ts'
+import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
+import { commitmentTo, proveShare, sharesRoot } from '../../../core/ledger/dkg/ceremony.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { genesisState } from '../../../core/ledger/kinds/release.ts'
 import {
-  type BlockHeader,
-  blockId,
-  commitmentTo,
-  decodeTransaction,
-  electionCeremony,
+  proveConvictions,
+  proveGovernance,
+  proveRecord,
+  proveValidators,
+} from '../../../core/ledger/proofs/proofs.ts'
+import {
+  proveBallot,
+  proveBoardGrowth,
+  proveElection,
+  proveSummary,
+} from '../../../core/ledger/proofs/queries.ts'
+import {
   encodeBallotProof,
   encodeBoardGrowthProof,
   encodeElectionProof,
   encodeGovernanceProof,
-  encodeHeader,
-  encodeRecord,
   encodeSummaryProof,
-  encodeTransaction,
   encodeValidatorsProof,
-  genesisFile,
-  genesisState,
-  governance,
-  proveBallot,
-  proveBoardGrowth,
-  proveConvictions,
-  proveElection,
-  proveGovernance,
-  proveRecord,
-  proveShare,
-  proveSummary,
-  proveValidators,
-  sharesRoot,
-  stateRoot,
-  type Transaction,
-  transactionId,
-  transactionsRoot,
-  validatorsRoot,
-} from '../../../core/ledger/index.ts'
+} from '../../../core/ledger/proofs/queries-ssz.ts'
 import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
-import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
 import { encodeEquivocationStatements } from '../../../core/ledger/state/evidence-ssz.ts'
 import { encodeGovernance } from '../../../core/ledger/state/governance-ssz.ts'
 import { encodeMeasure } from '../../../core/ledger/state/measure.ts'
-import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { electionCeremony, governance, stateRoot, validatorsRoot } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import {
+  decodeTransaction,
+  encodeTransaction,
+  encodeTransactionForSigning,
+  transactionId,
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { BlockHeader } from '../../../core/ledger/types.ts'
 import { aCeremonyRun, anAttempt, complaintBy, dealingBy } from '../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {

@@ -20,10 +20,12 @@ import { type TrustedHead, toTrustedHead } from '../../../client/light/light-blo
 import { MAX_DRIFT_MS } from '../../../client/light/limits.ts'
 import { verifyHeader } from '../../../client/light/verify-header.ts'
 import type { SignedHeader } from '../../../client/types.ts'
-import { quorum, statementBytes } from '../../../consensus/index.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
-import { blockId, validatorsRoot } from '../../../core/ledger/index.ts'
+import { quorum } from '../../../consensus/quorum.ts'
+import { statementBytes } from '../../../consensus/statement.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { blockId } from '../../../core/ledger/blocks/block.ts'
+import { validatorsRoot } from '../../../core/ledger/state/state.ts'
 import { keyOf, signAs } from '../../support/basics/parties.ts'
 
 interface Step {

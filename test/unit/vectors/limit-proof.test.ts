@@ -2,10 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/index.ts'
-import { listProvedLimits, toArchivedClaim, verifyLimitProofs } from '../../../core/election/budgets/index.ts'
-import { encodeLimitLine, parseAnyElection } from '../../../core/election/index.ts'
-import type { BudgetRule } from '../../../core/election/rules/index.ts'
+import { fromHex, fromUtf8, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { encodeLimitLine } from '../../../core/election/audit/proofs-file.ts'
+import { listProvedLimits } from '../../../core/election/budgets/limit-statement.ts'
+import { toArchivedClaim, verifyLimitProofs } from '../../../core/election/budgets/verify-limits.ts'
+import { parseAnyElection } from '../../../core/election/formats/election-json.ts'
+import type { BudgetRule } from '../../../core/election/rules/types.ts'
 import vector from '../../vectors/limit-proof.json' with { type: 'json' }
 
 type Point = InstanceType<typeof ed25519.Point>

@@ -3,9 +3,10 @@
  */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
-import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
-import { sealFingerprint } from '../../../core/election/index.ts'
-import { decodeTransaction, encodeTransaction } from '../../../core/ledger/index.ts'
+import { toHex, utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { sealFingerprint } from '../../../core/election/voters/seal.ts'
+import { decodeTransaction, encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 
 const filled = (byte: number, length = 32): Uint8Array => new Uint8Array(length).fill(byte)
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex')

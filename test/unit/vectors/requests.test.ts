@@ -5,17 +5,14 @@
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import {
-  type Act,
-  encodeTransaction,
-  releaseFigures,
-  requestId,
-  resultFigures,
-} from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
+import { requestId } from '../../../core/ledger/record/requests-ssz.ts'
+import { releaseFigures, resultFigures } from '../../../core/ledger/requests/figures.ts'
 import { encodeStrikeDbKey } from '../../../core/ledger/state/image.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Act } from '../../../core/ledger/types.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { atSecond, credentialOf, frozenWith, rollIndexesOf } from '../../support/ledger/changes.ts'
 import { aDraftWith, DETAILED_TOTALS, draftBy } from '../../support/ledger/companions.ts'

@@ -3,9 +3,12 @@
  * product's code.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../core/base/index.ts'
-import { GENERATOR, modOrder, sha256Hex } from '../../../core/crypto/index.ts'
-import { computeDigits, makeEnvelopes, proveShare } from '../../../core/election/return-codes/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { GENERATOR, modOrder } from '../../../core/crypto/group.ts'
+import { sha256Hex } from '../../../core/crypto/hash.ts'
+import { computeDigits } from '../../../core/election/return-codes/digits.ts'
+import { makeEnvelopes } from '../../../core/election/return-codes/envelopes.ts'
+import { proveShare } from '../../../core/election/return-codes/key.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 import {
   aDealtKey,

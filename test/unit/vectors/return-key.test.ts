@@ -4,9 +4,9 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
-import { encodeTransaction } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
+import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
 import { aChain, aGenesis, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'

@@ -1,59 +1,68 @@
 /** Tells the history of every election in the recorded chains, in English and in other scripts. */
 import assert from 'node:assert/strict'
 import { loadReportLocale } from '../../../apps/office/documents/report/locale.ts'
-import { causeText, storedCause, storedCauseText } from '../../../client/causes/index.ts'
-import { actSentence, type CertifiedElection, type RecordedAct } from '../../../client/index.ts'
+import { storedCause } from '../../../client/causes/stored-cause.ts'
+import { causeText, storedCauseText } from '../../../client/causes/text.ts'
 import { certifiedGenesis } from '../../../client/queries/offices.ts'
 import { toAct } from '../../../client/records/acts.ts'
+import { actSentence } from '../../../client/records/phrases.ts'
 import { buildTimeline, transitionsOf } from '../../../client/records/timeline.ts'
-import type { ActTransaction } from '../../../client/records/types.ts'
-import { unwrap, utf8 } from '../../../core/base/index.ts'
-import * as ledger from '../../../core/ledger/index.ts'
-import { createFailureCause } from '../../../core/ledger/reasons.ts'
+import type { ActTransaction, RecordedAct } from '../../../client/records/types.ts'
+import type { CertifiedElection } from '../../../client/types.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { isElectionAct } from '../../../core/ledger/blocks/election-index.ts'
+import { parseGenesis } from '../../../core/ledger/genesis.ts'
+import { NEWEST_VERSION, OLDEST_VERSION } from '../../../core/ledger/protocol-version.ts'
+import { createFailureCause, formatCauseInEnglish } from '../../../core/ledger/reasons.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { electionCeremony, elections, type State } from '../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { IS_DEEP } from '../../support/basics/depth.ts'
 import { loadChains, type RecordedChain, replay } from './chains/recording.ts'
 
 /** The chains of these versions have every act and stored reason (chains.test.ts). */
-const USUAL_VERSIONS = [3, 4, ledger.NEWEST_VERSION]
+const USUAL_VERSIONS = [3, 4, NEWEST_VERSION]
 
 interface Story {
-  readonly record: ledger.ElectionRecord
+  readonly record: ElectionRecord
   readonly acts: readonly RecordedAct[]
 }
 
-function concerns(transaction: ledger.Transaction, uuid: string): transaction is ActTransaction {
+function concerns(transaction: Transaction, uuid: string): transaction is ActTransaction {
   if (transaction.kind === 'draft') return transaction.draft.uuid === uuid
   if (transaction.kind === 'request') return transaction.request.parts.some((part) => part.uuid === uuid)
-  return transaction.kind === 'evidence' || (ledger.isElectionAct(transaction) && transaction.uuid === uuid)
+  return transaction.kind === 'evidence' || (isElectionAct(transaction) && transaction.uuid === uuid)
 }
 
 /** Returns the story of each election at the end of each branch. */
 function storiesIn(chain: RecordedChain): readonly Story[] {
   const all = [...replay({ ...chain, isTrusted: true })]
-  const idOf = ({ head }: ledger.State): string => head.id.join()
+  const idOf = ({ head }: State): string => head.id.join()
   const byId = new Map(all.map((block) => [idOf(block.after), block]))
   const parents = new Set(all.map(({ before }) => idOf(before)))
-  const upTo = (state: ledger.State): typeof all => {
+  const upTo = (state: State): typeof all => {
     const block = byId.get(idOf(state))
     return block === undefined ? [] : [...upTo(block.before), block]
   }
   return all.flatMap(({ after, header: { height, time } }) => {
     if (parents.has(idOf(after))) return []
     const blocks = upTo(after)
-    const genesis = certifiedGenesis(unwrap(ledger.parseGenesis(utf8(chain.genesis))), {
+    const genesis = certifiedGenesis(unwrap(parseGenesis(utf8(chain.genesis))), {
       amendments: [],
       height,
       time,
     })
-    return ledger.elections(after).map((record) => {
+    return elections(after).map((record) => {
       const { draft } = record
       const read = {
         record,
-        ceremony: ledger.electionCeremony(after, draft.uuid),
+        ceremony: electionCeremony(after, draft.uuid),
         height,
         time,
       } as CertifiedElection
-      const registers = { genesis, draft, hasSpares: ledger.provisionsOf(record).spares !== undefined }
+      const registers = { genesis, draft, hasSpares: provisionsOf(record).spares !== undefined }
       const signed = blocks.flatMap(({ header, transactions }) =>
         transactions
           .filter((one) => concerns(one, draft.uuid))
@@ -73,7 +82,7 @@ function storiesIn(chain: RecordedChain): readonly Story[] {
 describe('the stories of the recorded chains', () => {
   const stories: Story[] = []
   before(() => {
-    for (let version = ledger.OLDEST_VERSION; version <= ledger.NEWEST_VERSION; version++)
+    for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
       if (IS_DEEP || USUAL_VERSIONS.includes(version))
         stories.push(...loadChains(`version-${version}`).flatMap(storiesIn))
   })
@@ -97,8 +106,8 @@ describe('the stories of the recorded chains', () => {
       const { sentence, cause } = storedCause(record)
       if (sentence === undefined) continue
       assert.ok(cause, sentence)
-      assert.equal(causeText(cause, words), ledger.formatCauseInEnglish(cause))
-      if (!sentence.endsWith('…')) assert.equal(ledger.formatCauseInEnglish(cause), sentence)
+      assert.equal(causeText(cause, words), formatCauseInEnglish(cause))
+      if (!sentence.endsWith('…')) assert.equal(formatCauseInEnglish(cause), sentence)
     }
   })
 
@@ -111,7 +120,7 @@ describe('the stories of the recorded chains', () => {
       createFailureCause('bad-share', { trustee, other }),
     ]
     const cause = createFailureCause('tooFewTrustees', { threshold: 2, trustees: 2, members: 0, faults })
-    assert.deepEqual(storedCause({ draft, reason: ledger.formatCauseInEnglish(cause) }).cause, cause)
+    assert.deepEqual(storedCause({ draft, reason: formatCauseInEnglish(cause) }).cause, cause)
     const unknown = storedCause({ draft, reason: 'something else' })
     assert.match(storedCauseText(unknown, (await loadReportLocale('ja')).changes), /something else/)
   })

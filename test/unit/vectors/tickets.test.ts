@@ -5,23 +5,26 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { concatAll, fromHex, toHex } from '../../../core/base/index.ts'
-import { encodePoint, GENERATOR, multiplySecret, sha256 } from '../../../core/crypto/index.ts'
-import { type AnyElection, createAnyElection } from '../../../core/election/index.ts'
-import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
-import {
-  createTicketDecryption,
-  createTicketShuffle,
-  encodeTransaction,
-  type Transaction,
-  transactionId,
-  verifyTicketDecryption,
-  verifyTicketShuffle,
-} from '../../../core/ledger/index.ts'
+import { concatAll, fromHex, toHex } from '../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR } from '../../../core/crypto/group.ts'
+import { sha256 } from '../../../core/crypto/hash.ts'
+import { multiplySecret } from '../../../core/crypto/secrets.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
+import { createAnyElection } from '../../../core/election/formats/election-json.ts'
+import type { AnyElection } from '../../../core/election/question-types.ts'
 import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
 import {
+  createTicketDecryption,
+  createTicketShuffle,
+  verifyTicketDecryption,
+  verifyTicketShuffle,
+} from '../../../core/ledger/tickets/ticket-proofs.ts'
+import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
+import {
+  encodeTransaction,
   encodeTransactionForSigning,
+  transactionId,
   type UnsignedTransaction,
 } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import type { Tickets } from '../../../core/ledger/types.ts'

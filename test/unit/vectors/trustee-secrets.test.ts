@@ -7,7 +7,7 @@
 import { strict as assert } from 'node:assert'
 import { createHash, hkdfSync } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import {
   deriveCeremonySeed,
   deriveMandatoryTrusteeKey,

@@ -1,21 +1,18 @@
 /** The addresses for software, over a chain in memory: what they say, what proves it, and their errors. */
 import { strict as assert } from 'node:assert'
-import { proofsFileOf } from '../../../client/index.ts'
-import { decodeCertificate, verifyCertificate } from '../../../consensus/index.ts'
-import { fromBase64, isoTime, toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  blockId,
-  decodeElectionProof,
-  decodeHeader,
-  decodeSummaryProof,
-  type ElectionDraft,
-  electorateUuid,
-  genesisFile,
-  pollDrafts,
-  verifyElection,
-  verifyListed,
-} from '../../../core/ledger/index.ts'
-import type { HttpResponder } from '../../../network/index.ts'
+import { proofsFileOf } from '../../../client/archive/proofs.ts'
+import { decodeCertificate, verifyCertificate } from '../../../consensus/certificate.ts'
+import { fromBase64, toHex } from '../../../core/base/bytes.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { blockId, decodeHeader } from '../../../core/ledger/blocks/block.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { decodeElectionProof, decodeSummaryProof } from '../../../core/ledger/proofs/queries-ssz.ts'
+import { verifyElection, verifyListed } from '../../../core/ledger/proofs/verify-queries.ts'
+import { electorateUuid } from '../../../core/ledger/record/poll.ts'
+import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
+import type { HttpResponder } from '../../../network/http/responses.ts'
 import { ApiError, openApiReader } from '../../../node/web/api/chain-reader.ts'
 import { type Api, type ApiResponse, createPublicApiHandler } from '../../../node/web/api/routes.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { encodeIds } from '../../../network/index.ts'
+import { encodeIds } from '../../../network/messages/transactions.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { aBridge } from '../../support/node/bridge.ts'

@@ -1,6 +1,8 @@
 /** Queries between the web server and the node, in real frames. */
 import { strict as assert } from 'node:assert'
-import { type HttpResponder, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
+import type { HttpResponder } from '../../../network/http/responses.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
 import type { BridgeClient } from '../../../node/web/bridge.ts'
 import { CROSSING_BYTES } from '../../../node/web-host/limits.ts'
 import { aBridge, type TestBridge } from '../../support/node/bridge.ts'

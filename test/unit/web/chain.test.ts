@@ -4,14 +4,14 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { gunzipSync } from 'node:zlib'
-import { toHex, unwrap } from '../../../core/base/index.ts'
-import {
-  decodeGovernanceProof,
-  genesisFile,
-  transactionId,
-  verifyGovernance,
-} from '../../../core/ledger/index.ts'
-import { type HttpResponder, NetworkError } from '../../../network/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
+import { unwrap } from '../../../core/base/result.ts'
+import { genesisFile } from '../../../core/ledger/genesis.ts'
+import { decodeGovernanceProof } from '../../../core/ledger/proofs/queries-ssz.ts'
+import { verifyGovernance } from '../../../core/ledger/proofs/verify-proofs.ts'
+import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import type { HttpResponder } from '../../../network/http/responses.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import { openApiReader } from '../../../node/web/api/chain-reader.ts'
 import type { MotionList } from '../../../node/web/api/chain-types.ts'
 import { sendGzippedElectionArchive } from '../../../node/web/api/download.ts'

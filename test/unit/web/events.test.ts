@@ -7,10 +7,10 @@ import type { AddressInfo } from 'node:net'
 import { createInterface } from 'node:readline'
 import { setImmediate as turn } from 'node:timers/promises'
 import { EventSource } from 'undici'
+import type { NetworkEvent } from '../../../client/api/events.ts'
 import { PsephosError } from '../../../client/error.ts'
 import { createEventFeed, type EventFeed } from '../../../client/records/event-feed.ts'
-import type { NetworkEvent } from '../../../client/records/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { EventStreams } from '../../../node/web/api/events.ts'
 import {
   type ConnectionLimits,

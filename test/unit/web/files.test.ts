@@ -5,8 +5,13 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { SITE_WITH_GENESIS_BYTES_MAX, type SiteOptions } from '../../../node/web/files.ts'
-import { loadSiteFiles, parseSite, type SiteFile } from '../../../node/web/index.ts'
+import { parseSite } from '../../../client/site.ts'
+import {
+  loadSiteFiles,
+  SITE_WITH_GENESIS_BYTES_MAX,
+  type SiteFile,
+  type SiteOptions,
+} from '../../../node/web/files.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const SITE = { network: 'ab'.repeat(32), hosts: ['./', 'https://university.example/vote/'] }

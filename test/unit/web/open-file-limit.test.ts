@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { MAX_WEBSOCKET_SOCKETS } from '../../../network/index.ts'
+import { MAX_WEBSOCKET_SOCKETS } from '../../../network/limits.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { MAX_HTTP_CONNECTIONS, RESERVED_FILES } from '../../../node/system/limits.ts'
 import { SERVER_RESERVED_FILES } from '../../../node/web-host/limits.ts'

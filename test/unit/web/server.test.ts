@@ -10,17 +10,15 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
-import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
+import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { buildPostOptions } from '../../../network/http/requests.ts'
+import type { HttpResponder } from '../../../network/http/responses.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
-import {
-  buildPostOptions,
-  buildProtocolUrlPath,
-  type HttpResponder,
-  NetworkError,
-  PROTOCOL_LIMITS,
-} from '../../../network/index.ts'
+import { NetworkError } from '../../../network/network-error.ts'
+import { buildProtocolUrlPath } from '../../../network/protocol-ids.ts'
+import { PROTOCOL_LIMITS } from '../../../network/protocol-limits.ts'
+import type { PagesSettings } from '../../../node/home/pages-settings.ts'
 import { installedPath, NODE_PROGRAMS } from '../../../node/system/installation.ts'
-import type { PagesSettings } from '../../../node/web/index.ts'
 import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { type RunningWeb, startWebServer, type WebOptions } from '../../../node/web-host/supervisor.ts'

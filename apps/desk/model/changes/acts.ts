@@ -1,28 +1,25 @@
 /** Says which changes a clerk can ask for now. */
 
-import { isMeetingRoll } from '../../../../client/changes/index.ts'
-import type { ElectionGroup } from '../../../../client/index.ts'
-import { collect, maxOf, minOf } from '../../../../core/base/index.ts'
-import {
-  awaitsCount,
-  closingOf,
-  type ElectionRecord,
-  faultOfChange,
-  isRoster,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { isMeetingRoll } from '../../../../client/changes/status.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import { maxOf, minOf } from '../../../../core/base/collections.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
+import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { awaitsCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { ChangeAct } from '../../../office/acts/requests/act.ts'
 import {
   affectedBy,
-  type ChangeAct,
   candidatesOf,
   isChangeable,
   selectedRecords,
-  voidableAmong,
   type WithdrawableCandidate,
-} from '../../../office/acts/index.ts'
+} from '../../../office/acts/requests/subjects.ts'
+import { voidableAmong } from '../../../office/acts/requests/voiding.ts'
 import { isAdministratorOf } from '../tasks/correction.ts'
-import type { ElectionSnapshot } from '../tasks/task.ts'
-import { holdsSeat } from '../tasks/task.ts'
+import { type ElectionSnapshot, holdsSeat } from '../tasks/task.ts'
 
 const MINUTE_MS = 60_000
 

@@ -1,14 +1,13 @@
 /** Finds the work that is left, or needless, once a corrected copy has taken its place. */
 
-import { ignoreError, includesAny, setOf } from '../../../../core/base/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  isBeforeCount,
-  isCorrectedElectionCopy,
-  openingOf,
-} from '../../../../core/ledger/index.ts'
-import { requestId, waitingRequests } from '../../../office/network/index.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { includesAny } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { closingOf, openingOf } from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { requestId, waitingRequests } from '../../../office/network/queries/request-status.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { originalsIn, type PublishedElection, recordsOf } from '../members.ts'

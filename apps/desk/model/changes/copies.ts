@@ -1,13 +1,11 @@
 /** Finds the corrected copies that hold no place yet: on the network, and among the drafts of this desk. */
 
-import { ignoreError, sortBy, sortDescending } from '../../../../core/base/index.ts'
-import {
-  companionOf,
-  draftedAt,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isDraft,
-} from '../../../../core/ledger/index.ts'
+import { sortBy, sortDescending } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { fetchPublishedPoll } from '../groups.ts'

@@ -3,28 +3,25 @@
  * its roll. Each step follows from the network's state, so an interrupted correction goes on where it stopped.
  */
 
+import { eligibleOf } from '../../../../core/ledger/record/course.ts'
+import { findNamedCodeMaker } from '../../../../core/ledger/record/maker.ts'
+import { printerOf, registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { CorrectionPlan } from '../../../office/acts/draft/correction.ts'
+import type { PublicationPlan } from '../../../office/acts/draft/plan.ts'
+import { plannedRecords } from '../../../office/acts/draft/view.ts'
+import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/acts/plan.ts'
 import {
-  type ElectionRecord,
-  eligibleOf,
-  findNamedCodeMaker,
-  printerOf,
-  registrarsOf,
-} from '../../../../core/ledger/index.ts'
-import {
-  type ApprovedPlan,
   type ChangePlan,
-  type CorrectionPlan,
-  coveredBy,
-  hashOfPlan,
-  type PublicationPlan,
   planChange,
   planDraftWithdrawal,
-  plannedRecords,
-  planRollSecrecy,
   signChange,
-} from '../../../office/acts/index.ts'
-import { fieldTime } from '../../../office/base/index.ts'
-import { awaits, openSession, type SigningSession, signaturesUnder } from '../../../office/network/index.ts'
+} from '../../../office/acts/requests/plan.ts'
+import { planRollSecrecy } from '../../../office/acts/roll/disclosure.ts'
+import { fieldTime } from '../../../office/base/format/local-time.ts'
+import { awaits } from '../../../office/network/queries/requests.ts'
+import { signaturesUnder } from '../../../office/network/queries/signatures.ts'
+import { openSession, type SigningSession } from '../../../office/network/session.ts'
 import { COPY_LEAD_MIN_MS, COPY_LEAD_MS } from '../../limits.ts'
 import { accessOf, type DraftContent } from '../../store/draft.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'

@@ -4,7 +4,8 @@
  * file from every registrar, the clerk must confirm that no file is missing.
  */
 
-import { maxOf, sortDescending } from '../../../../core/base/index.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { sortDescending } from '../../../../core/base/lists.ts'
 import type { EnrolmentTerms } from '../../../enrolment/entries/terms.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { EnrolmentStatus } from '../../store/enrolment.ts'

@@ -7,9 +7,11 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { calendarTime, mapAsync, reasonOf, sortBy, sortByText, toHex } from '../../../../core/base/index.ts'
-import { registrarsOf } from '../../../../core/ledger/index.ts'
-import { moveDurably } from '../../../../node/system/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { mapAsync, sortBy, sortByText } from '../../../../core/base/lists.ts'
+import { calendarTime, reasonOf } from '../../../../core/base/text.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { moveDurably } from '../../../../node/system/files/create-files.ts'
 import { selectAgreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
 import { computeFingerprint, type EvidenceHead, readHead } from '../../../enrolment/evidence/file.ts'
@@ -17,15 +19,11 @@ import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/m
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
-import {
-  isFailure,
-  LockedError,
-  makePrivateDirectory,
-  OfficeError,
-  type Reporter,
-  replaceFile,
-} from '../../../office/base/index.ts'
-import { rescaleList, statedScale } from '../../../office/importing/index.ts'
+import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
+import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { LockedError } from '../../../office/base/files/encryption.ts'
+import { makePrivateDirectory, replaceFile } from '../../../office/base/files/read-write.ts'
+import { rescaleList, statedScale } from '../../../office/importing/voters/scale.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,

@@ -5,11 +5,14 @@
  */
 
 import { existsSync } from 'node:fs'
-import { setOf, toHex, unique } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { nameKey } from '../../../office/importing/index.ts'
-import { type RegisterEntry, readRegister } from '../../../office/register/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { storedRegisterPath } from '../../store/election.ts'
 import {
   type CountedEvidence,

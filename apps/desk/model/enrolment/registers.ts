@@ -10,10 +10,13 @@
 import { existsSync } from 'node:fs'
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes, fromHex } from '../../../../core/base/index.ts'
-import { createDirectoryAtomically, replaceFileAtomically } from '../../../../node/system/index.ts'
-import { CREDENTIALS_BYTES_MAX, readInput } from '../../../office/base/index.ts'
-import { codesIn, readRoll } from '../../../office/register/index.ts'
+import { equalBytes, fromHex } from '../../../../core/base/bytes.ts'
+import { createDirectoryAtomically } from '../../../../node/system/files/durable-folders.ts'
+import { replaceFileAtomically } from '../../../../node/system/files/durable-writes.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { codesIn } from '../../../office/register/codes/forget.ts'
+import { readRoll } from '../../../office/register/codes/roll.ts'
 import { type ElectionFolder, storedRegisterPath } from '../../store/election.ts'
 import {
   type CountedEvidence,

@@ -2,30 +2,23 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { mapAsync, toHex } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  hasEndedWithoutResult,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
 import { fetchEnrolled } from '../../../enrolment/serving/facts.ts'
-import {
-  type ApprovedSession,
-  coveredBy,
-  findExchangeGaps,
-  planRollRetraction,
-  ROLL_RETRACTION,
-  rollStatusOf,
-  signedRollOf,
-} from '../../../office/acts/index.ts'
-import { isFailure, OfficeError, type Problem, warn } from '../../../office/base/index.ts'
-import {
-  type ListedPeople,
-  REGISTERS_FILE,
-  readRoll,
-  writeExchangedRoll,
-} from '../../../office/register/index.ts'
+import { type ApprovedSession, coveredBy } from '../../../office/acts/plan.ts'
+import { planRollRetraction, ROLL_RETRACTION, signedRollOf } from '../../../office/acts/requests/retract.ts'
+import { findExchangeGaps } from '../../../office/acts/roll/exchange-problems.ts'
+import { rollStatusOf } from '../../../office/acts/roll/roll-transactions.ts'
+import { warn } from '../../../office/base/diagnostics/message.ts'
+import type { Problem } from '../../../office/base/diagnostics/problem.ts'
+import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { readRoll } from '../../../office/register/codes/roll.ts'
+import type { ListedPeople } from '../../../office/register/rolls/exchange/lost.ts'
+import { writeExchangedRoll } from '../../../office/register/rolls/exchange/roll.ts'
+import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
 import {
   type CountedEvidence,
   evidenceFolder,

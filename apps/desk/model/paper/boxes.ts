@@ -1,16 +1,17 @@
 /** Follows a voter from the register of all voters to the voter's ballot papers. */
-import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { OfficeError, type Reporter } from '../../../office/base/index.ts'
+
+import type { Client } from '../../../../client/connection/client.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
+import { OfficeError } from '../../../office/base/error.ts'
+import { loadVoterRegister, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
+import type { PapersRegisters, RegisteredPaper } from '../../../office/register/rolls/series/people.ts'
 import {
-  loadVoterRegister,
-  type PapersRegisters,
   type Participant,
   participationOnPapers,
-  type RegisterElection,
-  type RegisteredPaper,
   readParticipation,
-} from '../../../office/register/index.ts'
+} from '../../../office/register/turnout/participation.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancelledIn, knownRegisters } from '../spares.ts'
 import { findRegister } from './people.ts'

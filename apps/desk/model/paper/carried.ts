@@ -1,18 +1,22 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
 
-import { collect } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import {
   type CarryComparison,
   checkCarried,
-  fetchCarriedStrikes,
   fetchUncarried,
-  type Registers,
-} from '../../../office/acts/index.ts'
-import { fetchMissedRevocations, type MissedRevocation, tracerOf } from '../../../office/register/index.ts'
+} from '../../../office/acts/release/carried-notes.ts'
+import type { Registers } from '../../../office/acts/release/release.ts'
+import { fetchCarriedStrikes } from '../../../office/acts/strike/carried-strikes.ts'
+import {
+  fetchMissedRevocations,
+  type MissedRevocation,
+} from '../../../office/register/codes/changes/later-changes.ts'
+import { tracerOf } from '../../../office/register/codes/compare.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import type { Desk } from '../desk.ts'
-import { folderOf } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { findAcceptedRegisters } from '../enrolment/registers.ts'
 import { unlessFailed } from '../failures.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'

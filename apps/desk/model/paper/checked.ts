@@ -8,10 +8,14 @@
  * can forge such a code for any of them.
  */
 
-import { compact, includesAny, indexBy, memoize, setOf, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { indexBy, setOf } from '../../../../core/base/collections.ts'
+import { compact, includesAny } from '../../../../core/base/lists.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type ListedPerson, nameKey } from '../../../office/importing/index.ts'
-import { readPaperCode } from '../../../office/register/index.ts'
+import type { ListedPerson } from '../../../office/importing/voters/directory.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
 const indexByCredential = memoize((people: readonly KnownVoter[]) =>

@@ -1,17 +1,13 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
 
-import { reconciliationOf } from '../../../../client/index.ts'
-import { objectFrom } from '../../../../core/base/index.ts'
-import {
-  canStrikeVotersOff,
-  type ElectionRecord,
-  hasCountBegun,
-  isCorrectedElectionCopy,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
-import type { Desk } from '../desk.ts'
-import { folderOf } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { type GroupSelection, hasUuid, originalsIn, readPlace, recordsOf, uuidsOf } from '../members.ts'
 import { ticked, waitingIn } from './ticks.ts'
 

@@ -1,22 +1,21 @@
 /** Reads how far this registrar is with the paper totals of each ballot paper of a vote. */
 
-import { collect, flatMapAsync, fromHex, toHex, unique } from '../../../../core/base/index.ts'
-import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
-import { planTotals } from '../../../office/acts/index.ts'
-import { type CountingSheet, sheetOf } from '../../../office/counting/index.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { collect, flatMapAsync, unique } from '../../../../core/base/lists.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { planTotals } from '../../../office/acts/paper/paper-count.ts'
+import { type CountingSheet, sheetOf } from '../../../office/counting/paper/paper-figures.ts'
 import {
   decryptTotalsKeys,
-  idOf,
   isHiddenTotals,
   isReadTotals,
-  lastTotals,
-  pendingIn,
-  type SigningKey,
-  standsFor,
-  totalsOutcome,
-  waitingActs,
   withReadTotals,
-} from '../../../office/network/index.ts'
+} from '../../../office/network/queries/hidden-totals.ts'
+import { idOf, pendingIn, waitingActs } from '../../../office/network/queries/request-status.ts'
+import { standsFor } from '../../../office/network/queries/sealed-totals.ts'
+import { lastTotals, totalsOutcome } from '../../../office/network/queries/totals-status.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'

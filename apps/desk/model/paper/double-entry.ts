@@ -9,9 +9,11 @@
  * when they come from a file. Each person's lines are kept, so a difference needs only a correction.
  */
 
-import { hasFields } from '../../../../core/base/index.ts'
-import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
-import { areSameTotals, type PaperTotals, toStoredPoints } from '../../../../core/ledger/index.ts'
+import { hasFields } from '../../../../core/base/collections.ts'
+import { isNumbers, type NumbersQuestion } from '../../../../core/election/question-types.ts'
+import { toStoredPoints } from '../../../../core/ledger/paper/budget-totals.ts'
+import { areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import type { PaperTotals } from '../../../../core/ledger/types.ts'
 import {
   type CountingSheet,
   listTotalsRows,
@@ -19,8 +21,9 @@ import {
   rowScale,
   type SheetQuestion,
   type TotalsRow,
-} from '../../../office/counting/index.ts'
-import { normaliseSigns, totalIn, wholeNumberIn } from '../../../office/importing/index.ts'
+} from '../../../office/counting/paper/paper-figures.ts'
+import { normaliseSigns, wholeNumberIn } from '../../../office/importing/tables/numbers.ts'
+import { totalIn } from '../../../office/importing/voters/weights.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { TotalsFields, TypedTotals } from '../../store/totals.ts'
 import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'

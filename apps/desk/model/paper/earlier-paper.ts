@@ -1,14 +1,14 @@
 /** Carries the paper voters of a corrected election over to its copy. */
 
-import { readOriginals } from '../../../../client/index.ts'
-import { collect, mapAsync, setOf, unique, without } from '../../../../core/base/index.ts'
-import {
-  canStrikeVotersOff,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-} from '../../../../core/ledger/index.ts'
-import { type ApprovedSession, coveredBy, planStrikes } from '../../../office/acts/index.ts'
-import { recordsIn } from '../../../office/network/index.ts'
+import { readOriginals } from '../../../../client/queries/group.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { collect, mapAsync, unique, without } from '../../../../core/base/lists.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { type ApprovedSession, coveredBy } from '../../../office/acts/plan.ts'
+import { planStrikes } from '../../../office/acts/strike/strike.ts'
+import { recordsIn } from '../../../office/network/queries/records.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'

@@ -6,18 +6,17 @@
  * records, and plans it again from the chain once the totals are final.
  */
 
-import { reconciliationOf } from '../../../../client/index.ts'
-import {
-  agreedTotals,
-  awaitsCount,
-  type ElectionRecord,
-  type PaperTotals,
-  paperVotingCountersOf,
-  provisionsOf,
-  undecidedStrikes,
-  votersOnPaper,
-} from '../../../../core/ledger/index.ts'
-import { type ActPlan, type AnyPlan, countTickets, withConsequences } from '../../../office/acts/index.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { paperVotingCountersOf } from '../../../../core/ledger/paper/paper.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { provisionsOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
+import { awaitsCount } from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
+import { withConsequences } from '../../../office/acts/consequences/consequences.ts'
+import type { ActPlan } from '../../../office/acts/plan.ts'
+import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
+import { countTickets } from '../../../office/acts/strike/strike.ts'
 import { loadPaperFile } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'

@@ -1,15 +1,12 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
-import { fromHex, intersect, mapAsync, toHex } from '../../../../core/base/index.ts'
-import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { Reporter } from '../../../office/base/index.ts'
-import {
-  credentialIn,
-  type RegisterElection,
-  type StruckKeys,
-  struckKeys,
-  votedTwice,
-} from '../../../office/register/index.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { intersect, mapAsync } from '../../../../core/base/lists.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
+import { credentialIn, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
+import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
 import {
   type DoubleVoter,
   type KnownVoter,

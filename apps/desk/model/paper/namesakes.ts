@@ -1,7 +1,8 @@
 /** Without voter numbers, a voter who logs in for a corrected ballot paper with a new address appears as two namesakes. */
 
-import { groupBy, setOf, unique } from '../../../../core/base/index.ts'
-import { nameKey } from '../../../office/importing/index.ts'
+import { groupBy, setOf } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
 import { changePaperFile, type KnownVoter, type PaperFile, ticksIn } from '../../store/paper.ts'
 import type { DeskElection } from '../load-election.ts'
 import type { RegisteredVoter } from './search.ts'

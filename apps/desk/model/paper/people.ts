@@ -3,19 +3,21 @@
  * voters adds details that distinguish people with the same name.
  */
 
-import { mapAsync, present, toHex } from '../../../../core/base/index.ts'
-import { createReadCache } from '../../../office/base/index.ts'
-import { type ListedVoter, personKey } from '../../../office/importing/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { createReadCache } from '../../../office/base/files/read-cache.ts'
+import { personKey } from '../../../office/importing/voters/directory.ts'
+import type { ListedVoter } from '../../../office/importing/voters/voter-list.ts'
+import { registersIn } from '../../../office/register/codes/forget.ts'
+import { readRegister } from '../../../office/register/codes/register.ts'
+import { loadLatecomers } from '../../../office/register/codes/voter-register.ts'
+import { loadEnrolledVoters, loadMissingVoters } from '../../../office/register/turnout/missing.ts'
 import {
   electorateOf,
   electorateWithMissing,
-  loadEnrolledVoters,
-  loadLatecomers,
-  loadMissingVoters,
   type PaperElectorate,
-  readRegister,
-  registersIn,
-} from '../../../office/register/index.ts'
+} from '../../../office/register/turnout/paper-list.ts'
 import { loadCounted, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { findAcceptedRegisters } from '../enrolment/registers.ts'

@@ -3,11 +3,10 @@
  * says that. Each correction that ruled out earlier paper ballots begins a new period.
  */
 
-import { intersect, sortNumbers, unique } from '../../../../core/base/index.ts'
-import { draftedAt } from '../../../../core/ledger/index.ts'
+import { intersect, sortNumbers, unique } from '../../../../core/base/lists.ts'
+import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
-import type { Desk } from '../desk.ts'
-import { folderOf } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
 import { copiesAmong, refusedIn } from './copies.ts'

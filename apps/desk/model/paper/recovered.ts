@@ -1,9 +1,9 @@
 /** Brings a restored desk's ticks back from the network, so that it gives no voter a second paper ballot. */
 
-import { mapAsync } from '../../../../core/base/index.ts'
-import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
-import { recordsIn } from '../../../office/network/index.ts'
-import { struckKeys } from '../../../office/register/index.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
+import { recordsIn } from '../../../office/network/queries/records.ts'
+import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
 import { changePaperFile, type KnownVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'

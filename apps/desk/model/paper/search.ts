@@ -1,15 +1,12 @@
 /** Searches for voters by name, voter number or address. */
 
-import { collect, indexesWhere, memoize, unique } from '../../../../core/base/index.ts'
-import {
-  ADDRESS_PARTS,
-  headingsOf,
-  type ListedVoter,
-  nameKey,
-  STREET_PARTS,
-  type VoterList,
-} from '../../../office/importing/index.ts'
-import type { RegisteredPerson } from '../../../office/register/index.ts'
+import { collect, indexesWhere, unique } from '../../../../core/base/lists.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
+import { headingsOf } from '../../../office/importing/voters/addresses/address.ts'
+import { ADDRESS_PARTS, STREET_PARTS } from '../../../office/importing/voters/addresses/address-roles.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import type { ListedVoter, VoterList } from '../../../office/importing/voters/voter-list.ts'
+import type { RegisteredPerson } from '../../../office/register/turnout/paper-list.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
 /** A voter in the register of this desk. */

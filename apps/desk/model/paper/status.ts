@@ -3,21 +3,18 @@
  * only counters, and not who has named whom, so this desk's own ticks decide whose turn it is.
  */
 
-import { reconciliationOf } from '../../../../client/index.ts'
-import { collect, countDistinct, countWhere, maxOf, sumOf } from '../../../../core/base/index.ts'
-import {
-  canStrikeVotersOff,
-  closingOf,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  type Requests,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
-import { requestDeadline, requestsOf } from '../../../office/network/index.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { maxOf, sumOf } from '../../../../core/base/collections.ts'
+import { collect, countDistinct, countWhere } from '../../../../core/base/lists.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord, Requests } from '../../../../core/ledger/types.ts'
+import { requestDeadline, requestsOf } from '../../../office/network/queries/requests.ts'
 import { loadAfterwards } from '../../store/afterwards.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import type { Desk } from '../desk.ts'
-import { folderOf } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { liveAmong } from '../members.ts'
 import { copiesAmong, findUncopiedVoters, namedIn } from './copies.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'

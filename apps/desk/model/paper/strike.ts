@@ -1,16 +1,19 @@
 /** Gives the act `STRIKE` the voters who wait in this desk's list, and notes there who is signed. */
 
-import { fromHex, toHex, without } from '../../../../core/base/index.ts'
-import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { ApprovedPlan } from '../../../office/acts/plan.ts'
 import {
-  type ApprovedPlan,
   isDraftOfCopy,
   planStrikes,
   type StrikePlan,
   signStrikes,
-} from '../../../office/acts/index.ts'
-import type { SigningSession } from '../../../office/network/index.ts'
-import { type PaperVoter, takesPaperCodes } from '../../../office/register/index.ts'
+} from '../../../office/acts/strike/strike.ts'
+import type { SigningSession } from '../../../office/network/session.ts'
+import { takesPaperCodes } from '../../../office/register/turnout/paper-codes.ts'
+import type { PaperVoter } from '../../../office/register/turnout/paper-voters.ts'
 import { changePaperFile, type KnownVoter, loadPaperFile } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'

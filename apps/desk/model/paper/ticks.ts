@@ -3,8 +3,10 @@
  * off is a transaction on the network, and moves the voter from `waiting` to `sent`.
  */
 
-import { indexBy, present, setOf, unique, without } from '../../../../core/base/index.ts'
-import { sha256Hex } from '../../../../core/crypto/index.ts'
+import { indexBy, setOf } from '../../../../core/base/collections.ts'
+import { unique, without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { sha256Hex } from '../../../../core/crypto/hash.ts'
 import { type KnownVoter, type PaperFile, ticksIn, type UnenrolledVoter } from '../../store/paper.ts'
 
 /**

@@ -12,20 +12,23 @@
  * People type a grade by its label. Settled piles are stored as lines with the ledger's numbers.
  */
 
-import { gradeLabels, labelled } from '../../../../client/counting/index.ts'
-import { collect } from '../../../../core/base/index.ts'
-import type { NumbersQuestion } from '../../../../core/election/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
-import { type PaperPile, pilesOf } from '../../../../core/ledger/index.ts'
+import { gradeLabels, labelled } from '../../../../client/counting/grade-labels.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import type { NumbersQuestion } from '../../../../core/election/question-types.ts'
+import { pilesOf } from '../../../../core/ledger/record/piles.ts'
+import type { PaperPile } from '../../../../core/ledger/types.ts'
 import {
   countPiledBallots,
-  type FaultyBallots,
   kindOf,
-  marksInLine,
-  PAPER_NUMBER_MAX,
-  packBallots,
   type SheetQuestion,
-} from '../../../office/counting/index.ts'
+} from '../../../office/counting/paper/paper-figures.ts'
+import { PAPER_NUMBER_MAX } from '../../../office/counting/paper/paper-files.ts'
+import {
+  type FaultyBallots,
+  marksInLine,
+  packBallots,
+} from '../../../office/counting/paper/paper-projects.ts'
 
 /** A line that is not empty. `line` counts from 1. */
 export interface TypedLine {

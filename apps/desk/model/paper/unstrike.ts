@@ -1,17 +1,18 @@
 /** Takes back strikes that enough registrars have signed. */
 
-import type { Client } from '../../../../client/index.ts'
-import { fromHex, indexBy, toHex } from '../../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  firstCredential,
-  type MadeUnstrike,
-  type Unstrike,
-} from '../../../../core/ledger/index.ts'
-import { type AnyPlan, type ApprovedPlan, signChange } from '../../../office/acts/index.ts'
-import { isFailure, LockedError } from '../../../office/base/index.ts'
-import type { AnyRequested, SigningSession } from '../../../office/network/index.ts'
-import { credentialIn, takenBackKeys } from '../../../office/register/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { firstCredential } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord, MadeUnstrike, Unstrike } from '../../../../core/ledger/types.ts'
+import type { ApprovedPlan } from '../../../office/acts/plan.ts'
+import { type AnyPlan, signChange } from '../../../office/acts/requests/plan.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import { LockedError } from '../../../office/base/files/encryption.ts'
+import type { AnyRequested } from '../../../office/network/queries/request-status.ts'
+import type { SigningSession } from '../../../office/network/session.ts'
+import { credentialIn } from '../../../office/register/codes/voter-register.ts'
+import { takenBackKeys } from '../../../office/register/turnout/double-votes.ts'
 import { type KnownVoter, loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'

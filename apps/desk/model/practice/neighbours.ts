@@ -1,13 +1,21 @@
 /** Casts random ballots for the voters of a practice election. The first voter's code is left to the clerk. */
 import { existsSync } from 'node:fs'
-import { asResult } from '../../../../client/index.ts'
-import { assert } from '../../../../core/base/index.ts'
-import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
-import { type ElectionRecord, type Transaction, takesBallots } from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
-import { CREDENTIALS_BYTES_MAX, makeRandomBallot, readBytesAs } from '../../../office/base/index.ts'
-import { sendAndWait } from '../../../office/network/index.ts'
-import { type CredentialHolder, credentialsIn, readCredentials } from '../../../office/register/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { takesBallots } from '../../../../core/ledger/record/status.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
+import { readBytesAs } from '../../../office/base/files/read-write.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { makeRandomBallot } from '../../../office/base/random-ballot.ts'
+import { sendAndWait } from '../../../office/network/transactions.ts'
+import {
+  type CredentialHolder,
+  credentialsIn,
+  readCredentials,
+} from '../../../office/register/codes/credentials-file.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'

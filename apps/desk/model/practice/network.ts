@@ -4,22 +4,22 @@
  */
 
 import { dirname } from 'node:path'
-import { ignoreError } from '../../../../core/base/index.ts'
-import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import {
-  createHome,
-  createPracticeKey,
-  deriveTrusteePublicKey,
-  encodeUnlockedKeys,
-  loadHomeWithKeys,
-  saveKey,
-} from '../../../../node/keys/index.ts'
-import { forkValidator } from '../../../../node/launch/index.ts'
-import { createDirectoryAtomically, NodeError, systemRandom } from '../../../../node/system/index.ts'
-import { describeClosedPort } from '../../../../node/web/index.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { publicKeyOf } from '../../../../core/crypto/signatures.ts'
+import { DEFAULT_PARAMETERS, genesisFile } from '../../../../core/ledger/genesis.ts'
+import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
+import { createHome, loadHomeWithKeys } from '../../../../node/keys/files/home-keys.ts'
+import { saveKey } from '../../../../node/keys/files/key-files.ts'
+import { createPracticeKey } from '../../../../node/keys/files/practice.ts'
+import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
+import { encodeUnlockedKeys } from '../../../../node/keys/unlocked-keys.ts'
+import { forkValidator } from '../../../../node/launch/launch.ts'
+import { NodeError } from '../../../../node/system/error.ts'
+import { createDirectoryAtomically } from '../../../../node/system/files/durable-folders.ts'
+import { describeClosedPort } from '../../../../node/system/http/closed-port.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { makePrivateDirectory } from '../../../office/base/index.ts'
+import { makePrivateDirectory } from '../../../office/base/files/read-write.ts'
 import { listFolders } from '../../store/election.ts'
 import { DeskFolder } from '../../store/folder.ts'
 import { keyPath, OFFICES } from '../../store/keys.ts'

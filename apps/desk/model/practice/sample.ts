@@ -1,33 +1,32 @@
 /** Takes the clerk's steps for the sample election: draft, list of voters, codes, roll and letters. */
 import { join } from 'node:path'
-import { asResult } from '../../../../client/index.ts'
-import { assert } from '../../../../core/base/index.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import { awaitsCount, hasEndedWithoutResult, hasResult, takesBallots } from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import {
+  awaitsCount,
+  hasEndedWithoutResult,
+  hasResult,
+  takesBallots,
+} from '../../../../core/ledger/record/status.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import {
-  approve,
-  hashOfPlan,
-  planPublication,
-  planRequests,
-  sendRequests,
-  signPublication,
-} from '../../../office/acts/index.ts'
-import {
-  machineTimeZone,
-  OfficeError,
-  orFail,
-  type Reporter,
-  replaceFile,
-} from '../../../office/base/index.ts'
-import { electionJson, fetchOrganiserField } from '../../../office/documents/index.ts'
-import type { SigningSession } from '../../../office/network/index.ts'
+import { planPublication } from '../../../office/acts/draft/plan.ts'
+import { signPublication } from '../../../office/acts/draft/publish.ts'
+import { approve, hashOfPlan } from '../../../office/acts/plan.ts'
+import { planRequests } from '../../../office/acts/requests/requests.ts'
+import { sendRequests } from '../../../office/acts/requests/send.ts'
+import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
+import { OfficeError, orFail } from '../../../office/base/error.ts'
+import { replaceFile } from '../../../office/base/files/read-write.ts'
+import { machineTimeZone } from '../../../office/base/format/local-time.ts'
+import { fetchOrganiserField } from '../../../office/documents/letters/organiser.ts'
+import { electionJson } from '../../../office/documents/text/election-text.ts'
+import type { SigningSession } from '../../../office/network/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import type { DeskOffice } from '../../store/keys.ts'
-import type { Desk } from '../desk.ts'
-import { beginSigning } from '../desk.ts'
+import { beginSigning, type Desk } from '../desk.ts'
 import { planContext } from '../draft-context.ts'
 import { loadElection } from '../load-election.ts'
 import { publishCodes } from '../voters/codes.ts'

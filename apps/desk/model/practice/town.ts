@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { replaceFile } from '../../../office/base/index.ts'
-import type { VoterMapping } from '../../../office/importing/index.ts'
+import { replaceFile } from '../../../office/base/files/read-write.ts'
+import type { VoterMapping } from '../../../office/importing/voters/mapping.ts'
 import { createQuestion } from '../../store/draft.ts'
 
 const FIRST_NAMES = ['Alex', 'Bea', 'Chen', 'Dara', 'Emil', 'Farah']

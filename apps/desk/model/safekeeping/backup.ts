@@ -6,32 +6,25 @@
 
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/acts/index.ts'
-import {
-  changeFile,
-  HANDOVER_BYTES_MAX,
-  isFailure,
-  OfficeError,
-  readInput,
-} from '../../../office/base/index.ts'
-import type { SigningKey } from '../../../office/network/index.ts'
-import {
-  ADDED_FILE,
-  CODE_FILES,
-  deletePrivate,
-  isRollOf,
-  mergeNotes,
-  RETURN_SECRET_FILE,
-} from '../../../office/register/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/acts/handover.ts'
+import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { changeFile } from '../../../office/base/files/change-file.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { HANDOVER_BYTES_MAX } from '../../../office/base/limits.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
+import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
+import { CODE_FILES } from '../../../office/register/codes/codes-folder.ts'
+import { RETURN_SECRET_FILE } from '../../../office/register/codes/credentials-file.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
+import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile, listFilesBelow } from '../../store/files.ts'
 import { forgetBackup, takeOverSecrets } from '../../store/old-files.ts'
 import { packOldKeys, restoreOldKeys } from '../../store/old-keys.ts'
 import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
-import type { Desk } from '../desk.ts'
-import { folderOf } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection, uuidsOf } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
 import { findMadeRoll, loadAdded, loadEditions, needsCodes } from './editions.ts'

@@ -1,11 +1,12 @@
 /** Deletes private files in all folders of a vote. */
 
-import { ignoreError, without } from '../../../../core/base/index.ts'
-import { isBeforeCount } from '../../../../core/ledger/index.ts'
-import { codesIn, deletePrivate, holdsSpareLetters } from '../../../office/register/index.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import { holdsSpareLetters } from '../../../office/register/codes/codes-folder.ts'
+import { codesIn, deletePrivate } from '../../../office/register/codes/forget.ts'
 import { type ElectionFolder, electionsIn } from '../../store/election.ts'
-import type { Desk } from '../desk.ts'
-import { folderOf } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { findMadeRoll, holdsCodes, loadEditions } from './editions.ts'
 

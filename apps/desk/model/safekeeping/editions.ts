@@ -1,14 +1,12 @@
 /** Finds the editions of a vote: its first election or series, and each corrected copy. Each has its own roll. */
 
 import { join } from 'node:path'
-import {
-  hasEndedWithoutResult,
-  isBeforeCount,
-  isCorrectedElectionCopy,
-  isRoster,
-} from '../../../../core/ledger/index.ts'
-import { readInput, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
-import { ADDED_FILE } from '../../../office/register/index.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { rollHash } from '../../store/roll-hash.ts'
 import { ifExists } from '../../store/small-files.ts'

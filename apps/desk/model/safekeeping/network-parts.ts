@@ -1,11 +1,15 @@
 /** Carries the desk's network in a hand-over file, so that the file can restore an empty desk. */
 
 import * as z from 'zod'
-import { encodeCheckpointFile, parseAndVerifyCheckpoint, type TrustRoot } from '../../../../client/index.ts'
-import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
-import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import type { HandoverFiles } from '../../../office/acts/index.ts'
-import { GENESIS_BYTES_MAX, orFail, readInput } from '../../../office/base/index.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../../client/light/checkpoint-file.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unicodeJson } from '../../../../core/base/unicode.ts'
+import { networkIdOf, parseGenesis } from '../../../../core/ledger/genesis.ts'
+import type { HandoverFiles } from '../../../office/acts/handover.ts'
+import { orFail } from '../../../office/base/error.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { GENESIS_BYTES_MAX } from '../../../office/base/limits.ts'
 import { STRINGS } from '../../store/json-file.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 

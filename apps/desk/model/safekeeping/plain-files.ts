@@ -1,8 +1,10 @@
 /** Gives the commands a vote's files without encryption, as a zip with a directory for each edition. */
 
 import { join } from 'node:path'
-import { REGISTERS_BYTES_MAX, readInput, streamZip, type ZippedFile } from '../../../office/base/index.ts'
-import { ADDED_FILE } from '../../../office/register/index.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { streamZip, type ZippedFile } from '../../../office/base/files/zip.ts'
+import { REGISTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'

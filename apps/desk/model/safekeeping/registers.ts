@@ -6,34 +6,28 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
+import { equalBytes, fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { HandoverFiles } from '../../../office/acts/handover.ts'
 import {
   type AcceptedRegister,
   checkAcceptedRegister,
   checkJointRegister,
-  type HandoverFiles,
-} from '../../../office/acts/index.ts'
+} from '../../../office/acts/roll/accepted.ts'
+import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { changeFile } from '../../../office/base/files/change-file.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../../office/base/files/read-write.ts'
+import { REGISTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
+import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/codes/motion-rolls.ts'
+import type { RollFile } from '../../../office/register/codes/roll.ts'
 import {
-  changeFile,
-  isFailure,
-  makePrivateDirectory,
-  OfficeError,
-  REGISTERS_BYTES_MAX,
-  readInput,
-  replaceFile,
-} from '../../../office/base/index.ts'
-import {
-  ADDED_FILE,
-  deletePrivate,
-  MOTIONS_FILE,
-  mergeNotes,
-  motionRollsIn,
   REGISTERS_FILE,
-  type RollFile,
   type RollPaths,
   withRegisters,
-} from '../../../office/register/index.ts'
+} from '../../../office/register/rolls/series/registers.ts'
 import { receivedPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { findMotions, saveMotions } from '../../store/motions.ts'

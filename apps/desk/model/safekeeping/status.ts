@@ -1,6 +1,6 @@
 /** Says whether a desk has a vote's registers, and a backup of its codes. It needs no key. */
 
-import { includesBytes } from '../../../office/base/index.ts'
+import { includesBytes } from '../../../office/base/lists.ts'
 import { loadAfterwards } from '../../store/afterwards.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { Desk } from '../desk.ts'

@@ -1,28 +1,24 @@
 /** The tasks after the vote. */
 
+import { awaitsValidators } from '../../../../core/ledger/mixing/review.ts'
+import { agreedTotals, lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { closingOf, provisionsOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import {
-  agreedTotals,
-  allTrustees,
   awaitsCount,
-  awaitsValidators,
-  closingOf,
-  type ElectionRecord,
-  type ElectionWithCeremony,
   hasCountBegun,
   hasEndedWithoutResult,
   hasResult,
   isBeforeCount,
-  isRoster,
-  lacksRequiredPaperTotals,
-  mayNeedOperators,
-  missingDecryptions,
-  missingForTickets,
-  missingNames,
-  provisionsOf,
   statusOf,
-  votersOnPaper,
-} from '../../../../core/ledger/index.ts'
-import { hasTooFewBallots, isDeclarable } from '../../../office/acts/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { allTrustees, missingDecryptions } from '../../../../core/ledger/record/trustees.ts'
+import { missingForTickets } from '../../../../core/ledger/trustee/awaited-tickets.ts'
+import { mayNeedOperators } from '../../../../core/ledger/trustee/held-count.ts'
+import { missingNames } from '../../../../core/ledger/trustee/waiting-text.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
+import { isDeclarable } from '../../../office/acts/declaration/declaration.ts'
+import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { isDue } from '../../store/attendance.ts'
 import { liveAmong, recordsOf } from '../members.ts'

@@ -1,14 +1,14 @@
 /** The tasks before the vote, from the draft to the letters. */
 
+import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
 import {
   awaitsCount,
   hasCountBegun,
   hasEndedWithoutResult,
   isDraft,
-  missingNames,
-  missingPieces,
-} from '../../../../core/ledger/index.ts'
-import { rollsLeft } from '../../../office/acts/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { missingNames } from '../../../../core/ledger/trustee/waiting-text.ts'
+import { rollsLeft } from '../../../office/acts/roll/maker.ts'
 import { isSameKey } from '../../store/keys.ts'
 import { recordsOf, type SignedRoll } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'

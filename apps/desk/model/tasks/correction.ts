@@ -3,19 +3,15 @@
  * ballot, the administrator publishes the copy, and the registrars sign its roll. The clerk edits before all that.
  */
 
-import {
-  administratorOf,
-  canElectionBeCopied,
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isCancelledAfterCount,
-  madeChanges,
-  registrarsOf,
-} from '../../../../core/ledger/index.ts'
-import { beginsCorrection, isChangeable } from '../../../office/acts/index.ts'
-import { requestsOf, type SignatureRequest } from '../../../office/network/index.ts'
+import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { closingOf, madeChanges } from '../../../../core/ledger/record/course.ts'
+import { administratorOf, registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { hasEndedWithoutResult, isCancelledAfterCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
+import { isChangeable } from '../../../office/acts/requests/subjects.ts'
+import { requestsOf, type SignatureRequest } from '../../../office/network/queries/requests.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { isSameKey } from '../../store/keys.ts'
 import type { DeskElection } from '../desk-election.ts'

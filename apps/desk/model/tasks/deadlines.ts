@@ -1,16 +1,16 @@
 /** The deadlines of tasks. Those of signatures come from the model of requests. */
 
-import { compact } from '../../../../core/base/index.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import {
   closingOf,
-  type ElectionRecord,
-  isBeforeCount,
-  isRoster,
   latestCountStartOf,
   openingOf,
   provisionsOf,
-} from '../../../../core/ledger/index.ts'
-import { requestDeadline } from '../../../office/network/index.ts'
+} from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { requestDeadline } from '../../../office/network/queries/requests.ts'
 import { liveAmong, recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'

@@ -1,7 +1,7 @@
 /** The tasks of a disposal. None exists until a registrar asks for one. */
 
-import { disposalDueAt, isDisposed } from '../../../../core/ledger/index.ts'
-import { mayHold } from '../../../office/acts/index.ts'
+import { disposalDueAt, isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { mayHold } from '../../../office/acts/disposal/hold.ts'
 import {
   done,
   type ElectionSnapshot,

@@ -1,20 +1,20 @@
 /** The tasks while people vote. */
 
-import { reconciliationOf } from '../../../../client/index.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
 import {
-  agreedTotals,
   awaitsCount,
-  closingOf,
-  type ElectionRecord,
   hasCountBegun,
   hasEndedWithoutResult,
   isDraft,
   isOpenOrAwaitingCount,
-  provisionsOf,
   statusOf,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
-import { hasTooFewBallots, reopenableAmong } from '../../../office/acts/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
+import { reopenableAmong } from '../../../office/acts/requests/reopening.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits } from './return-codes.ts'

@@ -1,27 +1,23 @@
 /** The tasks with which registrars end an election, and fill a vacant seat. */
 
+import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import {
   awaitsCount,
-  type ElectionRecord,
   hasCountBegun,
   hasEnded,
   hasEndedWithoutResult,
   hasResult,
   isBeforeClosing,
   isDraft,
-  isRoster,
-  lacksRequiredPaperTotals,
-  provisionsOf,
   statusOf,
-} from '../../../../core/ledger/index.ts'
-import {
-  awaitsAdministrator,
-  awaitsTotals,
-  findHeldUpPapers,
-  hasTooFewBallots,
-  isDeclarable,
-  type VacantSeat,
-} from '../../../office/acts/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { isDeclarable } from '../../../office/acts/declaration/declaration.ts'
+import { awaitsTotals, hasTooFewBallots } from '../../../office/acts/release/release.ts'
+import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
+import { awaitsAdministrator, type VacantSeat } from '../../../office/acts/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { liveAmong, recordsOf } from '../members.ts'
 import { needsOwnSignature } from '../paper/status.ts'

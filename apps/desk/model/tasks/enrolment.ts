@@ -3,18 +3,19 @@
  * exchange's roll. The election's own roll is then derived from the results of the exchanges.
  */
 
-import { compact, countWhere, fromHex, toHex } from '../../../../core/base/index.ts'
-import { exchangeIn, isReserveOf } from '../../../../core/election/internal.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { compact, countWhere } from '../../../../core/base/lists.ts'
+import { exchangeIn, isReserveOf } from '../../../../core/election/exchange/exchange.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import {
-  companionOf,
-  type ElectionRecord,
-  type ElectionWithCeremony,
   hasCountBegun,
   hasEndedWithoutResult,
   hasResult,
   isDraft,
-} from '../../../../core/ledger/index.ts'
-import { isFirstPaper, requestsOf } from '../../../office/network/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
+import { isFirstPaper } from '../../../office/network/queries/papers.ts'
+import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { provisionsIn, recordsIn } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
 import { awaitedForResult } from './after.ts'

@@ -4,10 +4,11 @@
  * desk, even after an interruption.
  */
 
-import { collect, sortBy, unique } from '../../../../core/base/index.ts'
-import { hasEndedWithoutResult, isRoster } from '../../../../core/ledger/index.ts'
-import { awaitsAdministrator } from '../../../office/acts/index.ts'
-import { isTooOld } from '../../../office/network/index.ts'
+import { collect, sortBy, unique } from '../../../../core/base/lists.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { awaitsAdministrator } from '../../../office/acts/succession.ts'
+import { isTooOld } from '../../../office/network/require-version.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'

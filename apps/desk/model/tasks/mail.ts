@@ -3,17 +3,16 @@
  * bounced, and for a reminder if there are too few ballots.
  */
 
-import { shortageOf } from '../../../../client/index.ts'
+import { shortageOf } from '../../../../client/queries/short-members.ts'
+import { closingOf, openingOf } from '../../../../core/ledger/record/course.ts'
 import {
   awaitsCount,
-  closingOf,
-  type ElectionRecord,
   hasEndedWithoutResult,
   isBeforeClosing,
-  openingOf,
   takesBallots,
-} from '../../../../core/ledger/index.ts'
-import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/cast.ts'
 import { recordsOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'

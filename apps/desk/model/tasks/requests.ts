@@ -1,13 +1,13 @@
-import type { ElectionGroup } from '../../../../client/index.ts'
-import { compact, toHex } from '../../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  isVoterChange,
-  type MadeChange,
-  madeChanges,
-} from '../../../../core/ledger/index.ts'
-import { beginsCorrection, findHeldUpPapers } from '../../../office/acts/index.ts'
-import { requestId, type SignatureRequest } from '../../../office/network/index.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
+import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord, MadeChange } from '../../../../core/ledger/types.ts'
+import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
+import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
+import { requestId } from '../../../office/network/queries/request-status.ts'
+import type { SignatureRequest } from '../../../office/network/queries/requests.ts'
 import { recordsOf, uuidsOf } from '../members.ts'
 import {
   done,

@@ -1,9 +1,9 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
 
-import { type ElectionWithCeremony, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
-import { awaitsReturnKey, isPrinter } from '../../../office/acts/index.ts'
-import type { GroupSelection } from '../members.ts'
-import { provisionsIn } from '../members.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import type { ElectionWithCeremony } from '../../../../core/ledger/types.ts'
+import { awaitsReturnKey, isPrinter } from '../../../office/acts/roll/return-key.ts'
+import { type GroupSelection, provisionsIn } from '../members.ts'
 import type { ElectionSnapshot } from './task.ts'
 
 /** Whether the published election has return codes. */

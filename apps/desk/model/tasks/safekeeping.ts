@@ -1,6 +1,6 @@
 /** The tasks that keep codes and registers from being lost or stolen. */
 
-import { isBeforeClosing } from '../../../../core/ledger/index.ts'
+import { isBeforeClosing } from '../../../../core/ledger/record/status.ts'
 import { recordsOf } from '../members.ts'
 import { hasCodesElsewhere } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'

@@ -3,20 +3,18 @@
  * from its snapshot.
  */
 
-import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import {
-  type ElectionRecord,
-  type ElectionWithCeremony,
-  registrarSeatOf,
-} from '../../../../core/ledger/index.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { VacantSeat } from '../../../office/acts/index.ts'
+import type { VacantSeat } from '../../../office/acts/succession.ts'
 import {
   awaits,
   requestsOf,
   type SignatureRequest,
   type SignatureRequestKind,
-} from '../../../office/network/index.ts'
+} from '../../../office/network/queries/requests.ts'
 import { isSameKey } from '../../store/keys.ts'
 import type { MailsSent } from '../../store/mail.ts'
 import { type GroupSelection, recordsOf } from '../members.ts'
@@ -93,7 +91,7 @@ export interface ElectionSnapshot extends GroupSelection {
   /** The certified records of the election's exchanges, if it has any. */
   readonly exchanges?: readonly ElectionWithCeremony[]
   /** The elections that are released and declared together: a poll, a meeting, or else the members. */
-  readonly joint?: ElectionGroup | undefined
+  readonly joint?: GroupModel | undefined
   /** Whether a provisional result has a tie that only a lot can decide. */
   readonly hasTie?: boolean
   /** The seats whose holders the validators have removed. */

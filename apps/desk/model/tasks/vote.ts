@@ -1,7 +1,7 @@
 /** Joins the tasks of all papers and corrections of a vote into its one list. */
 
-import { unique, without } from '../../../../core/base/index.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import { unique, without } from '../../../../core/base/lists.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancellationsOf, correctionStage, correctionTask, type PendingCorrection } from './correction.ts'
 import { dueTasks, tasksOf } from './index.ts'

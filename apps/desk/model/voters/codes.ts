@@ -2,39 +2,34 @@
 
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { allRecords } from '../../../../client/index.ts'
-import { itemsAt, toHex } from '../../../../core/base/index.ts'
-import { sha256Hex } from '../../../../core/crypto/index.ts'
-import { weightGroups } from '../../../../core/election/index.ts'
-import { isRoster, provisionsOf } from '../../../../core/ledger/index.ts'
-import { createDirectoryAtomically } from '../../../../node/system/index.ts'
-import type { ActPlan, ApprovedSession, RollPeople } from '../../../office/acts/index.ts'
-import { warn } from '../../../office/base/index.ts'
-import {
-  personKey,
-  requiredScale,
-  rescaleList,
-  scaleOf,
-  type VoterList,
-} from '../../../office/importing/index.ts'
-import { isFirstPaper, memberOf, papersPlan, type SigningSession } from '../../../office/network/index.ts'
-import {
-  allot,
-  copyCodes,
-  correctList,
-  generateCredentials,
-  generatePapers,
-  loadOriginalRegister,
-  motionsText,
-  REGISTERS_FILE,
-  readRoll,
-  registerIn,
-  tableOf,
-  type VoterAnswers,
-  wantedSpares,
-  weightsOf,
-  withProblems,
-} from '../../../office/register/index.ts'
+import { allRecords } from '../../../../client/queries/group.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { itemsAt } from '../../../../core/base/lists.ts'
+import { sha256Hex } from '../../../../core/crypto/hash.ts'
+import { weightGroups } from '../../../../core/election/voters/secrecy.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { createDirectoryAtomically } from '../../../../node/system/files/durable-folders.ts'
+import type { ActPlan, ApprovedSession } from '../../../office/acts/plan.ts'
+import type { RollPeople } from '../../../office/acts/roll/disclosure.ts'
+import { warn } from '../../../office/base/diagnostics/message.ts'
+import { personKey } from '../../../office/importing/voters/directory.ts'
+import { requiredScale, rescaleList, scaleOf } from '../../../office/importing/voters/scale.ts'
+import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
+import { findMember, isFirstPaper, papersPlan } from '../../../office/network/queries/papers.ts'
+import type { SigningSession } from '../../../office/network/session.ts'
+import { copyCodes, correctList, loadOriginalRegister } from '../../../office/register/codes/changes/copy.ts'
+import type { VoterAnswers } from '../../../office/register/codes/changes/identity.ts'
+import { generateCredentials, tableOf } from '../../../office/register/codes/credentials.ts'
+import { registerIn } from '../../../office/register/codes/credentials-file.ts'
+import { motionsText } from '../../../office/register/codes/motion-rolls.ts'
+import { readRoll } from '../../../office/register/codes/roll.ts'
+import { wantedSpares } from '../../../office/register/codes/wanted-spares.ts'
+import { weightsOf } from '../../../office/register/codes/weight-report.ts'
+import { withProblems } from '../../../office/register/rolls/problem-collector.ts'
+import { allot } from '../../../office/register/rolls/series/allot.ts'
+import { generatePapers } from '../../../office/register/rolls/series/codes.ts'
+import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
 import type { StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { summariseMails } from '../../store/mail.ts'
@@ -101,7 +96,7 @@ function weighRolls({ members, papers }: DeskElection, list: VoterList): CodesPl
   const places = papers && allot(papers.series, list).places
   return new Map(
     members.map(({ record }) => {
-      const own = places?.[memberOf(papers!, record)!.number]
+      const own = places?.[findMember(papers!, record)!.number]
       const groups = weightGroups(weightsOf(own ? itemsAt(list.voters, own) : list.voters))
       return [record.draft.uuid, { groups, scale: scaleOf(list.voters) }]
     }),

@@ -1,19 +1,17 @@
 import { join } from 'node:path'
-import { utf8 } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { isRoster } from '../../../../core/ledger/index.ts'
-import {
-  type ActPlan,
-  type ApprovedPlan,
-  coveredBy,
-  type HandoverFiles,
-  planRolls,
-  type RollPlan,
-  signRolls,
-} from '../../../office/acts/index.ts'
-import { REGISTERS_BYTES_MAX, type Reporter, readInput, warn } from '../../../office/base/index.ts'
-import type { SigningKey, SigningSession } from '../../../office/network/index.ts'
-import { MOTIONS_FILE, mayFixRegister, motionsText } from '../../../office/register/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { HandoverFiles } from '../../../office/acts/handover.ts'
+import { type ActPlan, type ApprovedPlan, coveredBy } from '../../../office/acts/plan.ts'
+import { planRolls, type RollPlan, signRolls } from '../../../office/acts/roll/roll-signing.ts'
+import { warn } from '../../../office/base/diagnostics/message.ts'
+import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { REGISTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import type { SigningKey, SigningSession } from '../../../office/network/session.ts'
+import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
+import { MOTIONS_FILE, motionsText } from '../../../office/register/codes/motion-rolls.ts'
 import type { StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { keyPath } from '../../store/keys.ts'

@@ -1,9 +1,12 @@
 /** Carries the list of voters over from an earlier election. */
 
-import { compact, utf8 } from '../../../../core/base/index.ts'
-import type { Membership } from '../../../../core/ledger/index.ts'
-import { ownVotes, readVoterList, type VoterOptions } from '../../../office/importing/index.ts'
-import { allot, tableOf } from '../../../office/register/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import type { Membership } from '../../../../core/ledger/record/series.ts'
+import { ownVotes } from '../../../office/importing/voters/scale.ts'
+import { readVoterList, type VoterOptions } from '../../../office/importing/voters/voter-list.ts'
+import { tableOf } from '../../../office/register/codes/credentials.ts'
+import { allot } from '../../../office/register/rolls/series/allot.ts'
 import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
 import { copyLetters } from '../../store/letters.ts'
 import { inCodesTurn } from '../../store/turns.ts'

@@ -2,33 +2,29 @@
 
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { indexBy, present, type Result } from '../../../../core/base/index.ts'
-import { sha256Hex } from '../../../../core/crypto/index.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import { sha256Hex } from '../../../../core/crypto/hash.ts'
+import { ofFile } from '../../../office/base/error.ts'
+import { ambiguousListError } from '../../../office/base/files/ambiguous-list.ts'
+import { hasCodePage, listSpellings, type Spelling } from '../../../office/base/files/decode-text.ts'
+import { createReadCache } from '../../../office/base/files/read-cache.ts'
+import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/base/files/read-write.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { readList } from '../../../office/importing/tables/read.ts'
+import type { VoterListLayout } from '../../../office/importing/voters/layout.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import { haveSameVotes } from '../../../office/importing/voters/scale.ts'
 import {
-  ambiguousListError,
-  createReadCache,
-  hasCodePage,
-  listSpellings,
-  makePrivateDirectory,
-  ofFile,
-  readInput,
-  type Spelling,
-  VOTERS_BYTES_MAX,
-  writeNewFile,
-} from '../../../office/base/index.ts'
-import {
-  haveSameVotes,
   type ListedVoter,
   mapVoters,
-  nameKey,
-  readList,
   readVoterList,
   type VoterList,
-  type VoterListLayout,
   type VoterListRejection,
   type VoterOptions,
-  type VotersFile,
-} from '../../../office/importing/index.ts'
+} from '../../../office/importing/voters/voter-list.ts'
+import type { VotersFile } from '../../../office/importing/voters/voters-file.ts'
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { ListKind } from '../../store/known-columns.ts'

@@ -1,9 +1,9 @@
 /** Says which registrar makes an election's voting codes, so that all desks agree. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
-import { buildCurrentDraft, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
-import type { GroupSelection, SignedRoll } from '../members.ts'
-import { provisionsIn } from '../members.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { buildCurrentDraft, printerOf } from '../../../../core/ledger/record/registrars.ts'
+import { type GroupSelection, provisionsIn, type SignedRoll } from '../members.ts'
 import { type ElectionSnapshot, isOwnKey } from '../tasks/task.ts'
 
 /** Whether the published draft names the maker, so that the ledger takes no other registrar's roll. */

@@ -3,15 +3,13 @@
  * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
  */
 
-import { present, without } from '../../../../core/base/index.ts'
-import {
-  listHeadings,
-  type RoleColumns,
-  type TableRow,
-  type VoterListLayout,
-  type VoterOptions,
-  type VoterRole,
-} from '../../../office/importing/index.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { listHeadings, type RoleColumns } from '../../../office/importing/tables/mapping.ts'
+import type { TableRow } from '../../../office/importing/tables/table.ts'
+import type { VoterListLayout } from '../../../office/importing/voters/layout.ts'
+import type { VoterRole } from '../../../office/importing/voters/mapping.ts'
+import type { VoterOptions } from '../../../office/importing/voters/voter-list.ts'
 import { HEADING_ROWS_MAX, KNOWN_LISTS_MAX } from '../../limits.ts'
 import type { OfferedList } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'

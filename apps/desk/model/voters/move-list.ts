@@ -2,7 +2,7 @@
  * Moves a draft's list of voters. Ballot papers get their id, and so their folder, only when they are published.
  * No list may stay in the draft's folder, because no task would ever delete it.
  */
-import { deletePrivate } from '../../../office/register/index.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { deleteUnsent } from '../../store/unsent.ts'

@@ -2,28 +2,30 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { unique, without } from '../../../../core/base/index.ts'
-import { CREDENTIALS_BYTES_MAX, changeFile, csvChunks, readBytesAs } from '../../../office/base/index.ts'
-import { loadAddressColumns, saveAddress } from '../../../office/documents/index.ts'
+import { unique, without } from '../../../../core/base/lists.ts'
+import { changeFile } from '../../../office/base/files/change-file.ts'
+import { readBytesAs } from '../../../office/base/files/read-write.ts'
+import { csvChunks } from '../../../office/base/files/spreadsheet.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { loadAddressColumns, saveAddress } from '../../../office/documents/letters/address-file.ts'
+import { kindOf } from '../../../office/importing/tables/headings.ts'
 import {
-  ADDRESS_ROLES,
-  type AddressColumns,
   type CellsByHeading,
   headingsOf,
   isDeliverable,
-  kindOf,
-  type ListedVoter,
-  nameKey,
-  personKey,
-} from '../../../office/importing/index.ts'
-import { carryMailAddresses } from '../../../office/mail/index.ts'
+} from '../../../office/importing/voters/addresses/address.ts'
 import {
-  HISTORY_COLUMN,
-  readHolders,
-  readRegister,
-  tableOf,
-  type VoterTable,
-} from '../../../office/register/index.ts'
+  ADDRESS_ROLES,
+  type AddressColumns,
+} from '../../../office/importing/voters/addresses/address-roles.ts'
+import { personKey } from '../../../office/importing/voters/directory.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import type { ListedVoter } from '../../../office/importing/voters/voter-list.ts'
+import { carryMailAddresses } from '../../../office/mail/corrected-addresses.ts'
+import { tableOf, type VoterTable } from '../../../office/register/codes/credentials.ts'
+import { readHolders } from '../../../office/register/codes/credentials-file.ts'
+import { HISTORY_COLUMN } from '../../../office/register/codes/history.ts'
+import { readRegister } from '../../../office/register/codes/register.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { hasList, loadVoters } from './list.ts'

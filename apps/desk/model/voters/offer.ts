@@ -1,7 +1,7 @@
 /** Keeps the list of voters that the clerk has imported but not accepted yet. */
 
 import { join } from 'node:path'
-import { deletePrivate } from '../../../office/register/index.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { ElectionProgress } from '../../store/election.ts'
 import type { DeskElection } from '../load-election.ts'
 

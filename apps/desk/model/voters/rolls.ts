@@ -3,16 +3,12 @@
  * codes are random and exchanges take long to verify. So the clerk approves the source from which they follow.
  */
 
-import {
-  type ApprovedSession,
-  coveredBy,
-  custodyProblems,
-  planRolls,
-  type RollInput,
-  requireSignable,
-  signRolls,
-} from '../../../office/acts/index.ts'
-import { includesBytes, OfficeError, warn } from '../../../office/base/index.ts'
+import { custodyProblems } from '../../../office/acts/draft/custody.ts'
+import { type ApprovedSession, coveredBy, requireSignable } from '../../../office/acts/plan.ts'
+import { planRolls, type RollInput, signRolls } from '../../../office/acts/roll/roll-signing.ts'
+import { warn } from '../../../office/base/diagnostics/message.ts'
+import { OfficeError } from '../../../office/base/error.ts'
+import { includesBytes } from '../../../office/base/lists.ts'
 import { keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 

@@ -3,14 +3,14 @@
  * corrected copy from its original. Reading derives both; before a form is handled, they are written down.
  */
 
-import { toHex } from '../../../../core/base/index.ts'
-import { isDraft, registrarsOf } from '../../../../core/ledger/index.ts'
-import { isFirstPaper, memberOf } from '../../../office/network/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { isDraft } from '../../../../core/ledger/record/status.ts'
+import { findMember, isFirstPaper } from '../../../office/network/queries/papers.ts'
 import type { ElectionFolder, ElectionProgress } from '../../store/election.ts'
 import { isSameKey } from '../../store/keys.ts'
 import { lettersForCopy } from '../../store/letters.ts'
-import type { Desk } from '../desk.ts'
-import { folderOf } from '../desk.ts'
+import { type Desk, folderOf } from '../desk.ts'
 import { originalsIn, ownRecord, type PublishedElection } from '../members.ts'
 import { codesHomeOf } from '../spares.ts'
 import { acceptedCodes, settleCodes } from './code-sets.ts'
@@ -38,7 +38,7 @@ export async function settledFiles(
 
   const originalMaker = registrarsOf(record!).find((key) => isSameKey(key, original.roll?.registrar))
   const { group } = election
-  const member = group && isFirstPaper(original) ? memberOf(group, original) : undefined
+  const member = group && isFirstPaper(original) ? findMember(group, original) : undefined
   const paper = member && group?.series && { series: group.series, number: member.number }
   const earlier = await settleForRoll(
     folderOf(desk, codesHomeOf(election, original)),

@@ -5,19 +5,15 @@
  */
 
 import { existsSync } from 'node:fs'
-import { fromHex, setOf, toHex } from '../../../../core/base/index.ts'
-import { changeFile, csvChunks, OfficeError } from '../../../office/base/index.ts'
-import type { ListedVoter } from '../../../office/importing/index.ts'
-import {
-  type ComparedVoter,
-  finderOf,
-  HISTORY_COLUMN,
-  historyCell,
-  labelOf,
-  quotedNames,
-  type RegisterEntry,
-  readRegister,
-} from '../../../office/register/index.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { OfficeError } from '../../../office/base/error.ts'
+import { changeFile } from '../../../office/base/files/change-file.ts'
+import { csvChunks } from '../../../office/base/files/spreadsheet.ts'
+import type { ListedVoter } from '../../../office/importing/voters/voter-list.ts'
+import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../office/register/codes/compare.ts'
+import { HISTORY_COLUMN, historyCell } from '../../../office/register/codes/history.ts'
+import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../store/election.ts'
 import { ifExists } from '../../store/small-files.ts'
 import type { PublishedElection } from '../members.ts'

@@ -1,7 +1,11 @@
 /** Finds the columns of a list of voters that can say who gets which ballot paper. */
-import { memoize, unique } from '../../../../core/base/index.ts'
-import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
-import { groupValues, headingsOf, type VoterList } from '../../../office/importing/index.ts'
+
+import { unique } from '../../../../core/base/lists.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
+import { MAX_SERIES } from '../../../../core/election/rules/limits.ts'
+import { headingsOf } from '../../../office/importing/voters/addresses/address.ts'
+import { groupValues } from '../../../office/importing/voters/values.ts'
+import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
 
 /** Maximum number of values that a draft offers from a column that the mapping names for ballot papers. */
 const MAPPED_VALUES_MAX = 1000

@@ -4,18 +4,14 @@
  */
 
 import { parse } from 'node:path'
-import { plainProse } from '../../../../client/drawing/index.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/index.ts'
+import { plainProse } from '../../../../client/drawing/prose.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
-import {
-  type DraftFiles,
-  type FileRole,
-  findProjectFrame,
-  type PictureFrame,
-  prepareFile,
-} from '../../../office/importing/index.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import type { PictureFrame } from '../../../office/importing/drafts/appearance/limits.ts'
+import { type DraftFiles, findProjectFrame } from '../../../office/importing/drafts/appearance/load.ts'
+import { type FileRole, prepareFile } from '../../../office/importing/drafts/appearance/prepare.ts'
 import {
   type DraftAnswer,
   type DraftContent,

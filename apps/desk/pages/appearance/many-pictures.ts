@@ -4,8 +4,8 @@
  */
 
 import { parse } from 'node:path'
-import { flatMapAsync } from '../../../../core/base/index.ts'
-import { nameKey } from '../../../office/importing/index.ts'
+import { flatMapAsync } from '../../../../core/base/lists.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
 import {
   answersOf,
   type DraftAnswer,

@@ -1,10 +1,12 @@
 /** The pages for the town's profile, and for the organiser's name, logo and colour in one draft. */
 
-import { accentsOf } from '../../../../client/drawing/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
+import { accentsOf } from '../../../../client/drawing/accents.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { canShowTimesIn, html } from '../../../office/base/index.ts'
-import { checkTelephone, DraftField } from '../../../office/importing/index.ts'
+import { html } from '../../../office/base/format/html.ts'
+import { canShowTimesIn } from '../../../office/base/format/local-time.ts'
+import { DraftField } from '../../../office/importing/drafts/draft-field.ts'
+import { checkTelephone } from '../../../office/importing/drafts/translations.ts'
 import { checkLabel } from '../../model/draft.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import type { DraftOrganiser } from '../../store/draft.ts'

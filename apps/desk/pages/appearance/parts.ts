@@ -1,11 +1,13 @@
 /** Draws pictures, an organiser's letterhead, and the fields for files. */
 
-import { accentsOf } from '../../../../client/drawing/index.ts'
-import { decodePicture, type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
-import type { ElectionOrganiser } from '../../../../core/election/rules/index.ts'
+import { accentsOf } from '../../../../client/drawing/accents.ts'
+import { decodePicture, pictureUrl } from '../../../../core/election/files/picture.ts'
+import type { Picture } from '../../../../core/election/files/types.ts'
+import type { ElectionOrganiser } from '../../../../core/election/rules/appearance.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
-import type { DraftFiles } from '../../../office/importing/index.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import type { DraftFiles } from '../../../office/importing/drafts/appearance/load.ts'
 import { valueIn } from '../../model/failures.ts'
 import type { DraftOrganiser } from '../../store/draft.ts'
 import { paragraph, type TagAttributes } from '../frame/components.ts'

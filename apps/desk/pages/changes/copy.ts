@@ -1,25 +1,20 @@
 /** Begins a correction with a draft at this desk, and offers the ways on from a cancelled election. */
 
-import { objectFrom } from '../../../../core/base/index.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { membershipOf } from '../../../../core/ledger/record/series.ts'
 import {
-  closingOf,
-  type ElectionRecord,
   hasEndedWithoutResult,
   isCancelledAfterCount,
-  membershipOf,
-  provisionsOf,
   statusOf,
-} from '../../../../core/ledger/index.ts'
-import { isChangeable, viewWithdrawn } from '../../../office/acts/index.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
-import {
-  copyOf,
-  keptTermsOf,
-  originalOf,
-  whyUncorrectable,
-  withTerms,
-} from '../../../office/importing/index.ts'
-import { isTooOld } from '../../../office/network/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { viewWithdrawn } from '../../../office/acts/draft/correction.ts'
+import { isChangeable } from '../../../office/acts/requests/subjects.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
+import { copyOf, originalOf, whyUncorrectable } from '../../../office/importing/drafts/copy.ts'
+import { keptTermsOf, withTerms } from '../../../office/importing/drafts/default-terms.ts'
+import { isTooOld } from '../../../office/network/require-version.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
 import { folderOf } from '../../model/desk.ts'

@@ -1,16 +1,13 @@
 /** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
 
-import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import {
-  type CorrectionPlan,
-  correctionReason,
-  type DifferenceRow,
-  earlierPaperVoters,
-  listDifferences,
-  plannedRecords,
-  viewCorrection,
-} from '../../../office/acts/index.ts'
-import { allot } from '../../../office/register/index.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { type CorrectionPlan, viewCorrection } from '../../../office/acts/draft/correction.ts'
+import { type DifferenceRow, listDifferences } from '../../../office/acts/draft/differences.ts'
+import { plannedRecords } from '../../../office/acts/draft/view.ts'
+import { earlierPaperVoters } from '../../../office/acts/release/release.ts'
+import { correctionReason } from '../../../office/acts/requests/announcement.ts'
+import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { planCorrection, signCorrection, withReachableOpening } from '../../model/changes/correction.ts'
 import { folderOf } from '../../model/desk.ts'

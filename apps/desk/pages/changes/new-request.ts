@@ -1,21 +1,20 @@
 /** The page on which a clerk asks for a change: a form, then a preview with the signature. */
 
-import { withdrawnName } from '../../../../client/changes/index.ts'
-import { closingOf, type ElectionRecord, shownDraft } from '../../../../core/ledger/index.ts'
-import {
-  type AnyPlan,
-  announcing,
-  announcingNothing,
-  type ChangeAct,
-  type ChangeIntent,
-  planChange,
-  planDraftWithdrawal,
-  reasonError,
-  type WithdrawableCandidate,
-  zoneOfElection,
-} from '../../../office/acts/index.ts'
-import { fieldTime, isFailure, say, userText } from '../../../office/base/index.ts'
-import { readTime } from '../../../office/importing/index.ts'
+import { withdrawnName } from '../../../../client/changes/lines.ts'
+import { shownDraft } from '../../../../core/ledger/record/companion.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { ChangeAct } from '../../../office/acts/requests/act.ts'
+import { announcing, announcingNothing } from '../../../office/acts/requests/announcement.ts'
+import { type AnyPlan, planChange, planDraftWithdrawal } from '../../../office/acts/requests/plan.ts'
+import { reasonError } from '../../../office/acts/requests/requests.ts'
+import type { ChangeIntent, WithdrawableCandidate } from '../../../office/acts/requests/subjects.ts'
+import { zoneOfElection } from '../../../office/acts/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import { userText } from '../../../office/base/format/html.ts'
+import { fieldTime } from '../../../office/base/format/local-time.ts'
+import { readTime } from '../../../office/importing/tables/times.ts'
 import {
   ACTS,
   chooseEnding,

@@ -1,30 +1,25 @@
 /** The page "Changes and corrections": the waiting requests, the changes that are possible, and those that were made. */
 
-import { type ChangeLocale, madeText, outageLines } from '../../../../client/changes/index.ts'
-import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { groupBy, toHex } from '../../../../core/base/index.ts'
-import {
-  awaitsCount,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isBeforeClosing,
-  isRoster,
-  lacksRequiredPaperTotals,
-  latestCountStartOf,
-  madeChanges,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
-import {
-  affectedBy,
-  awaitsTotals,
-  type ChangeAct,
-  reopeningProblems,
-  selectedRecords,
-  takesVoterChanges,
-} from '../../../office/acts/index.ts'
-import { type Html, say } from '../../../office/base/index.ts'
-import { lineHtml } from '../../../office/documents/index.ts'
-import { registrarNames, requestsOf } from '../../../office/network/index.ts'
+import { madeText, outageLines } from '../../../../client/changes/lines.ts'
+import type { ChangeLocale } from '../../../../client/changes/texts.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { latestCountStartOf, madeChanges, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { awaitsCount, hasEndedWithoutResult, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
+import { awaitsTotals } from '../../../office/acts/release/release.ts'
+import type { ChangeAct } from '../../../office/acts/requests/act.ts'
+import { reopeningProblems } from '../../../office/acts/requests/reopening.ts'
+import { affectedBy, selectedRecords } from '../../../office/acts/requests/subjects.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
+import { registrarNames } from '../../../office/network/queries/request-status.ts'
+import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { ACTS, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'

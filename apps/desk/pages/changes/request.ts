@@ -1,29 +1,29 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
-import { type ChangeLocale, changeText } from '../../../../client/changes/index.ts'
-import type { ElectionGroup } from '../../../../client/index.ts'
-import { currentRecords } from '../../../../client/index.ts'
-import { groupBy } from '../../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  isPlanChange,
-  isSameRegistrarAct,
-  isVoterChange,
-  registrarSeatOf,
-  registrarsOf,
-} from '../../../../core/ledger/index.ts'
-import { type AnyPlan, narrowToRequest, planCosigning, planRetraction } from '../../../office/acts/index.ts'
-import { type Html, html, isFailure, listed, say } from '../../../office/base/index.ts'
-import { lineHtml } from '../../../office/documents/index.ts'
+import { changeText } from '../../../../client/changes/lines.ts'
+import type { ChangeLocale } from '../../../../client/changes/texts.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
+import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
+import { registrarSeatOf, registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { isSameRegistrarAct } from '../../../../core/ledger/record/requests-ssz.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { narrowToRequest } from '../../../office/acts/cosign.ts'
+import { type AnyPlan, planCosigning, planRetraction } from '../../../office/acts/requests/plan.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import { type Html, html, listed } from '../../../office/base/format/html.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
+import { describeDecisions } from '../../../office/network/queries/later-decisions.ts'
 import {
   type AnyStatus,
   awaitedBy,
-  describeDecisions,
   dormantRequests,
   idOf,
   lapsesAt,
   waitingActs,
-} from '../../../office/network/index.ts'
+} from '../../../office/network/queries/request-status.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { findMissedRevocations } from '../../model/paper/carried.ts'

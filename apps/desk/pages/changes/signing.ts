@@ -1,6 +1,7 @@
 /** Leads any change, or the retraction from any request, to the signing page. */
 
-import { type AnyPlan, actOf, REQUEST_ACT } from '../../../office/acts/index.ts'
+import { actOf, REQUEST_ACT } from '../../../office/acts/requests/act.ts'
+import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { seatIn } from '../../model/meeting.ts'
 import type { SubmittedForm } from '../forms.ts'

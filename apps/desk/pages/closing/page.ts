@@ -1,6 +1,6 @@
 /** The page that shuts down the desk. It is for people who started the desk without a terminal. */
 
-import { Html, html } from '../../../office/base/index.ts'
+import { Html, html } from '../../../office/base/format/html.ts'
 import { readAsset } from '../../assets.ts'
 import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { actions, linkButton, paragraph } from '../frame/components.ts'

@@ -1,9 +1,13 @@
 /** The form and the signing page with which a registrar or the administrator places or lifts a hold. */
 
-import { type ElectionRecord, findStandingHold } from '../../../../core/ledger/index.ts'
+import { findStandingHold } from '../../../../core/ledger/record/disposal.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { fetchHeldRecords, HOLD_ACT, planHold, reasonError } from '../../../office/acts/index.ts'
-import { type Html, isFailure, say } from '../../../office/base/index.ts'
+import { fetchHeldRecords, HOLD_ACT, planHold } from '../../../office/acts/disposal/hold.ts'
+import { reasonError } from '../../../office/acts/requests/requests.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { listHolderOffices } from '../../model/tasks/disposal.ts'
 import { actPage } from '../elections/election-page.ts'

@@ -1,8 +1,9 @@
 /** Says what the desk's own folder still has of a vote that is disposed of, and deletes its copy of the ballots. */
 
-import { flatMapAsync } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isDisposed } from '../../../../core/ledger/index.ts'
-import { fetchHeldRecords } from '../../../office/acts/index.ts'
+import { flatMapAsync } from '../../../../core/base/lists.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { fetchHeldRecords } from '../../../office/acts/disposal/hold.ts'
 import { deleteBallotCopies, findBallotCopies } from '../../model/disposal.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { uuidsOf } from '../../model/members.ts'

@@ -1,19 +1,15 @@
 /** The page that says how a vote's disposal stands, and on which a registrar gives the evidence for one, and signs. */
 
-import { toHex } from '../../../../core/base/index.ts'
-import { isDisposed } from '../../../../core/ledger/index.ts'
-import {
-  type DisposalGroup,
-  fetchDisposalGroup,
-  type KeptEvidence,
-  listSignatures,
-  planDisposal,
-  requireDisposable,
-  viewDisposalState,
-  viewSignatures,
-} from '../../../office/acts/index.ts'
-import { isFailure, say, userText } from '../../../office/base/index.ts'
-import { verifyKeptFiles } from '../../../office/documents/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import type { KeptEvidence } from '../../../office/acts/disposal/evidence.ts'
+import { type DisposalGroup, fetchDisposalGroup } from '../../../office/acts/disposal/group.ts'
+import { planDisposal, requireDisposable } from '../../../office/acts/disposal/plan.ts'
+import { listSignatures, viewDisposalState, viewSignatures } from '../../../office/acts/disposal/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import { userText } from '../../../office/base/format/html.ts'
+import { verifyKeptFiles } from '../../../office/documents/report/kept-dossier.ts'
 import { checkedDossiers, findFreshDossier } from '../../model/disposal.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { holdsSeat } from '../../model/tasks/task.ts'

@@ -4,9 +4,11 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import { present } from '../../../../core/base/index.ts'
-import type { Html } from '../../../office/base/index.ts'
-import { groupByLabel, isYes, nameKey } from '../../../office/importing/index.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { groupByLabel } from '../../../office/importing/drafts/budgets/projects.ts'
+import { isYes } from '../../../office/importing/drafts/provisions.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
 import {
   fieldsIn,
   listIn,

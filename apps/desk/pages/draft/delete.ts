@@ -1,6 +1,6 @@
 /** The page that deletes an unpublished draft with all its files. It first shows what will be lost. */
 
-import { userText } from '../../../office/base/index.ts'
+import { userText } from '../../../office/base/format/html.ts'
 import { deleteDraft, isSent } from '../../model/draft-editing.ts'
 import { loadSentGroups } from '../../model/groups.ts'
 import type { DeskElection } from '../../model/load-election.ts'

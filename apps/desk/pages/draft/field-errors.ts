@@ -1,7 +1,7 @@
 /** Says at which form field, and in which step, a problem of a draft is shown. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Problem } from '../../../office/base/index.ts'
+import type { Problem } from '../../../office/base/diagnostics/problem.ts'
 import { bareOf, type DraftContent, fieldsIn, isCounted, textIn } from '../../store/draft.ts'
 import { translate } from '../frame/message.ts'
 import { partsOf } from '../frame/time-fields.ts'

@@ -1,11 +1,11 @@
 /** Draws the form of each step of a draft, and reads the submitted form. */
 
 import { randomUUID } from 'node:crypto'
-import { present } from '../../../../core/base/index.ts'
+import { present } from '../../../../core/base/present.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { LANGUAGES, type Language } from '../../../locales/index.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
-import { selectTranslations } from '../../../office/importing/index.ts'
+import { LANGUAGES, type Language } from '../../../locales/languages.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
+import { selectTranslations } from '../../../office/importing/drafts/translations.ts'
 import { translatableTexts } from '../../model/draft.ts'
 import { followDates } from '../../model/draft-editing.ts'
 import {

@@ -1,7 +1,7 @@
 /** Says what a clerk should check after an import of projects. The notes do not keep the draft from being published. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { nameKey } from '../../../office/importing/index.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
 import { bareOf, createQuestion, type DraftContent, fieldsIn, profilesOf } from '../../store/draft.ts'
 import type { FieldErrors } from '../page.ts'
 import type { ProjectUploads } from './project-file.ts'

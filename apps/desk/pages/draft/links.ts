@@ -1,8 +1,9 @@
 /** The links that copy an election and delete a draft. */
 
-import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import { actions, link } from '../frame/components.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import { linkTo } from '../page.ts'

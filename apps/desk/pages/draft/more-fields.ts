@@ -1,8 +1,11 @@
 /** The fields of a draft that most clerks leave unchanged: groups of voters, log-ins and the time zone. */
 
-import { unicodeJson, unique, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { unicodeJson } from '../../../../core/base/unicode.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, machineTimeZone } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { machineTimeZone } from '../../../office/base/format/local-time.ts'
 import {
   ACCESSES,
   accessOf,

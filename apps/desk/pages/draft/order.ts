@@ -3,7 +3,7 @@
  * changes the order in which these numbers are read, so all fields of a question or an answer stay together.
  */
 
-import { collect, without } from '../../../../core/base/index.ts'
+import { collect, without } from '../../../../core/base/lists.ts'
 import { answersOf, type DraftContent, profileOf } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 

@@ -3,9 +3,9 @@
  * saves it after each change.
  */
 
-import { LANGUAGES } from '../../../locales/index.ts'
-import { isChangeable } from '../../../office/acts/index.ts'
-import { userText } from '../../../office/base/index.ts'
+import { LANGUAGES } from '../../../locales/languages.ts'
+import { isChangeable } from '../../../office/acts/requests/subjects.ts'
+import { userText } from '../../../office/base/format/html.ts'
 import { fetchDraftProblems } from '../../model/draft-context.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'

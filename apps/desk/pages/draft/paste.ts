@@ -3,11 +3,12 @@
  * desk does not guess what a second column means, and never splits a line at a comma.
  */
 
-import { sumOf } from '../../../../core/base/index.ts'
-import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { MAX_ANSWERS } from '../../../../core/ledger/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
-import { listAmounts, readDelimited } from '../../../office/importing/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { listAmounts } from '../../../office/importing/tables/amounts.ts'
+import { readDelimited } from '../../../office/importing/tables/delimited.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { details } from '../frame/components.ts'
 import { field, selectField } from '../frame/fields.ts'

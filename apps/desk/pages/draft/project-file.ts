@@ -2,16 +2,19 @@
 
 import { win32 } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { compact, groupBy, objectFrom, present, unique } from '../../../../core/base/index.ts'
+import { groupBy, objectFrom } from '../../../../core/base/collections.ts'
+import { compact, unique } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type ImportedProjects, joinCategories, OF_BALLOT, readProjects } from '../../../office/acts/index.ts'
 import {
-  amountIn,
-  type ListedProject,
-  listAmounts,
-  nameKey,
-  toAnswer,
-} from '../../../office/importing/index.ts'
+  type ImportedProjects,
+  joinCategories,
+  OF_BALLOT,
+  readProjects,
+} from '../../../office/acts/draft/projects.ts'
+import { type ListedProject, toAnswer } from '../../../office/importing/drafts/budgets/projects.ts'
+import { amountIn, listAmounts } from '../../../office/importing/tables/amounts.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
 import {
   bareOf,
   createQuestion,

@@ -1,20 +1,16 @@
 /** The step "How people vote" of a draft: paper, changes of plans and check numbers. */
 
-import { joinSentences } from '../../../../client/format/index.ts'
-import { isVacancy } from '../../../../client/index.ts'
-import { objectFrom, toHex } from '../../../../core/base/index.ts'
-import { MAX_REOPEN_MS } from '../../../../core/election/rules/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { isVacancy } from '../../../../client/governance/vacancy.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { MAX_REOPEN_MS } from '../../../../core/election/rules/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
-import {
-  DEFAULT_MIN_VOTERS,
-  DEFAULT_TERMS,
-  findParty,
-  hasCodes,
-  isYes,
-  makerNameOf,
-  SWITCH_NAMES,
-} from '../../../office/importing/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { DEFAULT_TERMS, hasCodes } from '../../../office/importing/drafts/default-terms.ts'
+import { findParty } from '../../../office/importing/drafts/draft-trustees.ts'
+import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/importing/drafts/provisions.ts'
+import { SWITCH_NAMES } from '../../../office/importing/drafts/schema.ts'
 import { fetchDraftContext } from '../../model/draft-context.ts'
 import { usualLimitsOf } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'

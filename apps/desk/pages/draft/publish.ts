@@ -1,17 +1,15 @@
 /** The last step of a draft, in which the clerk reviews it and publishes it. */
 
-import { countsEveryBallot, provisionsOf } from '../../../../core/ledger/index.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import {
-  canSealParts,
-  PUBLICATION,
-  type PublicationPlan,
-  plannedRecords,
-  viewDrafts,
-} from '../../../office/acts/index.ts'
-import { type Problem, say, userText } from '../../../office/base/index.ts'
-import type { ExchangePlanRejection } from '../../../office/importing/index.ts'
-import { allot } from '../../../office/register/index.ts'
+import type { PublicationPlan } from '../../../office/acts/draft/plan.ts'
+import { canSealParts, PUBLICATION, plannedRecords, viewDrafts } from '../../../office/acts/draft/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import type { Problem } from '../../../office/base/diagnostics/problem.ts'
+import { userText } from '../../../office/base/format/html.ts'
+import type { ExchangePlanRejection } from '../../../office/importing/drafts/exchange-plan.ts'
+import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { lacksEligible } from '../../model/draft.ts'
 import { fetchDraftProblems } from '../../model/draft-context.ts'

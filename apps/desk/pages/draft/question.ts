@@ -1,9 +1,12 @@
 /** Draws the fields of one question of a draft, and reads them from the submitted form. */
 
-import { present, unicodeJson, unique, utf8 } from '../../../../core/base/index.ts'
-import { MISTAKES } from '../../../../core/election/counting/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { unicodeJson } from '../../../../core/base/unicode.ts'
+import { MISTAKES } from '../../../../core/election/counting/preferences.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, typed, userText } from '../../../office/base/index.ts'
+import { type Html, html, typed, userText } from '../../../office/base/format/html.ts'
 import { UNFOLDED_PROJECTS_MAX } from '../../limits.ts'
 import {
   answersOf,

@@ -1,7 +1,8 @@
 /** Finishes an interrupted publication, whose draft is final but whose files are not all on the network. */
 
-import { isRoster } from '../../../../core/ledger/index.ts'
-import { type PublicationPlan, publicationOf, RESUMPTION } from '../../../office/acts/index.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { type PublicationPlan, publicationOf } from '../../../office/acts/draft/plan.ts'
+import { RESUMPTION } from '../../../office/acts/draft/view.ts'
 import { planContext } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'

@@ -3,12 +3,14 @@
  * the style sheet shows those of the chosen kind. The draft keeps only these.
  */
 
-import { countWhere, present } from '../../../../core/base/index.ts'
-import { MISTAKES } from '../../../../core/election/counting/index.ts'
-import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
+import { countWhere } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { MISTAKES } from '../../../../core/election/counting/preferences.ts'
+import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/keywords.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
-import { listAmounts, RULE } from '../../../office/importing/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { RULE } from '../../../office/importing/drafts/schema.ts'
+import { listAmounts } from '../../../office/importing/tables/amounts.ts'
 import {
   type CountedQuestion,
   fieldsIn,

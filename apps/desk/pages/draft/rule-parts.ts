@@ -1,8 +1,8 @@
 /** What the fields of a question's rule share. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
-import { listAmounts } from '../../../office/importing/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { listAmounts } from '../../../office/importing/tables/amounts.ts'
 import { type PlainQuestion, storedNumber } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { block, type PageContent } from '../frame/components.ts'

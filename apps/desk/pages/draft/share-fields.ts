@@ -1,15 +1,15 @@
 /** The form fields for a majority, a threshold or a quorum. The draft stores each of them as one phrase. */
 
-import { BASE_PARTS } from '../../../../core/election/rules/index.ts'
+import { BASE_PARTS } from '../../../../core/election/rules/keywords.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import {
   BASE_WORDS,
   PART_WORDS,
   QUORUM_WORDS,
   splitPhrase,
   wholeIn,
-} from '../../../office/importing/index.ts'
+} from '../../../office/importing/drafts/shares.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { block, type PageContent } from '../frame/components.ts'

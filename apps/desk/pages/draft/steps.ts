@@ -1,6 +1,6 @@
 /** The steps in which the clerk writes a draft, and the links between them. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/base/index.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
 import { link, list } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 

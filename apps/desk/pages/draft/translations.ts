@@ -3,10 +3,10 @@
  * clerk changes that text, its translations no longer fit.
  */
 
-import { hasFields } from '../../../../core/base/index.ts'
+import { hasFields } from '../../../../core/base/collections.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { LANGUAGES, type Language } from '../../../locales/index.ts'
-import { userText } from '../../../office/base/index.ts'
+import { LANGUAGES, type Language } from '../../../locales/languages.ts'
+import { userText } from '../../../office/base/format/html.ts'
 import { outdatedTexts, translatableTexts } from '../../model/draft.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'

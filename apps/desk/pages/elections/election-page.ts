@@ -3,8 +3,8 @@
  * deadline of the page's task, the error of its last background work, and a link back to all tasks.
  */
 
-import { hasEnded } from '../../../../core/ledger/index.ts'
-import { isTooOld } from '../../../office/network/index.ts'
+import { hasEnded } from '../../../../core/ledger/record/status.ts'
+import { isTooOld } from '../../../office/network/require-version.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { linkButton } from '../frame/components.ts'

@@ -1,9 +1,10 @@
 /** The page that starts a new draft, from a template question or as a copy of any election. */
 
-import { objectFrom } from '../../../../core/base/index.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
-import { machineTimeZone, userText } from '../../../office/base/index.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
+import { userText } from '../../../office/base/format/html.ts'
+import { machineTimeZone } from '../../../office/base/format/local-time.ts'
 import { folderOf } from '../../model/desk.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { hasList } from '../../model/voters/list.ts'

@@ -1,5 +1,5 @@
 /** Offers the clerk's next task on the page where the last one has ended, which saves the way by the task list. */
-import type { Html } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import { isOwnKey } from '../../model/tasks/task.ts'
 import { type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'

@@ -1,26 +1,27 @@
 /** The page that lists the network's elections and this desk's drafts. */
 
+import { fromHex } from '../../../../core/base/bytes.ts'
 import {
   compact,
   countDistinct,
   flatMapAsync,
-  fromHex,
-  ignoreError,
   mapAsync,
   sortBy,
   without,
-} from '../../../../core/base/index.ts'
-import { checkedExchangesAmong } from '../../../../core/election/internal.ts'
+} from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { checkedExchangesAmong } from '../../../../core/election/exchange/find-exchanges.ts'
+import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
 import {
   awaitsCount,
-  type ElectionSummary,
   isBeforeCount,
   isUpcoming,
   takesBallots,
-} from '../../../../core/ledger/index.ts'
-import { isExchange } from '../../../office/acts/index.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
-import { nameOf, requestsOf } from '../../../office/network/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { isExchange } from '../../../office/acts/disposal/evidence.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import { nameOf } from '../../../office/network/party-names.ts'
+import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { fetchPublishedPoll } from '../../model/groups.ts'

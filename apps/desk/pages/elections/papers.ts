@@ -1,12 +1,9 @@
 /** Draws the ballot papers of a vote that differ from the others, and the one way to correct any paper. */
 
-import { mapAsync } from '../../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  hasCountBegun,
-  hasEndedWithoutResult,
-  isCorrectedElectionCopy,
-} from '../../../../core/ledger/index.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { hasCountBegun, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'

@@ -1,20 +1,20 @@
 /** The page of a poll, which links to the tasks of each electorate, and the words for an election's status. */
 
-import type { ElectionGroup, GroupMember } from '../../../../client/index.ts'
-import { mapAsync } from '../../../../core/base/index.ts'
+import type { ElectionGroup, GroupMember } from '../../../../client/queries/group.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
 import {
   awaitsCount,
-  closingOf,
-  type ElectionRecord,
-  type ElectionSummary,
   hasResult,
   isBeforeCount,
   isUpcoming,
   statusOf,
   takesBallots,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
 import { firstRecordOf } from '../../model/members.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'

@@ -1,19 +1,19 @@
 /** The page "Rules and security of this vote", with the background that the signing pages leave out. */
 
-import { originLines, provisionLines } from '../../../../client/changes/index.ts'
-import type { CustodySubject } from '../../../../client/index.ts'
-import { mayExceedBudget } from '../../../../client/rules/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
+import { originLines, provisionLines } from '../../../../client/changes/provisions.ts'
+import type { CustodySubject } from '../../../../client/custody/holders.ts'
+import { mayExceedBudget } from '../../../../client/rules/budget.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
 import {
   companionOf,
-  provisionsOf,
   publishesBallots,
   shownDraft,
   type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { plannedRecords } from '../../../office/acts/index.ts'
-import type { Html } from '../../../office/base/index.ts'
+import { plannedRecords } from '../../../office/acts/draft/view.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'

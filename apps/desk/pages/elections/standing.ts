@@ -1,30 +1,30 @@
 /** Says how a published vote stands: its state, its turnout, and what keeps it from being counted. */
 
-import { hasTurnout, shortageText, stateText, waitLines } from '../../../../client/changes/index.ts'
-import { joinSentences, votesText } from '../../../../client/format/index.ts'
-import {
-  currentRecords,
-  type ElectionGroup,
-  shortageOf,
-  summariseTurnout,
-  turnoutFigures,
-} from '../../../../client/index.ts'
-import { measureQuorum, type QuorumProgress } from '../../../../client/verdict/index.ts'
+import { shortageText, waitLines } from '../../../../client/changes/count.ts'
+import { hasTurnout, stateText } from '../../../../client/changes/status.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { summariseTurnout, turnoutFigures } from '../../../../client/queries/record-figures.ts'
+import { shortageOf } from '../../../../client/queries/short-members.ts'
+import { measureQuorum, type QuorumProgress } from '../../../../client/verdict/eligible.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { closingOf, latestCountStartOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import {
   awaitsCount,
-  closingOf,
-  companionOf,
-  type ElectionRecord,
   hasEndedWithoutResult,
   isBeforeCount,
-  isRoster,
   isUpcoming,
-  latestCountStartOf,
   takesBallots,
-} from '../../../../core/ledger/index.ts'
-import { findHeldUpPapers, hasTooFewBallots } from '../../../office/acts/index.ts'
-import { type Html, html, say } from '../../../office/base/index.ts'
-import { isolated, lineHtml } from '../../../office/documents/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
+import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
+import { isolated } from '../../../office/documents/report/locale.ts'
 import { selectSubjects } from '../../model/changes/acts.ts'
 import { meetingStanding } from '../../model/listing.ts'
 import type { DeskElection } from '../../model/load-election.ts'

@@ -1,8 +1,8 @@
 /** Collects the terms of a published election, for the office's views. */
 
-import { custodyOf } from '../../../../client/index.ts'
-import { mapAsync } from '../../../../core/base/index.ts'
-import { type RollSubject, viewSubject } from '../../../office/acts/index.ts'
+import { custodyOf } from '../../../../client/custody/holders.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { type RollSubject, viewSubject } from '../../../office/acts/roll/view.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { originalsIn } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'

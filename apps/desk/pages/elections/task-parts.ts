@@ -1,9 +1,9 @@
 /** Links tasks to their pages, and draws their deadlines there and in the list of tasks. */
 
-import { joinSentences } from '../../../../client/format/index.ts'
-import { isVoterChange } from '../../../../core/ledger/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { CachedRead } from '../../model/network-cache.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'

@@ -1,22 +1,24 @@
 /** An election's one page: its state and turnout, the next step, and the ways to its voters, changes and result. */
 
-import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
-import { isPastMeeting } from '../../../../client/changes/index.ts'
-import { shortageOf } from '../../../../client/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
+import { storedCause } from '../../../../client/causes/stored-cause.ts'
+import { storedCauseText } from '../../../../client/causes/text.ts'
+import { isPastMeeting } from '../../../../client/changes/status.ts'
+import { shortageOf } from '../../../../client/queries/short-members.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { closingOf, madeChanges } from '../../../../core/ledger/record/course.ts'
 import {
-  closingOf,
-  type ElectionRecord,
   hasEndedWithoutResult,
   isCancelledAfterCount,
-  madeChanges,
   statusOf,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
-import { isChangeable, viewDisposalState } from '../../../office/acts/index.ts'
-import { type Html, html } from '../../../office/base/index.ts'
-import { isolated, lineHtml } from '../../../office/documents/index.ts'
-import { isTooOld } from '../../../office/network/index.ts'
+import { viewDisposalState } from '../../../office/acts/disposal/view.ts'
+import { isChangeable } from '../../../office/acts/requests/subjects.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
+import { isolated } from '../../../office/documents/report/locale.ts'
+import { isTooOld } from '../../../office/network/require-version.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
 import { type DeskElection, findTakenId, loadElection } from '../../model/load-election.ts'

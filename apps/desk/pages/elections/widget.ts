@@ -1,5 +1,5 @@
 /** Offers the two lines that put a vote on the office's web site. */
-import { widgetLines } from '../../../office/hosting/index.ts'
+import { widgetLines } from '../../../office/hosting/widget.ts'
 import { details, type PageContent } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import type { DeskPageRequest } from '../page.ts'

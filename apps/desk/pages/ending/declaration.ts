@@ -1,6 +1,6 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
 
-import { fetchDeclarationPage as declarationFile } from '../../../office/documents/index.ts'
+import { fetchDeclarationPage as declarationFile } from '../../../office/documents/report/declaration.ts'
 import { declaredAt, noteForWholeVote } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { downloadName } from '../../model/public-files.ts'

@@ -1,20 +1,21 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
 
-import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { compact, countWhere, objectFrom } from '../../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { lacksRequiredPaperTotals, statusOf } from '../../../../core/ledger/index.ts'
-import {
-  contestsOf,
-  listContests,
-  listDecisiveSealed,
-  narrowGroup,
-  planDeclaration,
-  planSignature,
-  reasonError,
-} from '../../../office/acts/index.ts'
-import { isFailure, type Problem } from '../../../office/base/index.ts'
-import { idOf, requestsOf } from '../../../office/network/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { compact, countWhere } from '../../../../core/base/lists.ts'
+import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { planSignature } from '../../../office/acts/cosign.ts'
+import { contestsOf } from '../../../office/acts/declaration/contests.ts'
+import { listDecisiveSealed, planDeclaration } from '../../../office/acts/declaration/declaration.ts'
+import { listContests } from '../../../office/acts/declaration/view.ts'
+import { reasonError } from '../../../office/acts/requests/requests.ts'
+import { narrowGroup } from '../../../office/acts/requests/subjects.ts'
+import type { Problem } from '../../../office/base/diagnostics/problem.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import { idOf } from '../../../office/network/queries/request-status.ts'
+import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'

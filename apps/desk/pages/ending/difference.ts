@@ -1,16 +1,16 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
 
-import { without } from '../../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { without } from '../../../../core/base/lists.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { DeclaredContest } from '../../../office/acts/declaration/contests.ts'
 import {
-  type DeclaredContest,
   isVoidable,
   lackingBallots,
   listDecisiveSealed,
-  listFigures,
-} from '../../../office/acts/index.ts'
-import { html, userText } from '../../../office/base/index.ts'
-import { hasSealedBallots } from '../../../office/network/index.ts'
+} from '../../../office/acts/declaration/declaration.ts'
+import { listFigures } from '../../../office/acts/declaration/view.ts'
+import { html, userText } from '../../../office/base/format/html.ts'
+import { hasSealedBallots } from '../../../office/network/queries/sealed-totals.ts'
 import { actions, heading, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { showPart } from '../frame/view.ts'

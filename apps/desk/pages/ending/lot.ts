@@ -1,11 +1,11 @@
 /** The form in which a registrar records the lots of all ties, leaves ties open, or puts them off. */
 
 import * as z from 'zod'
-import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
-import { unique } from '../../../../core/base/index.ts'
-import { isMeetingMotion } from '../../../../core/ledger/index.ts'
-import type { DeclaredContest, DrawnLots } from '../../../office/acts/index.ts'
-import { html, listed, userText } from '../../../office/base/index.ts'
+import { type OpenTie, withLot } from '../../../../client/verdict/lots.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { isMeetingMotion } from '../../../../core/ledger/record/series.ts'
+import type { DeclaredContest, DrawnLots } from '../../../office/acts/declaration/contests.ts'
+import { html, listed, userText } from '../../../office/base/format/html.ts'
 import { OPTIONAL_STRING, STRINGS, STRINGS_OR_NONE } from '../../store/json-file.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../frame/components.ts'

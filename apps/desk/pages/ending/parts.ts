@@ -1,10 +1,16 @@
 /** The parts that the pages of the release, the declaration and a succession share. */
 
-import { groupBy } from '../../../../core/base/index.ts'
-import { type ElectionRecord, registrarSeatOf, type WholeAct } from '../../../../core/ledger/index.ts'
-import type { AnyPlan } from '../../../office/acts/index.ts'
-import { REQUEST_ACT } from '../../../office/acts/index.ts'
-import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/network/index.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import type { ElectionRecord, WholeAct } from '../../../../core/ledger/types.ts'
+import { REQUEST_ACT } from '../../../office/acts/requests/act.ts'
+import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
+import {
+  type AnyStatus,
+  awaitedBy,
+  idOf,
+  waitingActs,
+} from '../../../office/network/queries/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'

@@ -1,35 +1,36 @@
 /** The pages on which registrars compare ballots and voters, and release the count: of all ballot papers, or some. */
 
-import { waitLines } from '../../../../client/changes/index.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { groupBy, mapAsync, unique } from '../../../../core/base/index.ts'
+import { waitLines } from '../../../../client/changes/count.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { mapAsync, unique } from '../../../../core/base/lists.ts'
+import { awaitsCount, hasCountBegun, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { planSignature } from '../../../office/acts/cosign.ts'
+import { hashOfPlan } from '../../../office/acts/plan.ts'
 import {
-  awaitsCount,
-  type ElectionRecord,
-  hasCountBegun,
-  hasEndedWithoutResult,
-} from '../../../../core/ledger/index.ts'
-import {
-  type AnyPlan,
-  announcingNothing,
   awaitsTotals,
-  findHeldUpPapers,
-  findPriorCancellation,
-  hashOfPlan,
-  listChecks,
   loadReleaseFacts,
   needsAcceptance,
-  planCountOfOthers,
   planRelease,
-  planSignature,
   type ReleaseFacts,
   type ReleasePlan,
-  reasonError,
-  takesUnstrikes,
+} from '../../../office/acts/release/release.ts'
+import {
+  findHeldUpPapers,
+  findPriorCancellation,
+  planCountOfOthers,
   wordShortages,
-} from '../../../office/acts/index.ts'
-import { html, mergeProblems, userText } from '../../../office/base/index.ts'
-import { idOf, requestsOf } from '../../../office/network/index.ts'
+} from '../../../office/acts/release/short-papers.ts'
+import { listChecks } from '../../../office/acts/release/view.ts'
+import { announcingNothing } from '../../../office/acts/requests/announcement.ts'
+import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
+import { reasonError } from '../../../office/acts/requests/requests.ts'
+import { takesUnstrikes } from '../../../office/acts/strike/unstrike.ts'
+import { mergeProblems } from '../../../office/base/diagnostics/problem.ts'
+import { html, userText } from '../../../office/base/format/html.ts'
+import { idOf } from '../../../office/network/queries/request-status.ts'
+import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'

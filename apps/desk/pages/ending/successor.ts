@@ -2,18 +2,18 @@
  * The page on which registrars, or else the administrator, give the seat of a removed key to its successor.
  */
 
-import { changeText } from '../../../../client/changes/index.ts'
-import { currentRecords } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import type { SuccessionAct } from '../../../../core/ledger/index.ts'
+import { changeText } from '../../../../client/changes/lines.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { SuccessionAct } from '../../../../core/ledger/types.ts'
 import {
   awaitsAdministrator,
   planSuccession,
   readDecisions,
   vacanciesOf,
-} from '../../../office/acts/index.ts'
-import { html, userText } from '../../../office/base/index.ts'
-import { nameOf } from '../../../office/network/index.ts'
+} from '../../../office/acts/succession.ts'
+import { html, userText } from '../../../office/base/format/html.ts'
+import { nameOf } from '../../../office/network/party-names.ts'
 import { fetchDecisions, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { holdsSeat } from '../../model/tasks/task.ts'

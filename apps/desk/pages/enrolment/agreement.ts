@@ -3,9 +3,13 @@
  * same evidence files.
  */
 
-import { intersect, toHex, unique } from '../../../../core/base/index.ts'
-import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
-import { ENROLMENTS_BYTES_MAX, type Html, readInput, userText } from '../../../office/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { intersect, unique } from '../../../../core/base/lists.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
+import { ENROLMENTS_BYTES_MAX } from '../../../office/base/limits.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedRolls, awaitsRoll, enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
@@ -18,8 +22,16 @@ import {
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import type { PageContent } from '../frame/components.ts'
-import { details, heading, link, paragraph, stack, strong, verbatim } from '../frame/components.ts'
+import {
+  details,
+  heading,
+  link,
+  type PageContent,
+  paragraph,
+  stack,
+  strong,
+  verbatim,
+} from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'

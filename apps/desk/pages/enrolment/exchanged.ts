@@ -3,12 +3,12 @@
  * roll.
  */
 
-import { weightGroups } from '../../../../core/election/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { findExchangeLosses } from '../../../office/acts/index.ts'
-import { say } from '../../../office/base/index.ts'
-import { statedScale } from '../../../office/importing/index.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { weightGroups } from '../../../../core/election/voters/secrecy.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { findExchangeLosses } from '../../../office/acts/roll/exchange-problems.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { statedScale } from '../../../office/importing/voters/scale.ts'
 import { loadExchangeGaps, signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'

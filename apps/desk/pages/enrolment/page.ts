@@ -4,30 +4,25 @@
  */
 
 import { join } from 'node:path'
-import { isBeforeCount } from '../../../../core/ledger/index.ts'
+import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { peopleOn, type RollPeople } from '../../../office/acts/index.ts'
-import {
-  type Html,
-  html,
-  listed,
-  listProblems,
-  OfficeError,
-  type Reporter,
-  readInput,
-  requireUnlocked,
-  say,
-  userText,
-  VOTERS_BYTES_MAX,
-} from '../../../office/base/index.ts'
-import { readRoll } from '../../../office/register/index.ts'
-import type { EvidenceInputs } from '../../model/enrolment/evidence.ts'
+import { peopleOn, type RollPeople } from '../../../office/acts/roll/disclosure.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { listProblems } from '../../../office/base/diagnostics/problem.ts'
+import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
+import { OfficeError } from '../../../office/base/error.ts'
+import { requireUnlocked } from '../../../office/base/files/encryption.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { readRoll } from '../../../office/register/codes/roll.ts'
 import {
   confirmCount,
   countAgain,
+  type EvidenceInputs,
   expectedOf,
   importEvidence,
   isStale,
@@ -45,8 +40,12 @@ import {
   missingPath,
   rollPath,
 } from '../../store/enrolment.ts'
-import type { FormAction } from '../elections/election-page.ts'
-import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
+import {
+  electionPage,
+  type FormAction,
+  type FormOutcome,
+  unknownElection,
+} from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,

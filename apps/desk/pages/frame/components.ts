@@ -2,7 +2,7 @@
  * The building blocks of the desk's pages: paragraphs, panels, links, lists and tables. Form components are
  * in `fields.ts`. All text is HTML-escaped.
  */
-import { type Html, type HtmlPart, html } from '../../../office/base/index.ts'
+import { type Html, type HtmlPart, html } from '../../../office/base/format/html.ts'
 
 /**
  * Parts of a page, which are drawn one below the other. `false` and undefined are left out, so

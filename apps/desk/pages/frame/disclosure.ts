@@ -1,12 +1,9 @@
 /** The control with which a clerk accepts by name that a plan is a disclosure. */
 
-import {
-  type ActPlan,
-  type DisclosureOptions,
-  disclosureReason,
-  reasonError,
-} from '../../../office/acts/index.ts'
-import { userText } from '../../../office/base/index.ts'
+import type { ActPlan } from '../../../office/acts/plan.ts'
+import { type DisclosureOptions, disclosureReason } from '../../../office/acts/requests/disclosure.ts'
+import { reasonError } from '../../../office/acts/requests/requests.ts'
+import { userText } from '../../../office/base/format/html.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { facts, type PageContent, paragraph } from './components.ts'

@@ -1,8 +1,9 @@
 /** The frame of every page: navigation, urgent notices and the heading. */
 
-import { joinSentences, sortNotices } from '../../../../client/format/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { sortNotices } from '../../../../client/format/notices.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { drawBarePage } from '../../bare-page.ts'
 import type { HeldOffice } from '../../store/keys.ts'
 import { type DeskScreen, hasErrors, linkTo, type ScreenNotice } from '../page.ts'

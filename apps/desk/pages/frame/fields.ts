@@ -1,7 +1,7 @@
 /** Form components: fields, buttons and lists of error messages. All text is HTML-escaped. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, type HtmlPart, html, typed } from '../../../office/base/index.ts'
+import { type Html, type HtmlPart, html, typed } from '../../../office/base/format/html.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { FieldErrors } from '../page.ts'
 import {

@@ -1,7 +1,7 @@
 /** Formats numbers, times and names in the desk's language. */
-import type { LocaleFormat } from '../../../../client/format/index.ts'
+import type { LocaleFormat } from '../../../../client/format/format.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { localFormat, previewFormat } from '../../../office/base/index.ts'
+import { localFormat, previewFormat } from '../../../office/base/format/local-time.ts'
 
 /** The texts of a page. On a page about an election, they carry its time zone (`frame/subject.ts`). */
 export type LocalTexts = Texts & { readonly timeZone?: string | undefined }

@@ -1,15 +1,16 @@
 /** Saves and opens the encrypted file that a step passes from one registrar to the others. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
-import { registrarsOf } from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import {
   encryptHandover,
   type HandoverFiles,
   type HandoverStep,
   openHandover,
-} from '../../../office/acts/index.ts'
-import { type Html, isFailure } from '../../../office/base/index.ts'
-import { nameOf } from '../../../office/network/index.ts'
+} from '../../../office/acts/handover.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { nameOf } from '../../../office/network/party-names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -4,7 +4,7 @@
  * A form about a voter is filled only after a click, because a colleague could otherwise send a code to an address
  * that the clerk had doubted.
  */
-import { Mutex } from '../../../../core/base/index.ts'
+import { Mutex } from '../../../../core/base/mutex.ts'
 import { PUBLIC_PAGES } from '../../model/public-pages.ts'
 import type { ControlEdit, FormEdits } from '../../model/unsent.ts'
 

@@ -1,8 +1,8 @@
 /** Lets the clerk choose the language of all pages, or of a single text for voters. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { DESK_LANGUAGES, isDeskLanguage, LANGUAGES, type Language } from '../../../locales/index.ts'
-import { type Html, html } from '../../../office/base/index.ts'
+import { DESK_LANGUAGES, isDeskLanguage, LANGUAGES, type Language } from '../../../locales/languages.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 import { stack } from './components.ts'
 import { button, hidden, hiddenFields, postForm, select } from './fields.ts'

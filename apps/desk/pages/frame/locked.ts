@@ -1,7 +1,7 @@
 /** Asks for the passphrase when a page needs encrypted codes or registers, and then repeats the request. */
 
 import { randomUUID } from 'node:crypto'
-import { LockedError, officeOf } from '../../../office/base/index.ts'
+import { LockedError, officeOf } from '../../../office/base/files/encryption.ts'
 import type { Keyring } from '../../model/keyring.ts'
 import { type DeskOffice, findListKind, heldKey, OFFICES } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -1,8 +1,8 @@
 /** The combinations of components that many pages about an election repeat. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html, HtmlPart } from '../../../office/base/index.ts'
-import { lineHtml } from '../../../office/documents/index.ts'
+import type { Html, HtmlPart } from '../../../office/base/format/html.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { type DeskScreen, linkTo, type RedirectResponse } from '../page.ts'
 import { actions, link, linkButton, type PageContent, paragraph } from './components.ts'
 import { button } from './fields.ts'

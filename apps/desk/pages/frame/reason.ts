@@ -1,6 +1,6 @@
 /** Shows the reason for an error when its full text exists only in English. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/base/index.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
 import { details } from './components.ts'
 
 /**

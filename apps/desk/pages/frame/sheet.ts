@@ -1,7 +1,8 @@
 /** The desk's renderer of ballot papers. */
-import type { WordedAnswer, WordedBallot, WordedQuestion } from '../../../office/acts/index.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
-import { lineHtml, proseHtml } from '../../../office/documents/index.ts'
+import type { WordedAnswer, WordedBallot, WordedQuestion } from '../../../office/acts/draft/worded-ballot.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
+import { proseHtml } from '../../../office/documents/report/drawing.ts'
 import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
 import {
   block,

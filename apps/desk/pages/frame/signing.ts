@@ -3,20 +3,18 @@
  * back, the caller plans again, and the desk signs only if the hash is still the same.
  */
 
+import { withConsequences } from '../../../office/acts/consequences/consequences.ts'
 import {
-  type Act,
   type ActPlan,
   type ApprovedPlan,
   type ApprovedSession,
-  acceptDisclosure,
   approve,
   hashOfPlan,
-  type WordedView,
-  withConsequences,
-  wordView,
-} from '../../../office/acts/index.ts'
-import { mergeProblems } from '../../../office/base/index.ts'
-import { openSession } from '../../../office/network/index.ts'
+} from '../../../office/acts/plan.ts'
+import { acceptDisclosure } from '../../../office/acts/requests/disclosure.ts'
+import { type Act, type WordedView, wordView } from '../../../office/acts/view.ts'
+import { mergeProblems } from '../../../office/base/diagnostics/problem.ts'
+import { openSession } from '../../../office/network/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -39,11 +37,16 @@ import { drawParts, loadViewLocale } from './view.ts'
 export const PLAN_FIELD = 'plan'
 
 /** An act, its plan, and its place among the desk's pages. */
-export interface ActSigning<P extends ActPlan> extends Pick<DeskScreen, 'back' | 'statesDeadline'> {
+export interface ActSigning<P extends ActPlan, Outcome = unknown>
+  extends Pick<DeskScreen, 'back' | 'statesDeadline'> {
   readonly act: Pick<Act<P, unknown>, 'view'> & {
-    readonly sign: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
+    readonly sign: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<Outcome>
   }
   readonly plan: P
+  /** Saves what the desk must know if it stops while the act is on its way. */
+  readonly onApproved?: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
+  /** Notes the outcome in the desk's files. */
+  readonly onSigned?: (outcome: Outcome, session: ApprovedSession) => Promise<unknown>
   /** The page that takes the form, and the fields from which it plans again. */
   readonly path: string
   readonly fields: Readonly<Record<string, string>>
@@ -56,9 +59,9 @@ export interface ActSigning<P extends ActPlan> extends Pick<DeskScreen, 'back' |
 }
 
 /** Shows an act's view. If `form` comes from the page of this very plan, signs it in the background instead. */
-export async function signAct<P extends ActPlan>(
+export async function signAct<P extends ActPlan, Outcome>(
   request: DeskPageRequest,
-  signing: ActSigning<P>,
+  signing: ActSigning<P, Outcome>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, folder, network, work, now } = request
@@ -103,7 +106,10 @@ export async function signAct<P extends ActPlan>(
       network!.whileSending(reporter, async (connection) => {
         const session = await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })
         const approved = approve(acceptDisclosure(plan, accepting, session.key), shown)
-        await act.sign(approved, { ...session, approved })
+        const approving = { ...session, approved }
+        await signing.onApproved?.(approved, approving)
+        const outcome = await act.sign(approved, approving)
+        await signing.onSigned?.(outcome, approving)
       }),
     shown,
   )
@@ -124,9 +130,9 @@ export function drawProblems({ texts }: DeskPageRequest, plan: ActPlan): readonl
   ]
 }
 
-async function drawPlan<P extends ActPlan>(
+async function drawPlan<P extends ActPlan, Outcome>(
   request: DeskPageRequest,
-  { plan, path, fields, input, more, back, statesDeadline = false }: ActSigning<P>,
+  { plan, path, fields, input, more, back, statesDeadline = false }: ActSigning<P, Outcome>,
   { title, button, parts, details, signing, finality, ways }: WordedView,
   errors: FieldErrors,
   sent?: SubmittedForm,

@@ -1,6 +1,6 @@
 /** Ties a page to its election: the frame names the election, and all times are in its zone. */
 
-import { machineTimeZone } from '../../../office/base/index.ts'
+import { machineTimeZone } from '../../../office/base/format/local-time.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import { electionZone } from '../../model/load-election.ts'
 import type { DeskPageRequest, PageResponse, PageSubject } from '../page.ts'

@@ -1,6 +1,6 @@
 /** The pair of form fields for a day and a time of day. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/base/index.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { FieldErrors } from '../page.ts'
 import { attributesOf } from './components.ts'

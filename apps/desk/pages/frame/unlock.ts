@@ -1,6 +1,6 @@
 /** Asks for the passphrase while a key is locked, and locks the keys on request. */
-import { html } from '../../../office/base/index.ts'
-import type { SigningKey } from '../../../office/network/index.ts'
+import { html } from '../../../office/base/format/html.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
 import { KEYS_OPEN_MS } from '../../limits.ts'
 import type { DeskOffice } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'

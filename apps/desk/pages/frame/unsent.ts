@@ -1,7 +1,7 @@
 /** Passes the edits of unsent forms between `keep-input.ts` in the browser and `model/unsent.ts`. */
 
-import { ignoreError } from '../../../../core/base/index.ts'
-import { html } from '../../../office/base/index.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { html } from '../../../office/base/format/html.ts'
 import { type FormEdits, forgetEdits, keepEdits, loadEdits, takeTurn } from '../../model/unsent.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo, type PageResponse } from '../page.ts'

@@ -1,15 +1,17 @@
 /** The renderer of the office's views for the desk. */
 
-import type { VerdictLocale } from '../../../../client/verdict/index.ts'
+import type { VerdictLocale } from '../../../../client/verdict/texts.ts'
 import { loadTexts as loadChanges } from '../../../locales/compiled/changes.ts'
 import { loadTexts as loadCustody } from '../../../locales/compiled/custody.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { type Part, type ViewLocale, type WordedPart, wordParts } from '../../../office/acts/index.ts'
-import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
-import { drawingHtml, isolated, lineHtml } from '../../../office/documents/index.ts'
-import { custodyLocale } from '../../../pages/index.ts'
+import { type Part, type ViewLocale, type WordedPart, wordParts } from '../../../office/acts/view.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/base/format/html.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
+import { drawingHtml } from '../../../office/documents/report/drawing.ts'
+import { isolated } from '../../../office/documents/report/locale.ts'
+import { custodyLocale } from '../../../pages/parts/custody-locale.ts'
 import {
   details,
   facts,

@@ -1,6 +1,7 @@
 /** Shows the progress of background work, and its errors and warnings. */
 
-import { type Html, html, LockedError } from '../../../office/base/index.ts'
+import { LockedError } from '../../../office/base/files/encryption.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo, type ScreenNotice } from '../page.ts'
 import { attributesOf, heading, IN_ENGLISH, linkButton, paragraph, section } from './components.ts'
 import { errorHtml } from './errors.ts'

@@ -1,9 +1,9 @@
 /** The notices of a desk whose network has only one validator, or a vacant office. */
 
-import { hasVacancy } from '../../../../client/index.ts'
-import type { Genesis } from '../../../../core/ledger/index.ts'
+import { hasVacancy } from '../../../../client/governance/vacancy.ts'
+import type { Genesis } from '../../../../core/ledger/types.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
-import { lineHtml } from '../../../office/documents/index.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { paragraph, withLink } from '../frame/components.ts'
 import type { DeskPageRequest, ScreenNotice } from '../page.ts'
 

@@ -1,17 +1,17 @@
 /** The page on which a clerk opens an invitation, and types the id that the operator reads aloud. */
 
-import { asResult, type TrustRoot } from '../../../../client/index.ts'
-import { ignoreError, unique } from '../../../../core/base/index.ts'
-import { listValidatorPageUrls, normaliseWebAddress } from '../../../../network/index.ts'
-import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
-import { SITE_TIMEOUT_MS } from '../../../office/base/index.ts'
-import {
-  decodeInvitation,
-  fetchDictatedTrust,
-  type Invitation,
-  invitationPeers,
-} from '../../../office/founding/index.ts'
-import { genesisPeers, readSite, withClient } from '../../../office/network/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { normaliseWebAddress } from '../../../../network/http/requests.ts'
+import { listValidatorPageUrls } from '../../../../network/page-addresses.ts'
+import { parseGenesisOrThrow } from '../../../../node/home/home.ts'
+import { SITE_TIMEOUT_MS } from '../../../office/base/limits.ts'
+import { fetchDictatedTrust } from '../../../office/founding/checkpoint.ts'
+import { decodeInvitation, type Invitation, invitationPeers } from '../../../office/founding/invitation.ts'
+import { genesisPeers, withClient } from '../../../office/network/connection.ts'
+import { readSite } from '../../../office/network/site.ts'
 import { valueIn } from '../../model/failures.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -3,11 +3,14 @@
  * the validators have admitted the clerk.
  */
 
-import { hasVacancy } from '../../../../client/index.ts'
-import { mapAsync } from '../../../../core/base/index.ts'
-import { type Card, decodeCard, MAX_CARD_BYTES } from '../../../../node/home/index.ts'
-import { html, readBytesAs } from '../../../office/base/index.ts'
-import { cardFileOf, encodeReply, fingerprintOfCards } from '../../../office/founding/index.ts'
+import { hasVacancy } from '../../../../client/governance/vacancy.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { type Card, decodeCard } from '../../../../node/home/card.ts'
+import { MAX_CARD_BYTES } from '../../../../node/home/limits.ts'
+import { readBytesAs } from '../../../office/base/files/read-write.ts'
+import { html } from '../../../office/base/format/html.ts'
+import { cardFileOf } from '../../../office/founding/officer-keys.ts'
+import { encodeReply, fingerprintOfCards } from '../../../office/founding/reply.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type PageContent, paragraph } from '../frame/components.ts'

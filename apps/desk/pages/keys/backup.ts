@@ -3,7 +3,7 @@
  * verifies the copy.
  */
 
-import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/index.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
 import { heldOffices, loadKeyFile, verifyKeyBackup } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { link, list, paragraph, withDetail } from '../frame/components.ts'

@@ -1,12 +1,14 @@
 /** The pages that list the clerk's administrator and registrar keys, and that create or import a key. */
 
-import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { isValidPartyName, MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/index.ts'
-import { decodeKeyFile, findPassphraseError, normalisePassphrase } from '../../../../node/keys/index.ts'
-import type { Html } from '../../../office/base/index.ts'
-import { readInput } from '../../../office/base/index.ts'
-import { cardFileOf } from '../../../office/founding/index.ts'
-import type { SigningKey } from '../../../office/network/index.ts'
+import { publicKeyOf } from '../../../../core/crypto/signatures.ts'
+import { isValidPartyName } from '../../../../node/home/card.ts'
+import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
+import { decodeKeyFile } from '../../../../node/keys/files/key-files.ts'
+import { findPassphraseError, normalisePassphrase } from '../../../../node/keys/files/keystore.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { cardFileOf } from '../../../office/founding/officer-keys.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
 import {
   createKey,
   type DeskOffice,

@@ -3,9 +3,10 @@
  * one, and takes the old key or its files back if the passphrase turns up.
  */
 
-import { toHex } from '../../../../core/base/index.ts'
-import { html, inTurn } from '../../../office/base/index.ts'
-import type { SigningKey } from '../../../office/network/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { inTurn } from '../../../office/base/files/change-file.ts'
+import { html } from '../../../office/base/format/html.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import {
   type DeskOffice,

@@ -3,9 +3,12 @@
  * generated on each request, so that no second copy of the codes is stored on the disk.
  */
 
-import { countFrom, without } from '../../../../core/base/index.ts'
-import { type Html, isFailure, LETTERS_IN_FILE_MAX, LockedError } from '../../../office/base/index.ts'
-import { streamLetters } from '../../../office/documents/index.ts'
+import { countFrom, without } from '../../../../core/base/lists.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import { LockedError } from '../../../office/base/files/encryption.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { LETTERS_IN_FILE_MAX } from '../../../office/base/limits.ts'
+import { streamLetters } from '../../../office/documents/letters/letters.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { loadPeople } from '../../model/paper/people.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'

@@ -1,11 +1,12 @@
 /** Prepares an election's letters from the clerk's settings. */
 
 import { join } from 'node:path'
-import { closingOf, countsEveryBallot, provisionsOf } from '../../../../core/ledger/index.ts'
-import { parsePageAddress } from '../../../../network/index.ts'
-import { LANGUAGES } from '../../../locales/index.ts'
-import { OfficeError } from '../../../office/base/index.ts'
-import type { LetterKind, ReadyLetters } from '../../../office/documents/index.ts'
+import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
+import { parsePageAddress } from '../../../../network/page-addresses.ts'
+import { LANGUAGES } from '../../../locales/languages.ts'
+import { OfficeError } from '../../../office/base/error.ts'
+import type { LetterKind, ReadyLetters } from '../../../office/documents/letters/letters.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import { cachedLetters, listPapers } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/load-election.ts'

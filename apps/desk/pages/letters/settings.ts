@@ -1,18 +1,17 @@
 /** The form for the details that all letters share. */
 
-import { splitTelephone } from '../../../../client/index.ts'
-import { parsePageAddress } from '../../../../network/index.ts'
-import { LANGUAGES } from '../../../locales/index.ts'
-import { CONTACT_LENGTH_MAX, type Html, html, SENDER_LENGTH_MAX } from '../../../office/base/index.ts'
-import {
-  electionJson,
-  fetchOrganiserField,
-  hasTelephone,
-  isBareAddress,
-  isDay,
-  sheetsField,
-} from '../../../office/documents/index.ts'
-import { papersJson } from '../../../office/network/index.ts'
+import { splitTelephone } from '../../../../client/queries/telephone.ts'
+import { parsePageAddress } from '../../../../network/page-addresses.ts'
+import { LANGUAGES } from '../../../locales/languages.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
+import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/base/limits.ts'
+import { hasTelephone } from '../../../office/documents/letters/back.ts'
+import { isDay } from '../../../office/documents/letters/language.ts'
+import { isBareAddress } from '../../../office/documents/letters/letters.ts'
+import { fetchOrganiserField } from '../../../office/documents/letters/organiser.ts'
+import { sheetsField } from '../../../office/documents/letters/sheets.ts'
+import { electionJson } from '../../../office/documents/text/election-text.ts'
+import { papersJson } from '../../../office/network/queries/papers.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { originalsIn, recordsOf } from '../../model/members.ts'

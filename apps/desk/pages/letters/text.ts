@@ -1,22 +1,16 @@
 /** The page on which the clerk edits the text of the letters, with a sample that has an invented code. */
 
-import { objectFrom } from '../../../../core/base/index.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { html, LETTER_TEXT_LENGTH_MAX } from '../../../office/base/index.ts'
-import {
-  drawLetter,
-  dropLinesOf,
-  hasField,
-  LETTERS_END,
-  type LetterField,
-  lettersHead,
-  type ReadyLetters,
-  readLanguage,
-  readTemplate,
-  requireDefaultTemplate,
-} from '../../../office/documents/index.ts'
-import { OWN_COLUMNS } from '../../../office/importing/index.ts'
-import { TRIAL_CODE } from '../../../office/mail/index.ts'
+import { html } from '../../../office/base/format/html.ts'
+import { LETTER_TEXT_LENGTH_MAX } from '../../../office/base/limits.ts'
+import type { LetterField } from '../../../office/documents/letters/fields.ts'
+import { readLanguage } from '../../../office/documents/letters/language.ts'
+import { type ReadyLetters, requireDefaultTemplate } from '../../../office/documents/letters/letters.ts'
+import { drawLetter, LETTERS_END, lettersHead } from '../../../office/documents/letters/page.ts'
+import { dropLinesOf, hasField, readTemplate } from '../../../office/documents/letters/template.ts'
+import { OWN_COLUMNS } from '../../../office/importing/voters/addresses/address-warnings.ts'
+import { TRIAL_CODE } from '../../../office/mail/compose.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage } from '../elections/election-page.ts'

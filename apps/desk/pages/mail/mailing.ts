@@ -3,18 +3,15 @@
  * sees which of them failed. If the mailing is risky, the clerk must first accept a warning.
  */
 
-import { unique } from '../../../../core/base/index.ts'
-import { wordParts } from '../../../office/acts/index.ts'
-import { type Html, say } from '../../../office/base/index.ts'
-import {
-  listMailFaults,
-  loadMailText,
-  type Mailing,
-  type MailRecipient,
-  type MailText,
-  viewMailing,
-  waitingAmong,
-} from '../../../office/mail/index.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { wordParts } from '../../../office/acts/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { loadMailText } from '../../../office/mail/compose.ts'
+import { viewMailing } from '../../../office/mail/preview.ts'
+import type { MailRecipient } from '../../../office/mail/recipients.ts'
+import { waitingAmong } from '../../../office/mail/send.ts'
+import { listMailFaults, type Mailing, type MailText } from '../../../office/mail/text.ts'
 import { votersLanguage } from '../../languages.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {

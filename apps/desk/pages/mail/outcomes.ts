@@ -1,15 +1,12 @@
 /** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
 
-import { type Html, userText } from '../../../office/base/index.ts'
-import { addressKey, extractAddresses } from '../../../office/importing/index.ts'
-import {
-  classifyReply,
-  findFailedAddresses,
-  findInnocentAddresses,
-  type Mailing,
-  type MailRecipient,
-  type MailState,
-} from '../../../office/mail/index.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
+import { addressKey, extractAddresses } from '../../../office/importing/voters/addresses/mail-addresses.ts'
+import { findFailedAddresses, findInnocentAddresses } from '../../../office/mail/bounces.ts'
+import type { MailRecipient } from '../../../office/mail/recipients.ts'
+import type { MailState } from '../../../office/mail/record.ts'
+import { classifyReply } from '../../../office/mail/smtp-errors.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import type { SubmittedForm } from '../forms.ts'

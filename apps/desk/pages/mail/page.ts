@@ -1,7 +1,7 @@
 /** The overview of an election's e-mails: the voters whom none reaches, and the state of each mailing. */
 
-import { type Html, html, userText } from '../../../office/base/index.ts'
-import type { Mailing } from '../../../office/mail/index.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { checksMaker, type ElectionMail, loadMail, mailingsOf } from '../../model/mail.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'

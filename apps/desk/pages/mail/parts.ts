@@ -1,8 +1,8 @@
 /** Parts that the pages about e-mails share. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
-import type { Mailing } from '../../../office/mail/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'

@@ -4,8 +4,8 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import type { Html } from '../../../office/base/index.ts'
-import type { MailServer } from '../../../office/mail/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import type { MailServer } from '../../../office/mail/server.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { codeOf } from '../frame/errors.ts'

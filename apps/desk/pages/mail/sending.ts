@@ -1,18 +1,16 @@
 /** Sends mailings in the background, and shows their progress. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { memoize } from '../../../../core/base/index.ts'
-import { html, type Reporter, warn } from '../../../office/base/index.ts'
-import {
-  createMailWriter,
-  type Mailing,
-  type MailingJob,
-  type MailRecipient,
-  RecipientCodes,
-  selectAbsent,
-  selectCounted,
-  sendPatiently,
-} from '../../../office/mail/index.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
+import { warn } from '../../../office/base/diagnostics/message.ts'
+import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
+import { html } from '../../../office/base/format/html.ts'
+import { selectAbsent } from '../../../office/mail/audience.ts'
+import { selectCounted } from '../../../office/mail/cast.ts'
+import { createMailWriter } from '../../../office/mail/compose.ts'
+import { type MailRecipient, RecipientCodes } from '../../../office/mail/recipients.ts'
+import { type MailingJob, sendPatiently } from '../../../office/mail/send.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
 import type { BackgroundWork } from '../../model/background-work.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'

@@ -4,16 +4,13 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, OfficeError } from '../../../office/base/index.ts'
-import { extractAddress } from '../../../office/importing/index.ts'
-import {
-  classifyReply,
-  exposesToken,
-  isTenant,
-  MAILS_PER_MINUTE_MAX,
-  MailConnection,
-  type MailServer,
-} from '../../../office/mail/index.ts'
+import { OfficeError } from '../../../office/base/error.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { extractAddress } from '../../../office/importing/voters/addresses/mail-addresses.ts'
+import { isTenant } from '../../../office/mail/grants.ts'
+import { MAILS_PER_MINUTE_MAX } from '../../../office/mail/limits.ts'
+import { exposesToken, MailConnection, type MailServer } from '../../../office/mail/server.ts'
+import { classifyReply } from '../../../office/mail/smtp-errors.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { serverFile } from '../../store/mail.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'

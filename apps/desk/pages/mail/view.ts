@@ -1,6 +1,7 @@
 /** Says what holds up a mailing, and collects what its e-mails say. */
-import { publishesBallots } from '../../../../core/ledger/index.ts'
-import type { MailContent, Mailing } from '../../../office/mail/index.ts'
+import { publishesBallots } from '../../../../core/ledger/record/companion.ts'
+import type { MailContent } from '../../../office/mail/compose.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
 import { votersLanguage } from '../../languages.ts'
 import { listPapers } from '../../model/letters.ts'
 import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'

@@ -3,9 +3,10 @@
  * new address. It answers only forms, so that no address names a voter.
  */
 
-import { userText } from '../../../office/base/index.ts'
-import { extractAddress } from '../../../office/importing/index.ts'
-import type { Mailing, MailRecipient } from '../../../office/mail/index.ts'
+import { userText } from '../../../office/base/format/html.ts'
+import { extractAddress } from '../../../office/importing/voters/addresses/mail-addresses.ts'
+import type { MailRecipient } from '../../../office/mail/recipients.ts'
+import type { Mailing } from '../../../office/mail/text.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import { mailLogOf } from '../../store/mail.ts'

@@ -1,7 +1,7 @@
 /** Leads from the tasks of a meeting's elections to the meeting's page. */
 
-import { isPastMeeting } from '../../../../client/changes/index.ts'
-import { isMeetingMotion } from '../../../../core/ledger/index.ts'
+import { isPastMeeting } from '../../../../client/changes/status.ts'
+import { isMeetingMotion } from '../../../../core/ledger/record/series.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { goToPage } from '../frame/patterns.ts'
 import type { RedirectResponse } from '../page.ts'

@@ -5,36 +5,25 @@
  * Their signatures then do not add up, and one clerk must press the button again.
  */
 
-import { failureLines, waitLines } from '../../../../client/changes/index.ts'
-import {
-  isOnFloor,
-  type MeetingMotion,
-  type MeetingProceedings,
-  recordFigures,
-  turnoutOf,
-} from '../../../../client/index.ts'
-import {
-  cancellationOf,
-  type ElectionRecord,
-  hasSignedRoll,
-  provisionsOf,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { waitLines } from '../../../../client/changes/count.ts'
+import { failureLines } from '../../../../client/changes/lines.ts'
+import { isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/queries/motions.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import { turnoutOf } from '../../../../client/result/model.ts'
+import { hasSignedRoll } from '../../../../core/ledger/changes/spares.ts'
+import { cancellationOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import {
-  hashOfPlan,
-  hasTooFewBallots,
-  listUnusualTerms,
-  type MotionAct,
-  planMotion,
-  requestsFor,
-  rollStatusOf,
-  sayEffect,
-  sayTurnout,
-  viewWording,
-} from '../../../office/acts/index.ts'
-import { html, say, userText } from '../../../office/base/index.ts'
-import type { RollFile } from '../../../office/register/index.ts'
+import { type MotionAct, planMotion, requestsFor } from '../../../office/acts/meeting/acts.ts'
+import { listUnusualTerms } from '../../../office/acts/meeting/drafts.ts'
+import { sayEffect, sayTurnout, viewWording } from '../../../office/acts/meeting/view.ts'
+import { hashOfPlan } from '../../../office/acts/plan.ts'
+import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
+import { rollStatusOf } from '../../../office/acts/roll/roll-transactions.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { html, userText } from '../../../office/base/format/html.ts'
+import type { RollFile } from '../../../office/register/codes/roll.ts'
 import { rosterIdOf } from '../../model/meeting.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { quorumText } from '../elections/standing.ts'

@@ -1,19 +1,14 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
-import { followMeeting, type MeetingProceedings } from '../../../../client/index.ts'
-import { objectFrom, without } from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import { closingOf } from '../../../../core/ledger/index.ts'
-import {
-  type ActPlan,
-  acceptDisclosure,
-  approve,
-  type DisclosureOptions,
-  hashOfPlan,
-  type UnreportedAct,
-  wordView,
-} from '../../../office/acts/index.ts'
-import { isFailure } from '../../../office/base/index.ts'
+import { followMeeting, type MeetingProceedings } from '../../../../client/queries/motions.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { type ActPlan, approve, hashOfPlan } from '../../../office/acts/plan.ts'
+import { acceptDisclosure, type DisclosureOptions } from '../../../office/acts/requests/disclosure.ts'
+import { type UnreportedAct, wordView } from '../../../office/acts/view.ts'
+import { isFailure } from '../../../office/base/error.ts'
 import { beginSigning } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { meetingKeys, readMeetingId, rosterIdOf } from '../../model/meeting.ts'

@@ -1,29 +1,26 @@
 /** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
 
-import { isOnFloor, type MeetingProceedings } from '../../../../client/index.ts'
-import { countDistinct } from '../../../../core/base/index.ts'
-import { companionOf } from '../../../../core/ledger/index.ts'
+import { isOnFloor, type MeetingProceedings } from '../../../../client/queries/motions.ts'
+import { countDistinct } from '../../../../core/base/lists.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import {
-  type ApprovedPlan,
-  buildMotionDraft,
-  coveredBy,
-  hashOfPlan,
   type MotionPlan,
-  type MotionWording,
   planMotion,
   planWording,
   signMotion,
   signWording,
-  viewReplaced,
-  WORDING,
   type WordingPlan,
-  writtenQuestion,
-} from '../../../office/acts/index.ts'
-import { say } from '../../../office/base/index.ts'
-import { nameKey, readRuled, wholeIn } from '../../../office/importing/index.ts'
-import type { SigningSession } from '../../../office/network/index.ts'
+} from '../../../office/acts/meeting/acts.ts'
+import { buildMotionDraft, type MotionWording, writtenQuestion } from '../../../office/acts/meeting/drafts.ts'
+import { viewReplaced, WORDING } from '../../../office/acts/meeting/view.ts'
+import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/acts/plan.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { readRuled } from '../../../office/importing/drafts/rules.ts'
+import { wholeIn } from '../../../office/importing/drafts/shares.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import type { SigningSession } from '../../../office/network/session.ts'
 import { loadMotionRoll, meetingKeys, rosterIdOf, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'

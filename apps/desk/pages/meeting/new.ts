@@ -3,18 +3,23 @@
  * brings the list of members, a draft keeps the list and the form's fields until the meeting is published.
  */
 
-import { without } from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
+import { without } from '../../../../core/base/lists.ts'
 import {
   MAX_SERIES,
   MAX_SPARES,
   MAX_WEIGHT_SCALE,
   MIN_EARLY_VOTERS,
-} from '../../../../core/election/rules/index.ts'
-import { companionOf, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { PUBLICATION, planMeeting, USUAL_MOTIONS } from '../../../office/acts/index.ts'
-import { machineTimeZone } from '../../../office/base/index.ts'
-import { DEFAULT_TERMS, findFinerScale, wholeIn } from '../../../office/importing/index.ts'
+} from '../../../../core/election/rules/limits.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { MAX_VOTERS } from '../../../../core/ledger/limits.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { PUBLICATION } from '../../../office/acts/draft/view.ts'
+import { planMeeting } from '../../../office/acts/meeting/drafts.ts'
+import { USUAL_MOTIONS } from '../../../office/acts/meeting/limits.ts'
+import { machineTimeZone } from '../../../office/base/format/local-time.ts'
+import { DEFAULT_TERMS } from '../../../office/importing/drafts/default-terms.ts'
+import { wholeIn } from '../../../office/importing/drafts/shares.ts'
+import { findFinerScale } from '../../../office/importing/voters/scale.ts'
 import { folderOf } from '../../model/desk.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { planContext } from '../../model/draft-context.ts'

@@ -1,25 +1,22 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
 
+import { memberOf } from '../../../../client/group/member.ts'
+import { writeLink } from '../../../../client/links.ts'
 import {
   currentMotion,
   isOnFloor,
   type MeetingMotion,
   type MeetingProceedings,
-} from '../../../../client/index.ts'
-import { writeLink } from '../../../../client/links.ts'
-import { utf8 } from '../../../../core/base/index.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+} from '../../../../client/queries/motions.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
-import {
-  isHandover,
-  MOTION,
-  motionOnFloor,
-  planMotion,
-  viewMotionRequests,
-} from '../../../office/acts/index.ts'
-import { html, userText } from '../../../office/base/index.ts'
-import { requestsOf } from '../../../office/network/index.ts'
-import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/index.ts'
+import { isHandover } from '../../../office/acts/handover.ts'
+import { motionOnFloor, planMotion } from '../../../office/acts/meeting/acts.ts'
+import { MOTION, viewMotionRequests } from '../../../office/acts/meeting/view.ts'
+import { html, userText } from '../../../office/base/format/html.ts'
+import { requestsOf } from '../../../office/network/queries/requests.ts'
+import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/codes/motion-rolls.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
@@ -272,7 +269,7 @@ async function drawMotionsFile(request: DeskPageRequest, meeting: MeetingProceed
   if (!(await meetingKeys(request, meeting)).registrar || !(await loadMotions(request, meeting)))
     return undefined
 
-  const roster = registrars.length > 1 && { uuid, slowest: meeting.roster }
+  const roster = registrars.length > 1 && { uuid, slowest: memberOf(meeting.roster) }
   const content = [
     roster && (await handoverForm({ ...request, keyring }, roster, 'meeting')),
     linkParagraph(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile),

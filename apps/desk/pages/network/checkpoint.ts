@@ -4,7 +4,7 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { fetchDictatedTrust } from '../../../office/founding/index.ts'
+import { fetchDictatedTrust } from '../../../office/founding/checkpoint.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent, paragraph } from '../frame/components.ts'
 import { DICTATED, field, postForm } from '../frame/fields.ts'

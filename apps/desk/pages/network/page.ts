@@ -3,13 +3,16 @@
  * genesis file instead. The desk then checks that the network's id matches the id that the clerk was given.
  */
 
-import { lastCheckpointChangeOf, presentId } from '../../../../client/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import { parsePageAddress } from '../../../../network/index.ts'
-import { type Html, html, idText } from '../../../office/base/index.ts'
-import { fetchDictatedTrust, hasOtherValidators } from '../../../office/founding/index.ts'
-import { knownPeers, readSite } from '../../../office/network/index.ts'
+import { lastCheckpointChangeOf } from '../../../../client/light/checkpoint.ts'
+import { presentId } from '../../../../client/light/present-id.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { networkIdOf, parseGenesis } from '../../../../core/ledger/genesis.ts'
+import { parsePageAddress } from '../../../../network/page-addresses.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
+import { idText } from '../../../office/base/format/text.ts'
+import { fetchDictatedTrust, hasOtherValidators } from '../../../office/founding/checkpoint.ts'
+import { knownPeers } from '../../../office/network/connection.ts'
+import { readSite } from '../../../office/network/site.ts'
 import { valueIn } from '../../model/failures.ts'
 import { listNames } from '../../store/lists.ts'
 import type { SubmittedForm } from '../forms.ts'

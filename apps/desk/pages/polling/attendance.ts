@@ -4,10 +4,12 @@
  * desk reminds the clerk on that day.
  */
 
-import { hasCountBegun } from '../../../../core/ledger/index.ts'
-import { type Html, readInput, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
-import { readList } from '../../../office/importing/index.ts'
-import { attendanceWorkbook } from '../../../office/register/index.ts'
+import { hasCountBegun } from '../../../../core/ledger/record/status.ts'
+import { readInput } from '../../../office/base/files/read-write.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
+import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
+import { readList } from '../../../office/importing/tables/read.ts'
+import { attendanceWorkbook } from '../../../office/register/turnout/attendance.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { fetchParticipation } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'

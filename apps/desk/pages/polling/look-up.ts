@@ -6,17 +6,17 @@
  * network about that person only. Names are sent in POST requests, to keep them out of the browser's history.
  */
 
-import type { CertifiedVoter } from '../../../../client/index.ts'
-import { fromHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
-import type { Html } from '../../../office/base/index.ts'
+import type { CertifiedVoter } from '../../../../client/types.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { hasLettersLeft, isFromSpareLetter } from '../../../office/register/codes/validity.ts'
 import {
   credentialIn,
   currentCodeIn,
-  hasLettersLeft,
-  isFromSpareLetter,
   type RegisterElection,
-} from '../../../office/register/index.ts'
+} from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'

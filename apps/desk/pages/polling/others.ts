@@ -3,12 +3,15 @@
  * other if the election requires several registrars to strike off each such voter.
  */
 
-import { csvLine, fromHex, utf8 } from '../../../../core/base/index.ts'
-import { hasResult } from '../../../../core/ledger/index.ts'
+import { fromHex, utf8 } from '../../../../core/base/bytes.ts'
+import { csvLine } from '../../../../core/base/csv.ts'
+import { hasResult } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isHandover } from '../../../office/acts/index.ts'
-import { type Html, html, listed, userText } from '../../../office/base/index.ts'
-import { COPIES_MARK, CREDENTIAL_BYTES, copiesIn, readHolders } from '../../../office/register/index.ts'
+import { isHandover } from '../../../office/acts/handover.ts'
+import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
+import { readHolders } from '../../../office/register/codes/credentials-file.ts'
+import { CREDENTIAL_BYTES } from '../../../office/register/codes/register.ts'
+import { COPIES_MARK, copiesIn } from '../../../office/register/turnout/paper-voters.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsIn, recordsOf, uuidsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'

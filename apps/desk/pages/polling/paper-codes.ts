@@ -12,12 +12,13 @@
  * it refuses names. Once it has accepted a name, it refuses codes with an unknown owner.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { firstCredential } from '../../../../core/ledger/index.ts'
-import { html, userText } from '../../../office/base/index.ts'
-import { statedScale } from '../../../office/importing/index.ts'
-import { isValidCode, readPaperCode } from '../../../office/register/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { firstCredential } from '../../../../core/ledger/record/course.ts'
+import { html, userText } from '../../../office/base/format/html.ts'
+import { statedScale } from '../../../office/importing/voters/scale.ts'
+import { isValidCode } from '../../../office/register/codes/validity.ts'
+import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownerOfCode } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'

@@ -3,16 +3,16 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import { setOf } from '../../../../core/base/index.ts'
-import type { Html } from '../../../office/base/index.ts'
-import type { VoterList } from '../../../office/importing/index.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
+import { labelOf } from '../../../office/register/codes/compare.ts'
+import { matchColumns } from '../../../office/register/turnout/matched-columns.ts'
 import {
-  labelOf,
   type MatchOptions,
-  matchColumns,
   matchPaperList,
   type UnmatchedReason,
-} from '../../../office/register/index.ts'
+} from '../../../office/register/turnout/paper-list.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'

@@ -7,21 +7,22 @@
  * 3. The registrar signs that plan there. If the totals can follow at once, their page signs both.
  */
 
-import { mapAsync } from '../../../../core/base/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import {
   canStrikeVotersOff,
   hasCountBegun,
   hasEndedWithoutResult,
   isDraft,
-  provisionsOf,
-  registrarsOf,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { takesUnstrikes } from '../../../office/acts/index.ts'
-import { type Html, html, listed, say, userText } from '../../../office/base/index.ts'
-import { nameKey } from '../../../office/importing/index.ts'
+import { takesUnstrikes } from '../../../office/acts/strike/unstrike.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { liveAmong, recordsOf } from '../../model/members.ts'
@@ -76,11 +77,11 @@ import { handoverForm } from '../frame/handover.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, linkLine, linkToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
-import type { FieldErrors } from '../page.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
   type DeskScreen,
+  type FieldErrors,
   linkTo,
   type PageResponse,
   type ScreenNotice,

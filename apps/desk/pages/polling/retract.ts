@@ -1,9 +1,13 @@
 /** The page on which a registrar takes back the signature under a strike that still lacks others. */
 
-import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { planStrikeRetraction, STRIKE_RETRACTION, type StrikePlan } from '../../../office/acts/index.ts'
-import { say } from '../../../office/base/index.ts'
+import {
+  planStrikeRetraction,
+  STRIKE_RETRACTION,
+  type StrikePlan,
+} from '../../../office/acts/strike/strike.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'

@@ -1,7 +1,8 @@
 /** The search for a voter, and the ways to draw a voter's name. Searches are posted, to keep names out of the history. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, say, userText } from '../../../office/base/index.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'

@@ -3,11 +3,15 @@
  * ones. `showStrikes` answers the GET and each form, and plans anew every time. `signAct` shows the plan or signs it.
  */
 
-import { listVoters, STRIKE } from '../../../office/acts/index.ts'
-import { say } from '../../../office/base/index.ts'
+import { listVoters, STRIKE } from '../../../office/acts/strike/strike.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import type { WaitingStrikes } from '../../model/paper/strike.ts'
-import { planWaitingStrikes, removeUnchecked, signWaitingStrikes } from '../../model/paper/strike.ts'
+import {
+  planWaitingStrikes,
+  removeUnchecked,
+  signWaitingStrikes,
+  type WaitingStrikes,
+} from '../../model/paper/strike.ts'
 import { loadPaperFile } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -53,7 +57,7 @@ async function showStrikes(
   }
 
   const { unclear } = await loadPaperFile(election)
-  return signAct<WaitingStrikes>(
+  return signAct<WaitingStrikes, unknown>(
     request,
     {
       act: {

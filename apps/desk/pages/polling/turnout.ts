@@ -1,5 +1,5 @@
 /** Formats the turnout for the desk's pages. */
-import type { TurnoutSummary } from '../../../../client/index.ts'
+import type { TurnoutSummary } from '../../../../client/queries/record-figures.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { formatOf } from '../frame/format.ts'
 

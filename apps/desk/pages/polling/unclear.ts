@@ -1,7 +1,7 @@
 /** Lets the clerk find the voter for each unclear name of an imported list. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { userText } from '../../../office/base/index.ts'
+import { userText } from '../../../office/base/format/html.ts'
 import type { PaperFile } from '../../store/paper.ts'
 import { heading, type PageContent } from '../frame/components.ts'
 import { electionForm, hidden, hiddenFields, rowButton } from '../frame/fields.ts'

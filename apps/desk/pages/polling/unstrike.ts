@@ -1,15 +1,11 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
-import { setOf } from '../../../../core/base/index.ts'
-import {
-  type AnyPlan,
-  planUnstrike,
-  REQUEST_ACT,
-  takesUnstrikes,
-  unstrikePlan,
-} from '../../../office/acts/index.ts'
-import { Refusal } from '../../../office/base/index.ts'
-import { type AnyStatus, idOf } from '../../../office/network/index.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { REQUEST_ACT } from '../../../office/acts/requests/act.ts'
+import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
+import { planUnstrike, takesUnstrikes, unstrikePlan } from '../../../office/acts/strike/unstrike.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
+import { type AnyStatus, idOf } from '../../../office/network/queries/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'

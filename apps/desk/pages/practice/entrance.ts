@@ -1,6 +1,6 @@
 /** The page of the real desk that begins, continues or deletes the practice. */
 
-import type { Html } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import { PRACTICE } from '../../model/practice/practice.ts'
 import { electionsIn } from '../../store/election.ts'
 import { actions, heading, paragraph } from '../frame/components.ts'

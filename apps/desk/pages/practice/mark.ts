@@ -2,7 +2,7 @@
  * Marks the names that a clerk types in the practice. An election's name is in its archive and in the texts
  * about it, so they say "practice" even away from the desk.
  */
-import { nameKey } from '../../../office/importing/index.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { DeskPageRequest } from '../page.ts'
 

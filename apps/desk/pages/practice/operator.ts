@@ -3,7 +3,7 @@
  * clerk saves the part for the operator as a file.
  */
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/base/index.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
 import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { actions, heading, linkButton, list, paragraph, sheet, stack, verbatim } from '../frame/components.ts'
 import { type DeskPage, linkTo } from '../page.ts'

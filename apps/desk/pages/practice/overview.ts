@@ -1,18 +1,14 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
 
-import { letterLink, summariseTurnout } from '../../../../client/index.ts'
 import { writeLink } from '../../../../client/links.ts'
-import { mapAsync } from '../../../../core/base/index.ts'
-import {
-  awaitsCount,
-  type ElectionRecord,
-  faultOfChange,
-  hasResult,
-  isRoster,
-  statusOf,
-  takesBallots,
-} from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
+import { summariseTurnout } from '../../../../client/queries/record-figures.ts'
+import { letterLink } from '../../../../client/voting/letter-link.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { awaitsCount, hasResult, statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { liveAmong } from '../../model/members.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'

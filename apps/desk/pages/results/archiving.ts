@@ -3,16 +3,13 @@
  * voting codes can be deleted before the voting is over.
  */
 
-import { isPastMeeting } from '../../../../client/changes/index.ts'
-import { flatMapAsync, isoTime } from '../../../../core/base/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  hasEnded,
-  hasEndedWithoutResult,
-  isBeforeCount,
-} from '../../../../core/ledger/index.ts'
-import type { Html } from '../../../office/base/index.ts'
+import { isPastMeeting } from '../../../../client/changes/status.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { flatMapAsync } from '../../../../core/base/lists.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { hasEnded, hasEndedWithoutResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import { declaredAt, noteForWholeVote } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'

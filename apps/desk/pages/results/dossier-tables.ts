@@ -1,5 +1,7 @@
 /** Writes the files of a dossier that follow from a result. `psephos verify` writes them again, and compares. */
-import type { ElectionFigures, GroupResult } from '../../../../client/index.ts'
+
+import type { GroupResult } from '../../../../client/queries/group-result.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { textsFor } from '../../languages.ts'
 import { fileOf, type PublicFile } from '../../model/public-files.ts'
 import { writeRecountFiles } from './recount-files.ts'

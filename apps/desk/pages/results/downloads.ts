@@ -1,17 +1,17 @@
 /** The two downloads at the end of a vote: the report, and the dossier with all public files. */
 
-import {
-  addFigures,
-  countGroup,
-  currentRecords,
-  type ElectionFigures,
-  type ElectionGroup,
-  type GroupResult,
-} from '../../../../client/index.ts'
-import { utf8, without } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isDisposed, membershipOf } from '../../../../core/ledger/index.ts'
-import { streamZip } from '../../../office/base/index.ts'
-import { reportZoneOf } from '../../../office/documents/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupResult } from '../../../../client/queries/group-result.ts'
+import { addFigures } from '../../../../client/queries/record-figures.ts'
+import { countGroup } from '../../../../client/queries/results.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { membershipOf } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { streamZip } from '../../../office/base/files/zip.ts'
+import { reportZoneOf } from '../../../office/documents/report/proof.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {
   downloadName,

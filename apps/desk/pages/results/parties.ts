@@ -1,8 +1,9 @@
 /** Lists what each party keeps and destroys after an election. The desk cannot see who has done it. */
 
-import { maxOf, shell } from '../../../../core/base/index.ts'
-import { formatMonth, timeToMonthNumber } from '../../../../node/keys/index.ts'
-import type { Html } from '../../../office/base/index.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import { formatMonth, timeToMonthNumber } from '../../../../node/keys/trustee-months.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'

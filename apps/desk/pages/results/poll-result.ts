@@ -1,10 +1,13 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
-import { asResult, countGroup, currentRecords, type GroupResult } from '../../../../client/index.ts'
-import { maxOf } from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import { closingOf } from '../../../../core/ledger/index.ts'
-import { otherQuestionsMessage } from '../../../office/network/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
+import type { GroupResult } from '../../../../client/queries/group-result.ts'
+import { countGroup } from '../../../../client/queries/results.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { otherQuestionsMessage } from '../../../office/network/queries/other-questions.ts'
 import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'

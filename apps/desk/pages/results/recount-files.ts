@@ -1,8 +1,10 @@
 /** Writes the files with which other programs can count rankings, grades and budgets again. */
-import type { ElectionFigures } from '../../../../client/index.ts'
-import { type DecidedQuestion, decide } from '../../../../client/verdict/index.ts'
-import { utf8 } from '../../../../core/base/index.ts'
-import { createBallotWriters, formatBudgetFile, isBudget } from '../../../office/documents/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import type { DecidedQuestion } from '../../../../client/verdict/types.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { createBallotWriters } from '../../../office/documents/results/ballots-file.ts'
+import { formatBudgetFile, isBudget } from '../../../office/documents/results/budget-file.ts'
 import { fileOf, type PublicFile } from '../../model/public-files.ts'
 
 /** Writes each question's files, such as `question-1.blt`. */

@@ -3,25 +3,19 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
-import {
-  currentRecords,
-  type ElectionFigures,
-  factorProofsOf,
-  lacksPaperTotals,
-} from '../../../../client/index.ts'
-import { compact, mapAsync } from '../../../../core/base/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
-import {
-  agreedTotals,
-  closingOf,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isDisposed,
-  votersOnPaper,
-} from '../../../../core/ledger/index.ts'
+import { factorProofsOf } from '../../../../client/archive/proofs.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
+import { type ElectionFigures, lacksPaperTotals } from '../../../../client/result/figures.ts'
+import { compact, mapAsync } from '../../../../core/base/lists.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { closingOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { overviewPaper } from '../../../office/acts/index.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { overviewPaper } from '../../../office/acts/requests/overview.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'

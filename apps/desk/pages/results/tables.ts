@@ -1,40 +1,30 @@
 /** Draws the result of an election or a poll: as tables on a page, as a workbook, and as a public notice. */
 
-import type { CountPart } from '../../../../client/counting/index.ts'
-import { paragraphs } from '../../../../client/drawing/index.ts'
-import {
-  type ElectionFigures,
-  type GroupResult,
-  gapOf,
-  inChoiceOrder,
-  lacksPaperTotals,
-  rowName,
-  type VoteAmounts,
-} from '../../../../client/index.ts'
+import type { CountPart } from '../../../../client/counting/parts.ts'
+import { paragraphs } from '../../../../client/drawing/tree.ts'
 import { writeLink } from '../../../../client/links.ts'
-import {
-  type DecidedElection,
-  decide,
-  finalityLines,
-  type OverviewPaper,
-  paymentsText,
-  resultView,
-  turnoutShare,
-  type VotesTable,
-} from '../../../../client/verdict/index.ts'
-import { compact } from '../../../../core/base/index.ts'
+import type { GroupResult } from '../../../../client/queries/group-result.ts'
+import { gapOf } from '../../../../client/queries/results.ts'
+import { type ElectionFigures, lacksPaperTotals } from '../../../../client/result/figures.ts'
+import { inChoiceOrder, rowName, type VoteAmounts } from '../../../../client/result/rows.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import type { OverviewPaper } from '../../../../client/verdict/overview.ts'
+import { paymentsText } from '../../../../client/verdict/projects.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { finalityLines, resultView, turnoutShare } from '../../../../client/verdict/view.ts'
+import type { VotesTable } from '../../../../client/verdict/view-types.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { drawDecision } from '../../../office/acts/index.ts'
-import { encodeWorkbook, type Html, say } from '../../../office/base/index.ts'
-import {
-  drawingHtml,
-  isolated,
-  type OverviewLocale,
-  overviewHtml,
-  resultSheet,
-} from '../../../office/documents/index.ts'
+import { drawDecision } from '../../../office/acts/declaration/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { encodeWorkbook } from '../../../office/base/files/spreadsheet.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { drawingHtml } from '../../../office/documents/report/drawing.ts'
+import { isolated } from '../../../office/documents/report/locale.ts'
+import { type OverviewLocale, overviewHtml } from '../../../office/documents/report/overview.ts'
+import { resultSheet } from '../../../office/documents/results/result-sheet.ts'
 import { listNames } from '../../store/lists.ts'
 import { details, paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'

@@ -1,25 +1,29 @@
 /** Draws and checks the form in which a person types the paper totals. */
 
-import { arePositions } from '../../../../client/counting/index.ts'
-import { joinSentences, votesText } from '../../../../client/format/index.ts'
-import { sumOf, unique } from '../../../../core/base/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
-import { maxPaperPiles } from '../../../../core/ledger/index.ts'
+import { arePositions } from '../../../../client/counting/grade-labels.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import { maxPaperPiles } from '../../../../core/ledger/record/piles.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
-import { type Html, listed, PAPER_ERRORS_MAX, say, userText } from '../../../office/base/index.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { type Html, listed, userText } from '../../../office/base/format/html.ts'
+import { PAPER_ERRORS_MAX } from '../../../office/base/limits.ts'
 import {
   ballotParts,
   countPiledBallots,
-  describeFaulty,
   findImbalance,
   kindOf,
   labelParts,
   pileParts,
   rowScale,
   type TotalsRow,
-} from '../../../office/counting/index.ts'
-import { isRefused, totalsWarnings } from '../../../office/network/index.ts'
+} from '../../../office/counting/paper/paper-figures.ts'
+import { describeFaulty } from '../../../office/counting/paper/paper-projects.ts'
+import { isRefused, totalsWarnings } from '../../../office/network/queries/totals-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type TotalsProgress, versionOfStep } from '../../model/paper/counting.ts'
 import {

@@ -1,17 +1,18 @@
 /** Draws the signed totals of the paper ballots, and the parts that the form and the signing page share. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { planTotals } from '../../../office/acts/paper/paper-count.ts'
+import { listAgreed, listRivals, listTotals } from '../../../office/acts/paper/view.ts'
+import { type Part, wordParts } from '../../../office/acts/view.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import { PAPER_DIFFERENCES_MAX } from '../../../office/base/limits.ts'
+import { countPiledBallots } from '../../../office/counting/paper/paper-figures.ts'
+import { describeFaulty } from '../../../office/counting/paper/paper-projects.ts'
 import {
-  listAgreed,
-  listRivals,
-  listTotals,
-  type Part,
-  planTotals,
-  wordParts,
-} from '../../../office/acts/index.ts'
-import { type Html, html, PAPER_DIFFERENCES_MAX, userText } from '../../../office/base/index.ts'
-import { countPiledBallots, describeFaulty } from '../../../office/counting/index.ts'
-import { lastTotals, type TotalsOutcome, totalsOutcome } from '../../../office/network/index.ts'
+  lastTotals,
+  type TotalsOutcome,
+  totalsOutcome,
+} from '../../../office/network/queries/totals-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf } from '../../model/paper/double-entry.ts'

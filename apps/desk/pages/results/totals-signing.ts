@@ -1,21 +1,20 @@
 /** The page that signs the typed paper totals, with the strikes and the release if they can join (`joined-acts.ts`). */
 
-import { agreedTotals, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { viewPaperActs } from '../../../office/acts/paper/joined.ts'
+import { joinTotals, planTotals, TOTALS } from '../../../office/acts/paper/paper-count.ts'
+import type { JointTotalsPlan } from '../../../office/acts/paper/totals-plan.ts'
 import {
   type ActPlan,
-  type AnyPlan,
   type ApprovedPlan,
   type ApprovedSession,
   coveredBy,
   hashOfPlan,
-  type JointTotalsPlan,
-  joinTotals,
-  planTotals,
-  signChange,
-  TOTALS,
-  viewPaperActs,
-} from '../../../office/acts/index.ts'
-import { html, listed, warn } from '../../../office/base/index.ts'
+} from '../../../office/acts/plan.ts'
+import { type AnyPlan, signChange } from '../../../office/acts/requests/plan.ts'
+import { warn } from '../../../office/base/diagnostics/message.ts'
+import { html, listed } from '../../../office/base/format/html.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { saveTotalsKeys, type TotalsProgress } from '../../model/paper/counting.ts'
 import { totalsOf } from '../../model/paper/double-entry.ts'

@@ -2,16 +2,14 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../../office/base/format/html.ts'
+import { PAPER_DIFFERENCES_MAX } from '../../../office/base/limits.ts'
 import {
-  type Html,
-  type HtmlPart,
-  html,
-  listed,
-  PAPER_DIFFERENCES_MAX,
-  say,
-  userText,
-} from '../../../office/base/index.ts'
-import { type CountingSheet, labelParts, type TotalsRow } from '../../../office/counting/index.ts'
+  type CountingSheet,
+  labelParts,
+  type TotalsRow,
+} from '../../../office/counting/paper/paper-figures.ts'
 import { stack } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { numbersTable } from '../frame/view.ts'

@@ -5,11 +5,13 @@
  * The handlers take turns, because two windows can send the form at the same time.
  */
 
-import { hasFields, mapAsync, without } from '../../../../core/base/index.ts'
-import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
-import { inTurn } from '../../../office/base/index.ts'
-import { readPaperRankings } from '../../../office/counting/index.ts'
-import { lastTotals } from '../../../office/network/index.ts'
+import { hasFields } from '../../../../core/base/collections.ts'
+import { mapAsync, without } from '../../../../core/base/lists.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import { inTurn } from '../../../office/base/files/change-file.ts'
+import { readPaperRankings } from '../../../office/counting/paper/paper-files.ts'
+import { lastTotals } from '../../../office/network/queries/totals-status.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import {
   loadCountings,

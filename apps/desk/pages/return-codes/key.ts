@@ -3,9 +3,10 @@
  * unless the key was already due when the printer signed the roll.
  */
 
-import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { planReturnKeys, returnKeyAct, testTrustees } from '../../../office/acts/index.ts'
-import { say } from '../../../office/base/index.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { planReturnKeys, returnKeyAct } from '../../../office/acts/roll/return-key.ts'
+import { testTrustees } from '../../../office/acts/roll/trustees-test.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'

@@ -1,6 +1,6 @@
 /** The page that saves a vote's backup. */
 
-import { isoTime } from '../../../../core/base/index.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { makeBackup } from '../../model/safekeeping/backup.ts'
 import { electionPage } from '../elections/election-page.ts'

@@ -3,12 +3,13 @@
  * file to the clerk. So its network counts only if the clerk's own key has signed it, or the clerk types its id.
  */
 
-import { equalBytes } from '../../../../core/base/index.ts'
-import { findPassphraseError, normalisePassphrase } from '../../../../node/keys/index.ts'
-import { claimsOf, openHandover } from '../../../office/acts/index.ts'
-import { isFailure } from '../../../office/base/index.ts'
-import { fetchDictatedTrust } from '../../../office/founding/index.ts'
-import { knownPeers, type SigningKey } from '../../../office/network/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { findPassphraseError, normalisePassphrase } from '../../../../node/keys/files/keystore.ts'
+import { claimsOf, openHandover } from '../../../office/acts/handover.ts'
+import { isFailure } from '../../../office/base/error.ts'
+import { fetchDictatedTrust } from '../../../office/founding/checkpoint.ts'
+import { knownPeers } from '../../../office/network/connection.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
 import { resolveElection } from '../../model/members.ts'
 import { NetworkCache } from '../../model/network-cache.ts'
 import { type CarriedNetwork, networkIn } from '../../model/safekeeping/network-parts.ts'

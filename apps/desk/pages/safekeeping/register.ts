@@ -1,7 +1,7 @@
 /** The page on which a registrar saves the vote's registers for another desk, or for the commands. */
 
-import { compact, mapAsync } from '../../../../core/base/index.ts'
-import { type Html, html } from '../../../office/base/index.ts'
+import { compact, mapAsync } from '../../../../core/base/lists.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { holdsCodes, loadEditions } from '../../model/safekeeping/editions.ts'
 import { plainZip } from '../../model/safekeeping/plain-files.ts'

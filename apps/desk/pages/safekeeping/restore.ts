@@ -1,9 +1,9 @@
 /** The page on which a desk takes a vote's files back, from a backup or from another registrar. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
-import { normalisePassphrase } from '../../../../node/keys/index.ts'
-import { type Html, html } from '../../../office/base/index.ts'
-import type { SigningKey } from '../../../office/network/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { normalisePassphrase } from '../../../../node/keys/files/keystore.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { recoverTicks } from '../../model/paper/recovered.ts'
 import { findBackupKey } from '../../model/safekeeping/backup.ts'

@@ -3,11 +3,14 @@
  * own, unless the clerk puts it on the paper before.
  */
 
-import { setOf, unique } from '../../../../core/base/index.ts'
-import { CHOOSERS } from '../../../../core/election/rules/index.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { CHOOSERS } from '../../../../core/election/rules/choice.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { FEW_VALUES_MAX, type Html, html, typed, userText } from '../../../office/base/index.ts'
-import { nameKey, valueKey } from '../../../office/importing/index.ts'
+import { type Html, html, typed, userText } from '../../../office/base/format/html.ts'
+import { FEW_VALUES_MAX } from '../../../office/base/limits.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import { valueKey } from '../../../office/importing/voters/values.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'

@@ -3,11 +3,14 @@
  * changes. Names come only from this desk's register or its clerk's typing, and travel in POST requests.
  */
 
-import { compact, countWhere, toHex } from '../../../../core/base/index.ts'
-import { maxVoterRemovals } from '../../../../core/ledger/index.ts'
-import { entryText, unseenProblems } from '../../../office/acts/index.ts'
-import type { Html } from '../../../office/base/index.ts'
-import { givesCodes, type VoterChangeRow, type VoterRegister } from '../../../office/register/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { compact, countWhere } from '../../../../core/base/lists.ts'
+import { maxVoterRemovals } from '../../../../core/ledger/changes/allowed.ts'
+import { unseenProblems } from '../../../office/acts/code-change/code-change.ts'
+import { entryText } from '../../../office/acts/code-change/view.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { givesCodes } from '../../../office/register/codes/validity.ts'
+import type { VoterChangeRow, VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { fetchVotersHome } from '../../model/spares.ts'

@@ -1,17 +1,16 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
 
-import { toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
-import { planVoterChange, type VoterDecision } from '../../../office/acts/index.ts'
-import { Refusal } from '../../../office/base/index.ts'
-import { cleanName, voterNameError, weightIn } from '../../../office/importing/index.ts'
-import {
-  givesCodes,
-  loadVoterRegister,
-  type MotionRolls,
-  notePerson,
-  type VoterRegister,
-} from '../../../office/register/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { membershipOf } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { planVoterChange, type VoterDecision } from '../../../office/acts/code-change/code-change.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
+import { cleanName, voterNameError } from '../../../office/importing/voters/names.ts'
+import { weightIn } from '../../../office/importing/voters/weights.ts'
+import { notePerson } from '../../../office/register/codes/changes/added.ts'
+import type { MotionRolls } from '../../../office/register/codes/motion-rolls.ts'
+import { givesCodes } from '../../../office/register/codes/validity.ts'
+import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadMotions } from '../../model/meeting.ts'
 import { recordsIn, uuidsOf } from '../../model/members.ts'

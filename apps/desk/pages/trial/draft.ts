@@ -3,13 +3,17 @@
  * placeholders.
  */
 
-import { methodOf, toApiQuestion } from '../../../../client/index.ts'
-import { objectFrom } from '../../../../core/base/index.ts'
-import type { AnyQuestion } from '../../../../core/election/index.ts'
-import { returnLinesError } from '../../../../core/election/return-codes/index.ts'
+import { toApiQuestion } from '../../../../client/queries/api-question.ts'
+import { methodOf } from '../../../../client/queries/counting-method.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import type { AnyQuestion } from '../../../../core/election/question-types.ts'
+import { returnLinesError } from '../../../../core/election/return-codes/lines.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isYes, type RuledQuestions, readTime, splitRule, wholeIn } from '../../../office/importing/index.ts'
-import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
+import { isYes } from '../../../office/importing/drafts/provisions.ts'
+import { type RuledQuestions, splitRule } from '../../../office/importing/drafts/rules.ts'
+import { wholeIn } from '../../../office/importing/drafts/shares.ts'
+import { readTime } from '../../../office/importing/tables/times.ts'
+import type { TrialElection, TrialQuestion } from '../../../pages/trial/file.ts'
 import { valueIn } from '../../model/failures.ts'
 import {
   accessOf,

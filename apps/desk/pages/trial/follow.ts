@@ -2,7 +2,7 @@
  * Keeps the preview beside a draft's form up to date, and makes it show the question that the clerk is
  * editing.
  */
-import type { PreviewNews } from '../../../pages/index.ts'
+import type { PreviewNews } from '../../../pages/trial/file.ts'
 
 /**
  * Connects a form with the preview on the same page, if there is one. The preview updates on the form's

@@ -3,28 +3,24 @@
  * the voters' page that this desk serves.
  */
 
-import type { Question } from '../../../../core/election/index.ts'
-import { announcedEnd, orFail } from '../../../office/base/index.ts'
+import type { Question } from '../../../../core/election/types.ts'
+import { orFail } from '../../../office/base/error.ts'
+import { announcedEnd } from '../../../office/base/format/local-time.ts'
+import { shortenDescription } from '../../../office/documents/letters/description.ts'
+import { createTimeWriter, letterDate, readLanguage } from '../../../office/documents/letters/language.ts'
+import { requireDefaultTemplate } from '../../../office/documents/letters/letters.ts'
+import { loadOrganiser, ORGANISER } from '../../../office/documents/letters/organiser.ts'
 import {
-  addPaperLine,
-  createTimeWriter,
   drawLetter,
-  dropLinesOf,
   LETTERS_END,
   type LetterContent,
-  letterDate,
   lettersHead,
-  loadOrganiser,
-  ORGANISER,
-  phrasesIn,
-  readLanguage,
-  readTemplate,
-  requireDefaultTemplate,
-  shortenDescription,
-} from '../../../office/documents/index.ts'
-import { paperLocationOf } from '../../../office/importing/index.ts'
-import { TRIAL_CODE } from '../../../office/mail/index.ts'
-import { readPages } from '../../../office/register/index.ts'
+} from '../../../office/documents/letters/page.ts'
+import { addPaperLine, dropLinesOf, readTemplate } from '../../../office/documents/letters/template.ts'
+import { phrasesIn } from '../../../office/documents/letters/texts.ts'
+import { paperLocationOf } from '../../../office/importing/drafts/provisions.ts'
+import { TRIAL_CODE } from '../../../office/mail/compose.ts'
+import { readPages } from '../../../office/register/codes/voters-page.ts'
 import { votersLanguage, votersTexts } from '../../languages.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { ElectionProgress } from '../../store/election.ts'

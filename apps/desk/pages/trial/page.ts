@@ -3,9 +3,9 @@
  * confirms that the trial went well or changes the draft.
  */
 
-import { letterLink } from '../../../../client/index.ts'
-import { html } from '../../../office/base/index.ts'
-import { TRIAL_CODE } from '../../../office/mail/index.ts'
+import { letterLink } from '../../../../client/voting/letter-link.ts'
+import { html } from '../../../office/base/format/html.ts'
+import { TRIAL_CODE } from '../../../office/mail/compose.ts'
 import { votersLanguage } from '../../languages.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { markTried } from '../../store/checks.ts'

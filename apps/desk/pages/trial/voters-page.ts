@@ -3,12 +3,12 @@
  * pages may embed it in a frame.
  */
 
-import { mapAsync } from '../../../../core/base/index.ts'
-import { findFile } from '../../../../core/election/files/index.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { findFile } from '../../../../core/election/files/pieces.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/base/index.ts'
-import { TRIAL_CODE } from '../../../office/mail/index.ts'
-import type { TrialFile } from '../../../pages/index.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
+import { TRIAL_CODE } from '../../../office/mail/compose.ts'
+import type { TrialFile } from '../../../pages/trial/file.ts'
 import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'

@@ -3,10 +3,13 @@
  * file for the other registrars. The roll contains no names.
  */
 
-import { hasFields } from '../../../../core/base/index.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
-import { type ApprovedSession, replacementProblems } from '../../../office/acts/index.ts'
-import { isFailure, listProblems, say } from '../../../office/base/index.ts'
+import { hasFields } from '../../../../core/base/collections.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import type { ApprovedSession } from '../../../office/acts/plan.ts'
+import { replacementProblems } from '../../../office/acts/roll/maker.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { listProblems } from '../../../office/base/diagnostics/problem.ts'
+import { isFailure } from '../../../office/base/error.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
@@ -150,7 +153,11 @@ export async function showCodesSigning(
 
   const signing = {
     source: { kind: 'codes', ...codes, ...digests, replaces, isResumed, needsLetters } as const,
-    problems: [...problems, ...(isResumed ? [] : replacementProblems(election.members)), ...doubts],
+    problems: [
+      ...problems,
+      ...(isResumed ? [] : replacementProblems(election.members.map(({ record }) => ({ record })))),
+      ...doubts,
+    ],
     people: onRolls,
     more: !offered && details(request.texts.voters.title, drawTableLinks(request.texts, uuid)),
     path,

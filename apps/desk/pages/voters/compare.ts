@@ -3,10 +3,14 @@
  * register, and signs the roll.
  */
 
-import { registrarSeatOf } from '../../../../core/ledger/index.ts'
-import { COMPARISON_LIMITS, describeRoll, hashOfPlan, rollStatusOf } from '../../../office/acts/index.ts'
-import { type Html, listProblems, say, userText } from '../../../office/base/index.ts'
-import { PeopleDiffer } from '../../../office/register/index.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { hashOfPlan } from '../../../office/acts/plan.ts'
+import { rollStatusOf } from '../../../office/acts/roll/roll-transactions.ts'
+import { COMPARISON_LIMITS, describeRoll } from '../../../office/acts/roll/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { listProblems } from '../../../office/base/diagnostics/problem.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
+import { PeopleDiffer } from '../../../office/register/codes/compare.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
 import { hasSignedOthersRoll, othersRolls } from '../../model/tasks/index.ts'

@@ -1,6 +1,6 @@
 /** Asks whether the paper ballots of a copy's original still count, before a registrar signs the roll. */
 
-import type { ActPlan } from '../../../office/acts/index.ts'
+import type { ActPlan } from '../../../office/acts/plan.ts'
 import { paragraph } from '../frame/components.ts'
 import { hiddenFields, postForm } from '../frame/fields.ts'
 import { answerButtons } from '../frame/patterns.ts'

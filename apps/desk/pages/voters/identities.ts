@@ -1,8 +1,8 @@
 /** Asks who the new names on the list of a corrected copy are, before a registrar makes its codes. */
 
 import * as z from 'zod'
-import { jsonOf } from '../../../../core/base/index.ts'
-import type { VoterAnswers } from '../../../office/register/index.ts'
+import { jsonOf } from '../../../../core/base/bytes.ts'
+import type { VoterAnswers } from '../../../office/register/codes/changes/identity.ts'
 import { MAX_NAME_QUESTIONS } from '../../limits.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'

@@ -1,14 +1,13 @@
 /** Draws a text about the turnout, for the website or a newspaper. */
-import { summariseTurnout } from '../../../../client/index.ts'
+import { summariseTurnout } from '../../../../client/queries/record-figures.ts'
+import { closingOf, openingOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import {
-  closingOf,
   hasEndedWithoutResult,
   isBeforeClosing,
   isDraft,
-  isRoster,
-  openingOf,
   statusOf,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'

@@ -3,17 +3,14 @@
  * and what to do.
  */
 
-import { addTo, setOf } from '../../../../core/base/index.ts'
-import { provisionsOf } from '../../../../core/ledger/index.ts'
+import { addTo, setOf } from '../../../../core/base/collections.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/base/index.ts'
-import {
-  haveSameVotes,
-  type ListedVoter,
-  nameKey,
-  type VoterList,
-  valueKey,
-} from '../../../office/importing/index.ts'
+import type { Html } from '../../../office/base/format/html.ts'
+import { nameKey } from '../../../office/importing/voters/names.ts'
+import { haveSameVotes } from '../../../office/importing/voters/scale.ts'
+import { valueKey } from '../../../office/importing/voters/values.ts'
+import type { ListedVoter, VoterList } from '../../../office/importing/voters/voter-list.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadAcceptedList, pairVoters } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchByName } from '../../model/voters/newer-addresses.ts'

@@ -3,30 +3,22 @@
  * uses the list only after the clerk agrees.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { collect, compact, objectFrom, sumBigInts, unique } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { objectFrom, sumBigInts } from '../../../../core/base/collections.ts'
+import { collect, compact, unique } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
-import {
-  checkPostalAddresses,
-  findFinerScale,
-  formatAddressLines,
-  isPrinted,
-  listWarnings,
-  openColumns,
-  requiredScale,
-  statedScale,
-  VOTER_MAPPING,
-  type VoterList,
-} from '../../../office/importing/index.ts'
-import {
-  allot,
-  audienceColumns,
-  mayFixRegister,
-  votesWithoutExchange,
-  weightWarning,
-} from '../../../office/register/index.ts'
+import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import { formatAddressLines, isPrinted } from '../../../office/importing/voters/addresses/address.ts'
+import { VOTER_MAPPING } from '../../../office/importing/voters/mapping.ts'
+import { openColumns } from '../../../office/importing/voters/open-columns.ts'
+import { findFinerScale, requiredScale, statedScale } from '../../../office/importing/voters/scale.ts'
+import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
+import { checkPostalAddresses, listWarnings } from '../../../office/importing/voters/warnings.ts'
+import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
+import { weightWarning } from '../../../office/register/codes/weight-report.ts'
+import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
+import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isCosigned, isToDo, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'

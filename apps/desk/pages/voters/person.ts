@@ -3,10 +3,10 @@
  * voted, because that is confidential.
  */
 
-import { isBeforeClosing, isDraft } from '../../../../core/ledger/index.ts'
-import { takesVoterChanges } from '../../../office/acts/index.ts'
-import { type Html, html } from '../../../office/base/index.ts'
-import { givesCodes } from '../../../office/register/index.ts'
+import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.ts'
+import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
+import { type Html, html } from '../../../office/base/format/html.ts'
+import { givesCodes } from '../../../office/register/codes/validity.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { mailingsOf } from '../../model/mail.ts'
 import { recordsOf } from '../../model/members.ts'

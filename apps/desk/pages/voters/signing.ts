@@ -1,16 +1,15 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 
-import { collect } from '../../../../core/base/index.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { earlierPaperVoters } from '../../../office/acts/release/release.ts'
+import { planRollSecrecy, type RollPeople } from '../../../office/acts/roll/disclosure.ts'
 import {
-  earlierPaperVoters,
-  planRollSecrecy,
   planSource,
-  type RollPeople,
   type RollSource,
   type SourcePlan,
   viewRoll,
   viewSource,
-} from '../../../office/acts/index.ts'
+} from '../../../office/acts/roll/view.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord, singleMember } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/earlier-paper.ts'

@@ -5,15 +5,13 @@
  * Reminders are left out too, because one of them goes only to people who have not voted.
  */
 
-import { addTo, indexBy, memoize } from '../../../../core/base/index.ts'
-import { createReadCache, LETTERS_IN_FILE_MAX } from '../../../office/base/index.ts'
-import {
-  type ListedVoter,
-  type VoterList,
-  type VoterWarning,
-  warningsByVoter,
-} from '../../../office/importing/index.ts'
-import type { MailRecord } from '../../../office/mail/index.ts'
+import { addTo, indexBy } from '../../../../core/base/collections.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
+import { createReadCache } from '../../../office/base/files/read-cache.ts'
+import { LETTERS_IN_FILE_MAX } from '../../../office/base/limits.ts'
+import type { ListedVoter, VoterList } from '../../../office/importing/voters/voter-list.ts'
+import { type VoterWarning, warningsByVoter } from '../../../office/importing/voters/warnings.ts'
+import type { MailRecord } from '../../../office/mail/record.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type DeskElectorate, loadPaperElectorate, registerOf } from '../../model/paper/people.ts'
 import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'

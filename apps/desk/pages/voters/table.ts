@@ -4,13 +4,14 @@
  * that the clerk has not accepted yet.
  */
 
-import { intersect, present } from '../../../../core/base/index.ts'
-import { hasCountBegun } from '../../../../core/ledger/index.ts'
+import { intersect } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { hasCountBegun } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { takesVoterChanges } from '../../../office/acts/index.ts'
-import { type Html, type HtmlPart, listed, userText } from '../../../office/base/index.ts'
-import type { VoterList } from '../../../office/importing/index.ts'
-import { givesCodes } from '../../../office/register/index.ts'
+import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
+import { type Html, type HtmlPart, listed, userText } from '../../../office/base/format/html.ts'
+import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
+import { givesCodes } from '../../../office/register/codes/validity.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
 import { valueIn } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'

@@ -7,29 +7,25 @@
  * voters, the letter's number is not shown, and the registrars must replace one voter's code again.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { collect, equalBytes, includesAll, unique } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import {
-  awaitsCount,
-  canElectionBeCopied,
-  type ElectionRecord,
-  isBeforeClosing,
-  isSameChange,
-  madeChanges,
-  maxVoterRemovals,
-  statusOf,
-  type VoterChange,
-} from '../../../../core/ledger/index.ts'
-import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { collect, includesAll, unique } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { maxVoterRemovals } from '../../../../core/ledger/changes/allowed.ts'
+import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
+import { isSameChange } from '../../../../core/ledger/record/changes-ssz.ts'
+import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import { awaitsCount, isBeforeClosing, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, VoterChange } from '../../../../core/ledger/types.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { includesBytes } from '../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
-import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
+import { fetchPapersAround, findMember, type PaperGroup } from '../../network/queries/papers.ts'
 import { draftNames, recordsIn, recordsRead } from '../../network/queries/records.ts'
 import { type AnyRequested, hasSigned, waitingRequests } from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
@@ -223,7 +219,7 @@ function requireCompatible(
   const held = recordsRead([...papers, ...cancelled]).filter((record) =>
     madeChanges(record).some(addsPerson(register, person)),
   )
-  const numbers = collect([...held, ...recordsIn(chosen)], (record) => memberOf(group, record)?.number)
+  const numbers = collect([...held, ...recordsIn(chosen)], (record) => findMember(group, record)?.number)
   const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
     throw new Refusal('change-invalid', say.spares.exclusive({ papers: names.join(', ') }))

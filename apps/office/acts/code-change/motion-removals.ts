@@ -5,16 +5,13 @@
  * could only take the member's vote away there, and lower the quorum. Both wait until the motion's voting has ended.
  */
 
-import { type Client, followMeeting, type MeetingMotion } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  isRoster,
-  membershipOf,
-  revocationOf,
-  takesBallots,
-  type VoterChange,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { followMeeting, type MeetingMotion } from '../../../../client/queries/motions.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { revocationOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster, membershipOf } from '../../../../core/ledger/record/series.ts'
+import { takesBallots } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, VoterChange } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'

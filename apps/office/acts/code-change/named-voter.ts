@@ -1,9 +1,12 @@
 /** Plans a change for one voter. The command gives the voter's name and the files of the registers. */
 
 import { dirname, join } from 'node:path'
-import type { Client, ElectionGroup } from '../../../../client/index.ts'
-import { type ElectionRecord, isCorrectedElectionCopy, isRoster } from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'

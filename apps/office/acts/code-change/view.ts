@@ -1,9 +1,8 @@
 /** Shows a change of one voter: before its signature, and afterwards with the letter to hand out. */
 
-import { present } from '../../../../core/base/index.ts'
-import { provisionsOf } from '../../../../core/ledger/index.ts'
-import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import { present } from '../../../../core/base/present.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterChangeRow } from '../../register/codes/voter-register.ts'
 import { listSubjects } from '../requests/act.ts'

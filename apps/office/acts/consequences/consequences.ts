@@ -7,33 +7,24 @@
  * protocol version 7, `approve` refuses the act without that acceptance.
  */
 
-import type { Client } from '../../../../client/index.ts'
-import { collect, groupBy, sumOf, unique } from '../../../../core/base/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { groupBy, sumOf } from '../../../../core/base/collections.ts'
+import { collect, unique } from '../../../../core/base/lists.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { openingOf, provisionsOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
+import { findBallotShortage, findFatalBallotShortage } from '../../../../core/ledger/record/preconditions.ts'
+import { isSameRegistrarAct } from '../../../../core/ledger/record/requests-ssz.ts'
 import {
-  agreedTotals,
-  applies,
-  awaitsCount,
   countKnownPaper,
   countsEveryBallot,
-  type ElectionRecord,
-  findBallotShortage,
-  findFatalBallotShortage,
-  hasResult,
-  isBeforeCount,
-  isCountHeld,
   isDisclosureReason,
-  isMeetingMotion,
-  isSameRegistrarAct,
   leastToDecrypt,
-  mayHoldCount,
-  membershipOf,
-  memberUuid,
-  openingOf,
-  type PaperTotals,
-  provisionsOf,
-  revealsVotes,
-  votersOnPaper,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/secrecy.ts'
+import { isMeetingMotion, membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
+import { awaitsCount, hasResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import { isCountHeld, mayHoldCount, revealsVotes } from '../../../../core/ledger/trustee/held-count.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'

@@ -1,17 +1,18 @@
 /** Reads what an observer can subtract: earlier paper totals, and the weights of the voters behind each figure. */
 
-import { type Client, namedByEnough, readOriginals, signatureIn } from '../../../../client/index.ts'
-import { collect, fromHex, groupBy, indexBy, tabulate, toHex } from '../../../../core/base/index.ts'
-import type { RollEntry } from '../../../../core/election/index.ts'
-import {
-  agreedTotals,
-  applies,
-  areSameTotals,
-  type ElectionRecord,
-  type PaperTotals,
-  type Transaction,
-  type WeightFacts,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { readOriginals } from '../../../../client/queries/group.ts'
+import { signatureIn } from '../../../../client/records/registrars.ts'
+import { namedByEnough } from '../../../../client/records/strikes.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { groupBy, indexBy } from '../../../../core/base/collections.ts'
+import { collect, tabulate } from '../../../../core/base/lists.ts'
+import type { RollEntry } from '../../../../core/election/types.ts'
+import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { WeightFacts } from '../../../../core/ledger/trustee/held-count.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { OfficeError } from '../../base/error.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'

@@ -6,16 +6,13 @@
  * - Late letters look like a recount if they take the place of miscounted ballots. An observer who knows of the
  *   miscount can then read them.
  */
-import { addTo, sortDescending, sumOf } from '../../../../core/base/index.ts'
-import { equalVoters, isDisclosure, weightGroups } from '../../../../core/election/index.ts'
-import {
-  applies,
-  countsEveryBallot,
-  type ElectionRecord,
-  isDistrict,
-  type PaperTotals,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { addTo, sumOf } from '../../../../core/base/collections.ts'
+import { sortDescending } from '../../../../core/base/lists.ts'
+import { equalVoters, isDisclosure, weightGroups } from '../../../../core/election/voters/secrecy.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { countsEveryBallot, isDistrict } from '../../../../core/ledger/record/secrecy.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { isPaperAccepted, subtractTotals } from '../../network/queries/sealed-totals.ts'
 
 /** Paper totals, with the voters who were struck off when they were signed. */

@@ -1,22 +1,14 @@
 /** Decides the results that a declaration would fix, with the lots for their ties. */
 
-import {
-  addFigures,
-  contestsIn,
-  currentRecords,
-  type ElectionFigures,
-  type ElectionGroup,
-  recordFigures,
-} from '../../../../client/index.ts'
-import {
-  type DecidedElection,
-  decide,
-  type OpenTie,
-  openTies,
-  withLot,
-} from '../../../../client/verdict/index.ts'
-import { includesAny, intersect } from '../../../../core/base/index.ts'
-import { type ElectionRecord, type Lot, statusOf } from '../../../../core/ledger/index.ts'
+import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { type OpenTie, openTies, withLot } from '../../../../client/verdict/lots.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { includesAny, intersect } from '../../../../core/base/lists.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, Lot } from '../../../../core/ledger/types.ts'
 import { OfficeError } from '../../base/error.ts'
 import { requireSameQuestions } from '../../network/queries/other-questions.ts'
 import { electionName } from '../requests/requests.ts'

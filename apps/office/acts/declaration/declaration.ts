@@ -1,21 +1,15 @@
 /** Plans the declaration of a result, with the lots for its ties. */
 
-import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { uncertainLines } from '../../../../client/verdict/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import {
-  agreedTotals,
-  canOpenSealedBallots,
-  canResultBeVoided,
-  countUncertainBallots,
-  type DeclarationAct,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isRoster,
-  type Lot,
-  resultFigures,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { uncertainLines } from '../../../../client/verdict/view.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { canResultBeVoided, countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
+import { canOpenSealedBallots } from '../../../../core/ledger/record/secrecy.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
+import type { DeclarationAct, ElectionRecord, Lot } from '../../../../core/ledger/types.ts'
 import { quotedList, say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'

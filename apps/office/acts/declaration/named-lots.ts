@@ -1,9 +1,9 @@
 /** Reads a lot that a registrar gives as names, in the order in which they win. */
 
-import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
-import { itemsAt } from '../../../../core/base/index.ts'
-import { shownDraft } from '../../../../core/ledger/index.ts'
+import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { type OpenTie, withLot } from '../../../../client/verdict/lots.ts'
+import { itemsAt } from '../../../../core/base/lists.ts'
+import { shownDraft } from '../../../../core/ledger/record/companion.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'

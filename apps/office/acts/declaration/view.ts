@@ -1,17 +1,14 @@
 /** Shows the results that a declaration makes final. */
 
-import { type Drawing, draw, drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { answerNames } from '../../../../client/rules/index.ts'
-import {
-  type DecidedElection,
-  type OverviewPaper,
-  resultView,
-  tieCaveats,
-  uncertainLines,
-} from '../../../../client/verdict/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import { isRoster } from '../../../../core/ledger/index.ts'
+import { drawQuestion } from '../../../../client/drawing/question.ts'
+import { type Drawing, draw, paragraphs } from '../../../../client/drawing/tree.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { answerNames } from '../../../../client/rules/lines.ts'
+import type { OverviewPaper } from '../../../../client/verdict/overview.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { resultView, tieCaveats, uncertainLines } from '../../../../client/verdict/view.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine } from '../../base/format/text.ts'
 import { resultText } from '../../base/terminal/result-text.ts'

@@ -1,8 +1,10 @@
 /** Checks what a registrar states about the copy that it keeps of a vote. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { countLeftOutBallots, type ElectionRecord, hasResult } from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { countLeftOutBallots } from '../../../../core/ledger/record/course.ts'
+import { hasResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'

@@ -1,19 +1,18 @@
 /** Reads the elections that are held and disposed of together, and says why they cannot be disposed of yet. */
 
-import { allRecords, type Client, unlessUnknown } from '../../../../client/index.ts'
-import { batchesOf, mapAsync, tabulate, unreachable } from '../../../../core/base/index.ts'
-import {
-  applies,
-  type DisposalError,
-  type ElectionRecord,
-  electorateUuid,
-  findDisposalError,
-  hasEndedWithoutResult,
-  isDraft,
-  listDisposalGroup,
-  listDisposalMembers,
-  MAX_ELECTORATES,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { unlessUnknown } from '../../../../client/error.ts'
+import { allRecords } from '../../../../client/queries/group.ts'
+import { unreachable } from '../../../../core/base/assert.ts'
+import { batchesOf } from '../../../../core/base/collections.ts'
+import { mapAsync, tabulate } from '../../../../core/base/lists.ts'
+import { type DisposalError, findDisposalError } from '../../../../core/ledger/disposal/allowed.ts'
+import { MAX_ELECTORATES } from '../../../../core/ledger/limits.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { listDisposalGroup, listDisposalMembers } from '../../../../core/ledger/record/disposal-group.ts'
+import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
+import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { fieldTime } from '../../base/format/local-time.ts'

@@ -1,17 +1,15 @@
 /** Plans and signs a hold, which stops and forbids the disposal of a vote, or the lifting of one's own hold. */
 
-import { allRecords } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { allRecords } from '../../../../client/queries/group.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
 import {
-  administratorOf,
   countHoldsOf,
   disposalDueAt,
-  type ElectionRecord,
   findStandingHold,
-  type HolderOffice,
   isDisposed,
-  registrarSeatOf,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/disposal.ts'
+import { administratorOf, registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import type { ElectionRecord, HolderOffice } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { uuidsOf } from '../../network/queries/records.ts'

@@ -1,12 +1,9 @@
 /** Plans the request to dispose of a vote's ballots, rolls and files. `signChange` signs the plan. */
 
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import {
-  type DisposalAct,
-  disposalFigures,
-  type ElectionRecord,
-  listVacantSeatsAt,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { disposalFigures } from '../../../../core/ledger/requests/figures.ts'
+import { listVacantSeatsAt } from '../../../../core/ledger/state/offices.ts'
+import type { DisposalAct, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { idOf, type RequestedChange } from '../../network/queries/request-status.ts'

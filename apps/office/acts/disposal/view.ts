@@ -1,16 +1,18 @@
 /** Shows what a disposal deletes and keeps, and how a vote's disposal and holds stand. */
 
-import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { groupBy, isoTime, present, sumOf, toHex } from '../../../../core/base/index.ts'
-import {
-  DISPOSAL_NOTICE_MS,
-  type DisposalHold,
-  type DisposalSignature,
-  type DossierEvidence,
-  type ElectionRecord,
-  listDisposalSignatures,
-  standingHoldsOf,
-} from '../../../../core/ledger/index.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { groupBy, sumOf } from '../../../../core/base/collections.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { present } from '../../../../core/base/present.ts'
+import { DISPOSAL_NOTICE_MS } from '../../../../core/ledger/limits.ts'
+import { listDisposalSignatures, standingHoldsOf } from '../../../../core/ledger/record/disposal.ts'
+import type {
+  DisposalHold,
+  DisposalSignature,
+  DossierEvidence,
+  ElectionRecord,
+} from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { fieldTime } from '../../base/format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'

@@ -1,32 +1,29 @@
 /** Words ballot papers as voters will read them. Each front end draws the result on one sheet. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { methodText, tieRules } from '../../../../client/counting/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
-import { readDescription } from '../../../../client/index.ts'
-import {
-  categoriesOf,
-  costText,
-  impliedLines,
-  localeForRules,
-  markingText,
-  quorumLines,
-  ruleLines,
-} from '../../../../client/rules/index.ts'
-import { countLocaleOf } from '../../../../client/verdict/index.ts'
-import { compact, groupBy, present, setOf } from '../../../../core/base/index.ts'
-import type { Booklet, Picture } from '../../../../core/election/files/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
-import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import {
-  type Appearance,
-  choicesIn,
-  type PaperSeries,
-  type QuestionRule,
-  shownQuestion,
-} from '../../../../core/election/rules/index.ts'
-import { companionOf, isRoster, shownDraft, type WithCompanion } from '../../../../core/ledger/index.ts'
-import { rangeValues } from '../../../locales/index.ts'
+import { methodText, tieRules } from '../../../../client/counting/explain.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
+import { categoriesOf, markingText } from '../../../../client/rules/budget.ts'
+import { impliedLines, quorumLines, ruleLines } from '../../../../client/rules/lines.ts'
+import { costText } from '../../../../client/rules/money.ts'
+import { localeForRules } from '../../../../client/rules/texts.ts'
+import { countLocaleOf } from '../../../../client/verdict/texts.ts'
+import { groupBy, setOf } from '../../../../core/base/collections.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import type { Booklet, Picture } from '../../../../core/election/files/types.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
+import type { Appearance } from '../../../../core/election/rules/appearance.ts'
+import { shownQuestion } from '../../../../core/election/rules/budget-question.ts'
+import { choicesIn } from '../../../../core/election/rules/choice.ts'
+import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
+import type { QuestionRule } from '../../../../core/election/rules/types.ts'
+import { companionOf, shownDraft, type WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { rangeValues } from '../../../locales/range.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 import type { Part, ViewLocale } from '../view.ts'
 import type { WordedBallot, WordedQuestion } from './worded-ballot.ts'

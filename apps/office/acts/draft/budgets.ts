@@ -1,7 +1,8 @@
 /** Checks the budgets of a plan against the network and the list of voters. */
 
-import { CITY_FIELDS, hasPublicBallots, shownAnswers } from '../../../../core/election/rules/index.ts'
-import type { AccompaniedDraft } from '../../../../core/ledger/index.ts'
+import { hasPublicBallots, shownAnswers } from '../../../../core/election/rules/budget-question.ts'
+import { CITY_FIELDS } from '../../../../core/election/rules/parse-budget.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
 import { say, someOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'

@@ -1,9 +1,11 @@
 /** Draws an election's card for a terminal: its ballot, its times, its trustees and its registrars. */
 
-import { custodyLines, ENGLISH_CUSTODY, holderText } from '../../../../client/custody/index.ts'
-import type { Custody } from '../../../../client/index.ts'
-import { durationText } from '../../../../core/base/index.ts'
-import type { AccompaniedDraft, ElectionRecord } from '../../../../core/ledger/index.ts'
+import type { Custody } from '../../../../client/api/custody.ts'
+import { custodyLines, holderText } from '../../../../client/custody/lines.ts'
+import { ENGLISH_CUSTODY } from '../../../../client/custody/texts.ts'
+import { durationText } from '../../../../core/base/text.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { briefTime } from '../../base/format/local-time.ts'
 import { pairs } from '../../base/format/text.ts'
 import { englishLines } from '../view-lines.ts'

@@ -2,14 +2,10 @@
  * Shows a correction. One signature covers all that an officer can do for it: end the faulty election, publish
  * the copy, and sign the copy's roll.
  */
-import { withdrawnName } from '../../../../client/changes/index.ts'
-import {
-  type ElectionDraft,
-  type ElectionRecord,
-  openingOf,
-  shownDraft,
-  withdrawalsOf,
-} from '../../../../core/ledger/index.ts'
+import { withdrawnName } from '../../../../client/changes/lines.ts'
+import { shownDraft } from '../../../../core/ledger/record/companion.ts'
+import { openingOf, withdrawalsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
 import type { ActPlan } from '../plan.ts'

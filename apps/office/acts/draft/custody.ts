@@ -1,9 +1,11 @@
 /** Tells a person at a terminal who can decrypt an election's ballots. */
-import { custodyLines } from '../../../../client/custody/index.ts'
-import { asResult, type Client, type Custody } from '../../../../client/index.ts'
+
+import type { Custody } from '../../../../client/api/custody.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { custodyLines } from '../../../../client/custody/lines.ts'
+import { asResult } from '../../../../client/error.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
-import type { Problem } from '../../base/diagnostics/problem.ts'
-import { listProblems } from '../../base/diagnostics/problem.ts'
+import { listProblems, type Problem } from '../../base/diagnostics/problem.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { oneLine } from '../../base/format/text.ts'
 

@@ -1,14 +1,12 @@
 /** Words the differences between a corrected copy and its original. Each certified difference is in a row. */
 
-import { provisionLines } from '../../../../client/changes/index.ts'
-import { quorumLines } from '../../../../client/rules/index.ts'
-import { compact, present, without } from '../../../../core/base/index.ts'
-import {
-  allTrustees,
-  companionOf,
-  type ElectionRecord,
-  type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+import { provisionLines } from '../../../../client/changes/provisions.ts'
+import { quorumLines } from '../../../../client/rules/lines.ts'
+import { compact, without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { companionOf, type WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../importing/drafts/differences.ts'
 import { draftNames } from '../../network/queries/records.ts'

@@ -1,20 +1,16 @@
 /** Recognises a draft that an earlier run has published, however long ago. */
 
-import { asResult, readOriginals } from '../../../../client/index.ts'
-import { equalBytes, ok, toHex } from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import {
-  allTrustees,
-  draftedAt,
-  type ElectionRecord,
-  type Genesis,
-  hasEndedWithoutResult,
-  isBeforeCount,
-  missingPieces,
-  type Party,
-  provisionsOf,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import { readOriginals } from '../../../../client/queries/group.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { ok } from '../../../../core/base/result.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
+import { hasEndedWithoutResult, isBeforeCount, statusOf } from '../../../../core/ledger/record/status.ts'
+import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
+import type { ElectionRecord, Genesis, Party } from '../../../../core/ledger/types.ts'
 import { OfficeError } from '../../base/error.ts'
 import { hashToUuid } from '../../importing/drafts/exchange-drafts.ts'
 import { isFields } from '../../importing/drafts/rules.ts'

@@ -1,37 +1,26 @@
 /** Turns a draft file into the elections to publish. Commands and the desk show and sign the same plan. */
 
 import * as z from 'zod'
-import { type Custody, custodyOf } from '../../../../client/index.ts'
-import {
-  type CodedError,
-  collect,
-  compact,
-  equalBytes,
-  itemsAt,
-  ok,
-  type Result,
-  refuse,
-  sumBigInts,
-} from '../../../../core/base/index.ts'
-import type { Booklet } from '../../../../core/election/files/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
-import {
-  type AccompaniedDraft,
-  awaitsPaperCheck,
-  companionOf,
-  countsEveryBallot,
-  type ElectionDraft,
-  type ElectionRecord,
-  type ElectionSummary,
-  haveSameTexts,
-  isDisposed,
-  isRoster,
-  missingPieces,
-  provisionsOf,
-  registrarsOf,
-  shownDraft,
-} from '../../../../core/ledger/index.ts'
+import type { Custody } from '../../../../client/api/custody.ts'
+import { custodyOf } from '../../../../client/custody/holders.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { collect, compact, itemsAt } from '../../../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { exchangeIn, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
+import type { Booklet } from '../../../../core/election/files/types.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { haveSameTexts } from '../../../../core/ledger/changes/copy.ts'
+import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
+import { type AccompaniedDraft, companionOf, shownDraft } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { awaitsPaperCheck } from '../../../../core/ledger/record/group.ts'
+import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
@@ -84,8 +73,7 @@ import { nameOf } from '../../network/party-names.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { weightsOf, weightWarning } from '../../register/codes/weight-report.ts'
 import { allot } from '../../register/rolls/series/allot.ts'
-import type { ActPlan } from '../plan.ts'
-import { toProblems } from '../plan.ts'
+import { type ActPlan, toProblems } from '../plan.ts'
 import { budgetWarnings, findBudgetFault } from './budgets.ts'
 import { custodyProblems } from './custody.ts'
 import { asElection, rulesIn } from './preview.ts'

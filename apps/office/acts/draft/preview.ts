@@ -1,33 +1,30 @@
 /** Words questions and rules for the commands that show an election or cast a ballot. */
 
-import { originLines, provisionLines } from '../../../../client/changes/index.ts'
-import { PLAIN_ENGLISH, tieRules } from '../../../../client/counting/index.ts'
-import {
-  categoriesOf,
-  costText,
-  ENGLISH_RULES,
-  localeForRules,
-  markingText,
-  mayExceedBudget,
-  quorumLines,
-  ruleLines,
-} from '../../../../client/rules/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import type { CountingMethod } from '../../../../core/election/counting/index.ts'
+import { originLines, provisionLines } from '../../../../client/changes/provisions.ts'
+import { tieRules } from '../../../../client/counting/explain.ts'
+import { PLAIN_ENGLISH } from '../../../../client/counting/texts.ts'
+import { categoriesOf, markingText, mayExceedBudget } from '../../../../client/rules/budget.ts'
+import { quorumLines, ruleLines } from '../../../../client/rules/lines.ts'
+import { costText } from '../../../../client/rules/money.ts'
+import { ENGLISH_RULES, localeForRules } from '../../../../client/rules/texts.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import type { CountingMethod } from '../../../../core/election/counting/count.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import {
   type AnyQuestion,
   isLists,
   isNumbers,
   type NumbersQuestion,
-} from '../../../../core/election/index.ts'
-import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import { type ElectionRules, type QuestionRule, shownAnswers } from '../../../../core/election/rules/index.ts'
+} from '../../../../core/election/question-types.ts'
+import { shownAnswers } from '../../../../core/election/rules/budget-question.ts'
+import type { ElectionRules, QuestionRule } from '../../../../core/election/rules/types.ts'
 import {
   type AccompaniedDraft,
   companionOf,
-  pollIdIn,
   type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/companion.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 

@@ -1,15 +1,9 @@
 /** Imports the projects of a budget from a workbook, a CSV file or a Pabulib file, which also proposes rules. */
 
 import { dirname, isAbsolute, join, resolve } from 'node:path'
-import {
-  type CodedError,
-  compact,
-  mapAsync,
-  ok,
-  present,
-  type Result,
-  refuse,
-} from '../../../../core/base/index.ts'
+import { compact, mapAsync } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { say, someOf, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'

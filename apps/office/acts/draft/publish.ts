@@ -11,16 +11,18 @@
  *   Windows or macOS opens only one of the elections.
  */
 
-import { asResult, type CertifiedElection, readDescription, unlessUnknown } from '../../../../client/index.ts'
-import { compact, equalBytes, setOf } from '../../../../core/base/index.ts'
-import { anyQuestionsJson, createUuid } from '../../../../core/election/index.ts'
-import {
-  type ElectionDraft,
-  type ElectionRecord,
-  exchangeFault,
-  hasEndedWithoutResult,
-} from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
+import { asResult, unlessUnknown } from '../../../../client/error.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { anyQuestionsJson } from '../../../../core/election/formats/questions-json.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { exchangeFault } from '../../../../core/ledger/record/exchange.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -34,8 +36,7 @@ import { lacksSecrecy } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { weightsOf } from '../../register/codes/weight-report.ts'
 import type { ApprovedPlan } from '../plan.ts'
-import type { PlanContext, PublicationPlan } from './plan.ts'
-import { hasDraft } from './plan.ts'
+import { hasDraft, type PlanContext, type PublicationPlan } from './plan.ts'
 import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
 import { sendFiles } from './send-files.ts'
 

@@ -1,21 +1,18 @@
 /** Signs drafts, sends them, and checks that the network has taken these and no others. */
 
-import { asResult, type CertifiedElection } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import {
-  type AccompaniedDraft,
-  draftBody,
-  type ElectionRecord,
-  statusOf,
-  type TransactionOf,
-  transactionId,
-} from '../../../../core/ledger/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { type AccompaniedDraft, draftBody } from '../../../../core/ledger/record/companion.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { TransactionOf } from '../../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../../base/error.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
-import type { SigningSession } from '../../network/session.ts'
-import { awaitElection, signAs } from '../../network/session.ts'
+import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import { sendFiles } from './send-files.ts'
 

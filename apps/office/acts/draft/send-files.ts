@@ -1,21 +1,20 @@
 /** Publishes the files of drafts that are final. Only missing pieces are sent, so a second run continues. */
 
-import { asResult, type CertifiedElection } from '../../../../client/index.ts'
-import { type CodedError, includesAny, indexBy, type Result, refuse } from '../../../../core/base/index.ts'
-import { findFile, piecesOf } from '../../../../core/election/files/index.ts'
-import { filesOf, PIECE_BYTES } from '../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  companionOf,
-  type ElectionRecord,
-  missingPieces,
-  pieceName,
-  pieceNumbers,
-} from '../../../../core/ledger/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { includesAny } from '../../../../core/base/lists.ts'
+import { type CodedError, type Result, refuse } from '../../../../core/base/result.ts'
+import { findFile, piecesOf } from '../../../../core/election/files/pieces.ts'
+import { filesOf } from '../../../../core/election/rules/appearance.ts'
+import { PIECE_BYTES } from '../../../../core/election/rules/limits.ts'
+import { pieceName, pieceNumbers } from '../../../../core/ledger/drafts/pieces.ts'
+import { type AccompaniedDraft, companionOf } from '../../../../core/ledger/record/companion.ts'
+import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { ignoring, OfficeError, orFail } from '../../base/error.ts'
 import { PIECES_AT_ONCE } from '../../importing/drafts/appearance/limits.ts'
-import type { SigningSession } from '../../network/session.ts'
-import { awaitElection, signAs } from '../../network/session.ts'
+import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 
 /** Sends the pieces that an election lacks, and waits until all are final. */

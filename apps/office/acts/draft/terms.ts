@@ -3,29 +3,30 @@
  * before publishing. A registrar reads them as the chain has them, because a draft file may say something else.
  */
 
-import { historyLines, originLines } from '../../../../client/changes/index.ts'
-import { custodyLines } from '../../../../client/custody/index.ts'
-import { type Client, type Custody, readDescription, readOriginals } from '../../../../client/index.ts'
+import type { Custody } from '../../../../client/api/custody.ts'
+import { historyLines } from '../../../../client/changes/lines.ts'
+import { originLines } from '../../../../client/changes/provisions.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { custodyLines } from '../../../../client/custody/lines.ts'
 import { writeLink } from '../../../../client/links.ts'
-import { mayExceedBudget } from '../../../../client/rules/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { readOriginals } from '../../../../client/queries/group.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
+import { mayExceedBudget } from '../../../../client/rules/budget.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
 import {
-  closingOf,
   companionOf,
-  countsEveryBallot,
-  type ElectionDraft,
-  type ElectionRecord,
-  isRoster,
   lacksCompanion,
-  maxCountWaitMs,
-  provisionsOf,
   publishesBallots,
   shownDraft,
   type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/companion.ts'
+import { closingOf, maxCountWaitMs, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { VOTING_FAIR_MS } from '../../base/limits.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'

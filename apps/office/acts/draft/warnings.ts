@@ -2,17 +2,14 @@
  * Finds what a draft may have, but is often a mistake. These warnings need no acceptance, because most depend
  * on the clock or on other elections.
  */
-import { joinSentences } from '../../../../client/format/index.ts'
-import { isVacancy } from '../../../../client/index.ts'
-import { compact, countWhere } from '../../../../core/base/index.ts'
-import {
-  type AccompaniedDraft,
-  type ElectionDraft,
-  type ElectionSummary,
-  type Genesis,
-  isBeforeCount,
-} from '../../../../core/ledger/index.ts'
-import { listRuntimeWarnings } from '../../../../node/system/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { isVacancy } from '../../../../client/governance/vacancy.ts'
+import { compact, countWhere } from '../../../../core/base/lists.ts'
+import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionDraft, Genesis } from '../../../../core/ledger/types.ts'
+import { listRuntimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
 import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
 import { say, someOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'

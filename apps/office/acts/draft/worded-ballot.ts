@@ -1,6 +1,6 @@
 /** Ballot papers as a view shows them. */
-import type { Picture, Profile } from '../../../../core/election/files/index.ts'
-import type { ElectionOrganiser } from '../../../../core/election/rules/index.ts'
+import type { Picture, Profile } from '../../../../core/election/files/types.ts'
+import type { ElectionOrganiser } from '../../../../core/election/rules/appearance.ts'
 
 /** A ballot paper, or the head that several share. Only the sentences of psephos have isolation marks. */
 export interface WordedBallot {

@@ -9,16 +9,13 @@ import {
   isOnFloor,
   type MeetingMotion,
   type MeetingProceedings,
-} from '../../../../client/index.ts'
-import { assert, equalBytes } from '../../../../core/base/index.ts'
-import {
-  administratorOf,
-  type ChangeRequest,
-  type ElectionRecord,
-  faultOfChange,
-  hasEndedWithoutResult,
-  isDraft,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../client/queries/motions.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
+import { administratorOf } from '../../../../core/ledger/record/registrars.ts'
+import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
+import type { ChangeRequest, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../../base/error.ts'
@@ -30,8 +27,7 @@ import {
   waitingRequests,
 } from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
-import type { SigningSession } from '../../network/session.ts'
-import { awaitElection } from '../../network/session.ts'
+import { awaitElection, type SigningSession } from '../../network/session.ts'
 import { acceptedRoll, MOTIONS_FILE } from '../../register/codes/motion-rolls.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { sendDrafts } from '../draft/send-drafts.ts'

@@ -5,26 +5,22 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
-import { type MeetingMotion, type MeetingProceedings, readDescription } from '../../../../client/index.ts'
-import { clamp, compact, objectFrom, present } from '../../../../core/base/index.ts'
-import { isNumbers, type Question } from '../../../../core/election/index.ts'
-import {
-  type Appearance,
-  MAX_SERIES,
-  MIN_EARLY_VOTERS,
-  type Provisions,
-} from '../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  buildCurrentDraft,
-  companionOf,
-  draftedAt,
-  type ElectionRecord,
-  eligibleOf,
-  memberUuid,
-  provisionsOf,
-  seriesId,
-} from '../../../../core/ledger/index.ts'
+import type { MeetingMotion, MeetingProceedings } from '../../../../client/queries/motions.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
+import { clamp, objectFrom } from '../../../../core/base/collections.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import type { Appearance } from '../../../../core/election/rules/appearance.ts'
+import { MAX_SERIES, MIN_EARLY_VOTERS } from '../../../../core/election/rules/limits.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import type { Question } from '../../../../core/election/types.ts'
+import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
+import { type AccompaniedDraft, companionOf } from '../../../../core/ledger/record/companion.ts'
+import { eligibleOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { buildCurrentDraft } from '../../../../core/ledger/record/registrars.ts'
+import { memberUuid, seriesId } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, orFail } from '../../base/error.ts'

@@ -1,7 +1,7 @@
 /** Plans the acts of a meeting for commands and programs, which give motions by their numbers. */
 
 import { join } from 'node:path'
-import type { MeetingProceedings } from '../../../../client/index.ts'
+import type { MeetingProceedings } from '../../../../client/queries/motions.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { readText, replaceFile } from '../../base/files/read-write.ts'
 import { MOTIONS_BYTES_MAX } from '../../base/limits.ts'

@@ -1,18 +1,12 @@
 /** The acts on a motion, and what their officers see: its wording as the network has it, its turnout and its requests. */
-import {
-  isOnFloor,
-  type MeetingMotion,
-  type MeetingProceedings,
-  readDescription,
-  recordFigures,
-  turnoutOf,
-} from '../../../../client/index.ts'
-import {
-  openRequests,
-  registrarsOf,
-  supportersOf,
-  type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+import { isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/queries/motions.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
+import { turnoutOf } from '../../../../client/result/model.ts'
+import { openRequests } from '../../../../core/ledger/changes/allowed.ts'
+import type { WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import { supportersOf } from '../../../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { ChangeStatus } from '../../network/queries/request-status.ts'
 import type { RollFile } from '../../register/codes/roll.ts'

@@ -1,22 +1,15 @@
 /** The act `TOTALS`: a registrar states the totals of the paper ballots, after the election has closed. */
 
-import { currentRecords } from '../../../../client/index.ts'
-import {
-  agreedTotals,
-  applies,
-  areSameTotals,
-  type ElectionRecord,
-  ENVELOPE_KEY_BYTES,
-  faultOfTotals,
-  findRegistrarActError,
-  hideTotals,
-  isDisclosureReason,
-  type PaperTotals,
-  registrarSeatOf,
-  registrarsOf,
-  successionsOf,
-} from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
+import { faultOfTotals } from '../../../../core/ledger/paper/budget-totals.ts'
+import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { ENVELOPE_KEY_BYTES, hideTotals } from '../../../../core/ledger/paper/totals-envelope.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { registrarSeatOf, registrarsOf, successionsOf } from '../../../../core/ledger/record/registrars.ts'
+import { isDisclosureReason } from '../../../../core/ledger/record/secrecy.ts'
+import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'

@@ -3,26 +3,23 @@
  * paper ballots.
  */
 
-import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { countWhere } from '../../../../core/base/index.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { countWhere } from '../../../../core/base/lists.ts'
+import { budgetsOf } from '../../../../core/ledger/paper/budget-totals.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { provisionsOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import {
-  agreedTotals,
-  applies,
   awaitsCount,
-  budgetsOf,
-  type ElectionRecord,
   isCancelledAfterCount,
   isDecryptingOrTallied,
-  type PaperTotals,
-  provisionsOf,
-  registrarsOf,
   statusOf,
-  undecidedStrikes,
-  votersOnPaper,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { toIntegers } from '../../base/format/text.ts'
-import type { Wording } from '../../base/format/wording.ts'
-import { FOR_PERSON } from '../../base/format/wording.ts'
+import { FOR_PERSON, type Wording } from '../../base/format/wording.ts'
 import { shownPaperCounts } from '../../counting/paper/paper-figures.ts'
 import { projectsInPile } from '../../counting/paper/paper-projects.ts'
 import { namesOf } from '../../network/party-names.ts'

@@ -1,5 +1,5 @@
 /** The plans of paper totals, which `paper-count.ts` makes and `view.ts` shows. */
-import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/index.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import type { SignatureProgress } from '../../network/queries/signatures.ts'
 import type { StatedTotals } from '../../network/queries/totals-status.ts'
 import type { ActPlan } from '../plan.ts'

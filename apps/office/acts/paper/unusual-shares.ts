@@ -1,9 +1,9 @@
 /** Finds typing errors in paper totals. A clerk may fill a gap with invalid ballots, and a shifted list gives blank ones. */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { sumBigInts } from '../../../../core/base/index.ts'
-import { isLists, isNumbers } from '../../../../core/election/index.ts'
-import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { isLists, isNumbers } from '../../../../core/election/question-types.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'

@@ -1,15 +1,12 @@
 /** Shows totals of the paper ballots: before their signature, in a request, and afterwards. */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { sortDescending } from '../../../../core/base/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
-import {
-  areSameTotals,
-  budgetsOf,
-  type ElectionRecord,
-  type PaperTotals,
-  registrarsOf,
-} from '../../../../core/ledger/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { sortDescending } from '../../../../core/base/lists.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { budgetsOf } from '../../../../core/ledger/paper/budget-totals.ts'
+import { areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../base/limits.ts'
 import {

@@ -6,16 +6,15 @@
  * The word `void` says that the earlier ballots do not count.
  */
 
-import { type Client, readOriginals, reconciliationOf } from '../../../../client/index.ts'
-import { collect, fromHex, toHex } from '../../../../core/base/index.ts'
-import {
-  currentCredential,
-  type ElectionRecord,
-  firstCredential,
-  hasEndedWithoutResult,
-  provisionsOf,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { readOriginals } from '../../../../client/queries/group.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { currentCredential, firstCredential, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { loadLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'

@@ -3,10 +3,10 @@
  * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
  */
 
-import type { ElectionGroup } from '../../../../client/index.ts'
-import { unique } from '../../../../core/base/index.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
-import { hasStableCode } from '../../../../node/system/index.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { hasStableCode } from '../../../../node/system/error.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'

@@ -1,37 +1,31 @@
 /** Plans the release of a count, with all its checks. */
 
+import type { Client } from '../../../../client/connection/client.ts'
+import { currentRecords, type ElectionGroup, readOriginals } from '../../../../client/queries/group.ts'
+import { shortageOf } from '../../../../client/queries/short-members.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { countUnfinishedVoterStrikes } from '../../../../core/ledger/count/closed.ts'
+import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { companionOf, type WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { canOpenSealedBallots } from '../../../../core/ledger/record/secrecy.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import {
-  type Client,
-  currentRecords,
-  type ElectionGroup,
-  readOriginals,
-  reconciliationOf,
-  shortageOf,
-} from '../../../../client/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import {
-  applies,
   awaitsCount,
-  canOpenSealedBallots,
-  companionOf,
-  countUncertainBallots,
-  countUnfinishedVoterStrikes,
-  type ElectionRecord,
-  findRegistrarActError,
   hasCountBegun,
   hasEndedWithoutResult,
-  isCorrectedElectionCopy,
-  isRoster,
-  lacksRequiredPaperTotals,
-  provisionsOf,
-  registrarSeatOf,
-  releaseFigures,
   statusOf,
-  undecidedStrikes,
-  type WithCompanion,
-} from '../../../../core/ledger/index.ts'
-import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { say } from '../../base/diagnostics/message.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'

@@ -4,12 +4,14 @@
  * papers, and releases the others, which would otherwise wait for a corrected copy.
  */
 
-import type { ChangeLocale } from '../../../../client/changes/index.ts'
-import { shortageText } from '../../../../client/changes/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
-import { currentRecords, type ElectionGroup, findShortMembers } from '../../../../client/index.ts'
-import { without } from '../../../../core/base/index.ts'
-import { awaitsCount, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { shortageText } from '../../../../client/changes/count.ts'
+import type { ChangeLocale } from '../../../../client/changes/texts.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { findShortMembers } from '../../../../client/queries/short-members.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { awaitsCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { usageError } from '../../base/error.ts'
 import { draftNames } from '../../network/queries/records.ts'

@@ -1,14 +1,12 @@
 /** Shows the figures that registrars compare before they release a count. */
 
-import { type ChangeLocale, reconciliationView } from '../../../../client/changes/index.ts'
-import { reconciliationOf } from '../../../../client/index.ts'
-import type { OverviewPaper } from '../../../../client/verdict/index.ts'
-import {
-  type ElectionRecord,
-  isRoster,
-  latestCountStartOf,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { reconciliationView } from '../../../../client/changes/count.ts'
+import type { ChangeLocale } from '../../../../client/changes/texts.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import type { OverviewPaper } from '../../../../client/verdict/overview.ts'
+import { latestCountStartOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine, pairs } from '../../base/format/text.ts'
 import { recordsIn } from '../../network/queries/records.ts'

@@ -3,19 +3,17 @@
  * reason and the signatures. A planner adds the parts of its own kind as `ChangePlan.view`.
  */
 
-import { changeText, isMeetingRoll } from '../../../../client/changes/index.ts'
-import { recordFigures, turnoutOf } from '../../../../client/index.ts'
-import { maxOf, unique } from '../../../../core/base/index.ts'
-import {
-  awaitsCount,
-  type ElectionRecord,
-  hasResult,
-  isCorrectedElectionCopy,
-  isMeetingMotion,
-  isRoster,
-  isSameRegistrarAct,
-  membershipOf,
-} from '../../../../core/ledger/index.ts'
+import { changeText } from '../../../../client/changes/lines.ts'
+import { isMeetingRoll } from '../../../../client/changes/status.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import { turnoutOf } from '../../../../client/result/model.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { isSameRegistrarAct } from '../../../../core/ledger/record/requests-ssz.ts'
+import { isMeetingMotion, isRoster, membershipOf } from '../../../../core/ledger/record/series.ts'
+import { awaitsCount, hasResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import {

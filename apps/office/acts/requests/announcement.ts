@@ -3,8 +3,9 @@
  * after the cancellation. So the reason is all that other desks know of the edit, and its arrow tells them,
  * in any language, that a copy will follow.
  */
-import { utf8 } from '../../../../core/base/index.ts'
-import { type ChangeRequest, MAX_CHANGE_REASON_BYTES, type WholeAct } from '../../../../core/ledger/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { MAX_CHANGE_REASON_BYTES } from '../../../../core/ledger/limits.ts'
+import type { ChangeRequest, WholeAct } from '../../../../core/ledger/types.ts'
 
 const ARROW = ' → '
 /** Maximum number of characters that a reason quotes of one text. Two such quotes always fit. */

@@ -3,8 +3,8 @@
  * trustees and observers read it there. Each registrar accepts for itself, also if it joins a request.
  */
 
-import { without } from '../../../../core/base/index.ts'
-import { DISCLOSURE_ACCEPTED, isDisclosureReason } from '../../../../core/ledger/index.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { DISCLOSURE_ACCEPTED, isDisclosureReason } from '../../../../core/ledger/record/secrecy.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ActPlan } from '../plan.ts'
 import type { AnyPlan } from './plan.ts'

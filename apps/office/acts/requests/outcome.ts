@@ -1,15 +1,13 @@
 /** Says how requests stand, for the terminal and as JSON. */
 
-import { changeText } from '../../../../client/changes/index.ts'
-import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { groupBy, isoTime, toHex } from '../../../../core/base/index.ts'
-import {
-  type ElectionDraft,
-  isPlanChange,
-  type Lot,
-  shownDraft,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+import { changeText } from '../../../../client/changes/lines.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
+import { shownDraft } from '../../../../core/ledger/record/companion.ts'
+import type { ElectionDraft, Lot, WholeAct } from '../../../../core/ledger/types.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, toIntegers } from '../../base/format/text.ts'

@@ -1,9 +1,14 @@
 /** The table of a whole vote, as a part of a view. */
-import { type ChangeLocale, hasTurnout, stateText } from '../../../../client/changes/index.ts'
-import { type Drawing, drawOverview } from '../../../../client/drawing/index.ts'
-import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
-import { decide, type OverviewPaper, overviewRows } from '../../../../client/verdict/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+
+import { hasTurnout, stateText } from '../../../../client/changes/status.ts'
+import type { ChangeLocale } from '../../../../client/changes/texts.ts'
+import { drawOverview } from '../../../../client/drawing/overview.ts'
+import type { Drawing } from '../../../../client/drawing/tree.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { type OverviewPaper, overviewRows } from '../../../../client/verdict/overview.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { ViewLocale } from '../view.ts'
 
 /** Describes an election in any status. Pass `figures` if a recount may have found a fault in them. */

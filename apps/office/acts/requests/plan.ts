@@ -3,30 +3,24 @@
  * a draft. `act.ts` shows these plans.
  */
 
-import { isMeetingRoll } from '../../../../client/changes/index.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { isMeetingRoll } from '../../../../client/changes/status.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { faultOfChange, isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
+import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
+import { madeChanges, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isSameRegistrarAct, requestId } from '../../../../core/ledger/record/requests-ssz.ts'
+import { isMeetingMotion } from '../../../../core/ledger/record/series.ts'
 import {
   awaitsCount,
-  type ElectionRecord,
-  faultOfChange,
   hasEndedWithoutResult,
   hasResult,
   isBeforeClosing,
   isBeforeCount,
-  isMeetingMotion,
-  isPlanChange,
-  isSameRegistrarAct,
-  isVoterChange,
-  type MadeChange,
-  madeChanges,
-  type PlanChange,
-  provisionsOf,
-  requestId,
-  resultFigures,
   takesBallots,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
+import type { ElectionRecord, MadeChange, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'

@@ -1,10 +1,9 @@
 /** Finds the closed elections that a reopening could still help. */
-import {
-  awaitsCount,
-  type ElectionRecord,
-  findBallotShortage,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { findBallotShortage } from '../../../../core/ledger/record/preconditions.ts'
+import { awaitsCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { quotedList } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'

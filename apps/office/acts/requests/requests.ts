@@ -1,23 +1,21 @@
 /** Chooses the requests that a registrar signs for an act, in one election or in several at once. */
 
-import { equalBytes, sortByText, sumOf, utf8 } from '../../../../core/base/index.ts'
-import { isPlainLine } from '../../../../core/election/rules/index.ts'
+import { equalBytes, utf8 } from '../../../../core/base/bytes.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { sortByText } from '../../../../core/base/lists.ts'
+import { isPlainLine } from '../../../../core/election/rules/provisions.ts'
+import { MAX_CHANGE_REASON_BYTES } from '../../../../core/ledger/limits.ts'
+import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import { administratorOf, registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import {
-  administratorOf,
-  type ElectionRecord,
-  isRequestSpent,
   isSameRegistrarAct,
-  MAX_CHANGE_REASON_BYTES,
-  madeChanges,
   needsPublicReason,
-  type PlanChange,
-  registrarSeatOf,
   requestId,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/requests-ssz.ts'
+import { isRequestSpent } from '../../../../core/ledger/requests/waiting.ts'
+import type { ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import type { Remedy } from '../../base/diagnostics/refusal.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { chooseExpiry } from '../../network/queries/later-decisions.ts'

@@ -1,6 +1,8 @@
 /** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
 
-import { type ElectionRecord, isDraft, isNamedCodeMaker } from '../../../../core/ledger/index.ts'
+import { isNamedCodeMaker } from '../../../../core/ledger/record/maker.ts'
+import { isDraft } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { includesBytes } from '../../base/lists.ts'

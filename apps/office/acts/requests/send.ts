@@ -4,19 +4,14 @@
  * A call can be repeated after an interruption, because it sends only the signatures that are missing.
  */
 
-import { clamp, compact, includesAny, without } from '../../../../core/base/index.ts'
-import {
-  type Act,
-  type ElectionRecord,
-  isRequestSpent,
-  MAX_REQUEST_MS,
-  type Request,
-  type Strike,
-  standsInForRegistrars,
-  supportersOf,
-  type Transaction,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+import { clamp } from '../../../../core/base/collections.ts'
+import { compact, includesAny, without } from '../../../../core/base/lists.ts'
+import { MAX_REQUEST_MS } from '../../../../core/ledger/limits.ts'
+import { supportersOf } from '../../../../core/ledger/record/course.ts'
+import { standsInForRegistrars } from '../../../../core/ledger/requests/succession.ts'
+import { isRequestSpent } from '../../../../core/ledger/requests/waiting.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Act, ElectionRecord, Request, Strike, WholeAct } from '../../../../core/ledger/types.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure } from '../../base/error.ts'
 import { PROMPT_REQUEST_MS } from '../../base/limits.ts'
@@ -32,8 +27,7 @@ import {
   type RequestedChange,
   retractorsOf,
 } from '../../network/queries/request-status.ts'
-import type { SigningSession } from '../../network/session.ts'
-import { awaitElection, signAs } from '../../network/session.ts'
+import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { pollRecord, send } from '../../network/transactions.ts'
 import { partsOf, registrarIndex, rejectionError, toWish } from './requests.ts'
 

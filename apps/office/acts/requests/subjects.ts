@@ -1,22 +1,14 @@
 /** Chooses the elections of a group that an act of the registrars is about. */
 
-import {
-  type Client,
-  currentRecords,
-  type ElectionGroup,
-  haveSameQuestions,
-} from '../../../../client/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  faultOfChange,
-  hasResult,
-  isBeforeCount,
-  isRoster,
-  type PlanChange,
-  shownDraft,
-  type Withdrawal,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { haveSameQuestions } from '../../../../client/queries/same-questions.ts'
+import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
+import { shownDraft } from '../../../../core/ledger/record/companion.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { hasResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, PlanChange, Withdrawal } from '../../../../core/ledger/types.ts'
 import { namesOn } from '../../importing/drafts/labels.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import type { ProposedChange } from './requests.ts'

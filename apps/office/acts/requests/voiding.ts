@@ -2,12 +2,10 @@
  * Decides whether registrars may void a result. The ledger asks only for an uncertain ballot, because it
  * knows no verdicts. Registrars have seen the figures by then, so plans also ask for a withheld verdict.
  */
-import { haveSameQuestions } from '../../../../client/index.ts'
-import {
-  canResultBeVoided,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-} from '../../../../core/ledger/index.ts'
+import { haveSameQuestions } from '../../../../client/queries/same-questions.ts'
+import { canResultBeVoided } from '../../../../core/ledger/paper/uncertain.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { isVerdictUncertain } from '../../network/queries/uncertain-verdict.ts'
 import { rejectionError } from './requests.ts'
 

@@ -1,9 +1,9 @@
 /** Withdraws drafts as their administrator. */
 
-import { type ElectionRecord, hasEndedWithoutResult, statusOf } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { uuidsOf } from '../../network/queries/records.ts'
-import type { SigningSession } from '../../network/session.ts'
-import { awaitElection, signAs } from '../../network/session.ts'
+import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import { checkedReason, rejectionError, requireWithdrawable } from './requests.ts'
 import { rethrowPartial } from './send.ts'

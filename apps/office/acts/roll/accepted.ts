@@ -3,8 +3,10 @@
  * A roll has no names, so only the fingerprint that a named maker has signed shows that none were swapped.
  */
 
-import { equalBytes, setOf } from '../../../../core/base/index.ts'
-import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { OfficeError } from '../../base/error.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import {

@@ -4,17 +4,15 @@
  * Any other roll may be signed so. The ledger stores the acceptance from protocol version 7 on.
  */
 
-import { collect } from '../../../../core/base/index.ts'
-import { type WeightGroup, weightGroups } from '../../../../core/election/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import {
-  applies,
-  type ElectionRecord,
-  isDistrict,
-  isRoster,
-  provisionsOf,
-  registrarSeatOf,
-} from '../../../../core/ledger/index.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { type WeightGroup, weightGroups } from '../../../../core/election/voters/secrecy.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { isDistrict } from '../../../../core/ledger/record/secrecy.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'

@@ -5,8 +5,9 @@
  * a note beside the key lets the release ask for each of them.
  */
 
-import { readOriginals } from '../../../../client/index.ts'
-import { canStrikeVotersOff, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import { readOriginals } from '../../../../client/queries/group.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ignoring } from '../../base/error.ts'

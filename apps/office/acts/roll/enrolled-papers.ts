@@ -4,15 +4,15 @@
  * and only while no roll of another set is accepted or has this registrar's signature.
  */
 
-import { equalBytes, indexBy, itemsAt, mapAsync, setOf } from '../../../../core/base/index.ts'
-import { choicesIn } from '../../../../core/election/rules/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  memberUuid,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { indexBy, setOf } from '../../../../core/base/collections.ts'
+import { itemsAt, mapAsync } from '../../../../core/base/lists.ts'
+import { choicesIn } from '../../../../core/election/rules/choice.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { memberUuid } from '../../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { requireEligible } from '../../importing/drafts/eligible.ts'

@@ -4,21 +4,22 @@
  * never from the chain, and no option skips that.
  */
 
-import type { Client } from '../../../../client/index.ts'
-import { equalBytes, setOf, toHex } from '../../../../core/base/index.ts'
-import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { rollEntries } from '../../../../core/election/voters/roll.ts'
+import { rollDigest } from '../../../../core/election/voters/seal.ts'
+import { MAX_ROLL_REPLACEMENTS } from '../../../../core/ledger/limits.ts'
 import {
-  type ElectionRecord,
   findNamedCodeMaker,
   isNamedCodeMaker,
   lacksMakerSignature,
   MAKER_SEAT,
-  MAX_ROLL_REPLACEMENTS,
-} from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+} from '../../../../core/ledger/record/maker.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import type { Problem } from '../../base/diagnostics/problem.ts'
-import { listProblems } from '../../base/diagnostics/problem.ts'
+import { listProblems, type Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { nameOf } from '../../network/party-names.ts'

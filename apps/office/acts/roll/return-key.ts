@@ -4,21 +4,18 @@
  * the *return key*. Without this key, the election is abandoned at its opening.
  */
 
-import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { equalBytes, mapAsync } from '../../../../core/base/index.ts'
-import {
-  applies,
-  buildCurrentDraft,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isDraft,
-  lacksReturnKey,
-  type Party,
-  printerOf,
-  provisionsOf,
-  returnKeyBody,
-} from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { returnKeyBody } from '../../../../core/ledger/drafts/return-key.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { lacksReturnKey } from '../../../../core/ledger/record/preconditions.ts'
+import { buildCurrentDraft, printerOf } from '../../../../core/ledger/record/registrars.ts'
+import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, Party } from '../../../../core/ledger/types.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { say, textOf } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -27,8 +24,7 @@ import { returnCodesError } from '../../importing/drafts/return-codes.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { recordsRead } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
-import type { SigningSession } from '../../network/session.ts'
-import { signAs } from '../../network/session.ts'
+import { type SigningSession, signAs } from '../../network/session.ts'
 import { pollRecord, sendAndWait } from '../../network/transactions.ts'
 import {
   belongsTo,

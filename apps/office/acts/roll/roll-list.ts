@@ -1,10 +1,12 @@
 /** Compares a roll with a registrar's own list of voters and with the roll's registers. */
 
-import type { Client } from '../../../../client/index.ts'
-import { countWhere, toHex } from '../../../../core/base/index.ts'
-import { rollEntries } from '../../../../core/election/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { countWhere } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { rollEntries } from '../../../../core/election/voters/roll.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
@@ -15,13 +17,13 @@ import type { VoterList } from '../../importing/voters/voter-list.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
 import { fetchExchanges } from '../../network/queries/records.ts'
 import { correctList, loadOriginalRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
-import type { VoterMark } from '../../register/codes/compare.ts'
 import {
   type ComparedPeople,
   type ComparedVoter,
   compareNumbers,
   comparePeople,
   quotedNames,
+  type VoterMark,
 } from '../../register/codes/compare.ts'
 import { canBeExchanged, heldExchanges } from '../../register/codes/fixed-registers.ts'
 import {

@@ -4,24 +4,17 @@
  */
 
 import { dirname, resolve } from 'node:path'
-import {
-  allRecords,
-  type Client,
-  type Custody,
-  currentRecords,
-  type ElectionGroup,
-} from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import {
-  countsEveryBallot,
-  type ElectionRecord,
-  eligibleOf,
-  hasEndedWithoutResult,
-  isCorrectedElectionCopy,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import type { Custody } from '../../../../client/api/custody.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { allRecords, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { eligibleOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -70,8 +63,7 @@ import { allot } from '../../register/rolls/series/allot.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import { custodyProblems } from '../draft/custody.ts'
 import { fetchTerms, type PublishedTerms } from '../draft/terms.ts'
-import type { ActPlan, ApprovedPlan } from '../plan.ts'
-import { toProblems } from '../plan.ts'
+import { type ActPlan, type ApprovedPlan, toProblems } from '../plan.ts'
 import { saveNote } from '../release/carried-notes.ts'
 import { acceptsDisclosure, peopleOn, planRollSecrecy, type WeighedRoll } from './disclosure.ts'
 import { requireUnchosen } from './enrolled-papers.ts'

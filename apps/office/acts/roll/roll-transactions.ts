@@ -1,22 +1,20 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
-import { equalBytes, sumOf, tabulate } from '../../../../core/base/index.ts'
-import { createSigner } from '../../../../core/crypto/index.ts'
-import {
-  chunkCount,
-  type ElectionRecord,
-  hasSignedRoll,
-  provisionsOf,
-  registrarSeatOf,
-  rollChunk,
-  signTransactionBy,
-  type Transaction,
-  withStep,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
+import { createSigner } from '../../../../core/crypto/signatures.ts'
+import { hasSignedRoll } from '../../../../core/ledger/changes/spares.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { chunkCount, rollChunk } from '../../../../core/ledger/state/pending-roll.ts'
+import { signTransactionBy } from '../../../../core/ledger/transactions/sign.ts'
+import { withStep } from '../../../../core/ledger/transactions/steps.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { ignoring, isFailure } from '../../base/error.ts'
 import { includesBytes } from '../../base/lists.ts'
-import type { SigningSession } from '../../network/session.ts'
-import { awaitElection, signAs } from '../../network/session.ts'
+import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { isAsMakerSigned, signedFields } from '../../register/codes/signed-roll.ts'

@@ -1,8 +1,11 @@
 /** Compares the rolls of several ballot papers with each other, and with the list of voters. */
 
-import { itemsAt, present, toHex } from '../../../../core/base/index.ts'
-import { choicesIn } from '../../../../core/election/rules/index.ts'
-import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { itemsAt } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { choicesIn } from '../../../../core/election/rules/choice.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../../base/error.ts'

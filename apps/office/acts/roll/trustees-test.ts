@@ -5,9 +5,10 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
-import type { CertifiedElection, Client, TrustRoot } from '../../../../client/index.ts'
-import { mapAsync } from '../../../../core/base/index.ts'
-import { allTrustees } from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import type { CertifiedElection, TrustRoot } from '../../../../client/types.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { interrupted, isFailure } from '../../base/error.ts'

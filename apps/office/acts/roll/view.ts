@@ -3,9 +3,11 @@
  * signature, because codes are random and exchanges take long to verify. The registrar then approves its source.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import type { PaperSeries } from '../../../../core/election/rules/index.ts'
-import { type ElectionRecord, isDraft, registrarSeatOf } from '../../../../core/ledger/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { isDraft } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { nameOf } from '../../network/party-names.ts'

@@ -1,15 +1,16 @@
 /** Finds the voters of a corrected copy who were struck off in its original. Their keys differ. */
 
 import { dirname, join } from 'node:path'
-import { allRecords, type Client, readOriginals } from '../../../../client/index.ts'
-import { indexBy, toHex, unique } from '../../../../core/base/index.ts'
-import {
-  draftedAt,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  provisionsOf,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { allRecords, readOriginals } from '../../../../client/queries/group.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ignoring, OfficeError } from '../../base/error.ts'

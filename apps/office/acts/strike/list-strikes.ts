@@ -1,8 +1,11 @@
 /** Finds the voters of a polling station's file in a registrar's registers, and plans their strikes. */
 
-import { votesText } from '../../../../client/format/index.ts'
-import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { countWhere, groupBy, mapAsync, setOf, toHex, unique } from '../../../../core/base/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { groupBy, setOf } from '../../../../core/base/collections.ts'
+import { countWhere, mapAsync, unique } from '../../../../core/base/lists.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'

@@ -3,7 +3,7 @@
  * Only scripts get here with such a list, because desk and terminal ask. Other open columns cause a warning.
  */
 
-import type { Client } from '../../../../client/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'

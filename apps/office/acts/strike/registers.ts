@@ -1,8 +1,7 @@
 /** Checks that a registrar finds voters in the registers of the signed roll. A desk keeps its own. */
 
-import type { CertifiedElection } from '../../../../client/index.ts'
-import type { Remedy } from '../../base/diagnostics/refusal.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import type { SigningKey } from '../../network/session.ts'
 import {

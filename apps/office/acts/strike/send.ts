@@ -1,17 +1,17 @@
 /** Packs strikes into signed lists of voters, sends them, and waits until they are final. */
 
-import { asResult, type CertifiedElection } from '../../../../client/index.ts'
-import { setOf, toHex, without } from '../../../../core/base/index.ts'
-import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
-import {
-  buildStrikeActs,
-  currentCredential,
-  type ElectionRecord,
-  hasResult,
-  registrarSeatOf,
-  type Strike,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { exchangeIn, groupOf } from '../../../../core/election/exchange/exchange.ts'
+import { currentCredential } from '../../../../core/ledger/record/course.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { hasResult } from '../../../../core/ledger/record/status.ts'
+import { buildStrikeActs } from '../../../../core/ledger/requests/strikes.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord, Strike } from '../../../../core/ledger/types.ts'
 import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { PROPAGATION_MS } from '../../base/limits.ts'
 import { uniqueBytes } from '../../base/lists.ts'

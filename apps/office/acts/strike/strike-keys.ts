@@ -4,9 +4,13 @@
  */
 
 import { dirname, join, resolve } from 'node:path'
-import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { flatMapAsync, indexBy, toHex, unique } from '../../../../core/base/index.ts'
-import { type ElectionRecord, hasResult } from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { flatMapAsync, unique } from '../../../../core/base/lists.ts'
+import { hasResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchExchanges, recordsRead } from '../../network/queries/records.ts'

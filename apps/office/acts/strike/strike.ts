@@ -18,21 +18,24 @@
  * - Strikes that a registrar sends in many small lists slow down reports.
  */
 
-import { type Client, reconciliationOf } from '../../../../client/index.ts'
-import { mapAsync, sumOf, toHex, unique } from '../../../../core/base/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { mapAsync, unique } from '../../../../core/base/lists.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import {
   canStrikeVotersOff,
-  type ElectionRecord,
   hasResult,
   isBeforeCount,
-  isCorrectedElectionCopy,
   isDraft,
-  isRoster,
-  provisionsOf,
-  registrarsOf,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'

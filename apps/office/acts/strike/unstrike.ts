@@ -1,15 +1,12 @@
 /** Plans to take back strikes that enough registrars have signed. */
 
-import { reconciliationOf } from '../../../../client/index.ts'
-import { toHex, without } from '../../../../core/base/index.ts'
-import {
-  canStrikeVotersOff,
-  type ElectionRecord,
-  firstCredential,
-  resolveUnstrikeAct,
-  type Unstrike,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { firstCredential } from '../../../../core/ledger/record/course.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
+import { resolveUnstrikeAct } from '../../../../core/ledger/requests/unstrike.ts'
+import type { ElectionRecord, Unstrike, WholeAct } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { NetworkConnection } from '../../network/connection.ts'

@@ -1,6 +1,6 @@
 /** Messages as data, which any language can word. In a terminal, they are printed in English. */
 
-import { mapValues } from '../../../../core/base/index.ts'
+import { mapValues } from '../../../../core/base/collections.ts'
 import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import { oneLine } from '../format/text.ts'
 import { NAMED_IN_WARNING_MAX } from '../limits.ts'

@@ -1,5 +1,5 @@
 /** An error in a clerk's input, or a warning about it, as data. Commands and desk show the same problems. */
-import { groupBy } from '../../../../core/base/index.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
 import { quotedList, type TranslatableMessage, textOf } from './message.ts'
 import type { Remedy } from './refusal.ts'
 

@@ -1,5 +1,5 @@
 /** Errors as data: a code, a message with its values, and a remedy. */
-import type { CodedError } from '../../../../core/base/index.ts'
+import type { CodedError } from '../../../../core/base/result.ts'
 import { OfficeError } from '../error.ts'
 import { type TranslatableMessage, textOf } from './message.ts'
 import type { Remedy } from './remedy.ts'

@@ -2,7 +2,7 @@
  * Lets a reader of people's files stop at the first fault. Its steps throw, and its entry returns the refusal as
  * a result.
  */
-import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 
 type Refused<E = CodedError> = { readonly ok: false; readonly error: E }
 

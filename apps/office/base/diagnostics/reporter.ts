@@ -1,6 +1,6 @@
 /** Passes the progress and the warnings of long work to a terminal or a page. The office asks no question. */
 
-import { PROGRESS_INTERVAL_MS } from '../../../../node/index.ts'
+import { PROGRESS_INTERVAL_MS } from '../../../../node/chain/limits.ts'
 import type { TranslatableMessage } from './message.ts'
 import type { Remedy } from './refusal.ts'
 

@@ -2,7 +2,7 @@
  * Defines the errors for a list that can be read in more than one way. The user resolves such an error by
  * setting an option. Commands word its remedy, and pages ask a question instead.
  */
-import type { CodedError } from '../../../../core/base/index.ts'
+import type { CodedError } from '../../../../core/base/result.ts'
 import { type RefusalWords, refusal } from '../diagnostics/refusal.ts'
 
 export type ReadingOption =

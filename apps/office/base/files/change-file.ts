@@ -20,14 +20,15 @@ import { randomInt, randomUUID } from 'node:crypto'
 import { open, readdir, unlink } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { ignoreError, sha256Hex } from '../../../../core/base/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { sha256Hex } from '../../../../core/base/sha256.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import {
   createSequentialFileWriter,
   renameWithRetries,
   syncDirectory,
   TEMPORARY_NAME,
-} from '../../../../node/system/index.ts'
+} from '../../../../node/system/files/durable-writes.ts'
 import { say } from '../diagnostics/message.ts'
 import { Refusal } from '../diagnostics/refusal.ts'
 import { CLAIM_LEASE_MS, CLAIM_POLL_MS, FILE_BUSY_MS, MAX_LEASE_DOUBLINGS } from '../limits.ts'

@@ -5,15 +5,9 @@
 
 import iconv from 'iconv-lite'
 import { detectAll } from 'jschardet'
-import {
-  type CodedError,
-  countDistinct,
-  ok,
-  type Result,
-  refuse,
-  unicodeText,
-  withPlainLineEnds,
-} from '../../../../core/base/index.ts'
+import { countDistinct } from '../../../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { unicodeText, withPlainLineEnds } from '../../../../core/base/unicode.ts'
 import { say, type TranslatableMessage } from '../diagnostics/message.ts'
 import { refusal } from '../diagnostics/refusal.ts'
 import { ambiguousListError } from './ambiguous-list.ts'

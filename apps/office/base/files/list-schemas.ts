@@ -5,7 +5,7 @@
  */
 
 import * as z from 'zod'
-import { isObject } from '../../../../core/base/index.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
 
 export function listOf<T>(element: z.ZodType<T>): z.ZodType<T[]> {
   return allOf(element).pipe(z.array(element))

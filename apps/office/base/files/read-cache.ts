@@ -3,7 +3,8 @@
  * the same result repeatedly.
  */
 import { stat } from 'node:fs/promises'
-import { ignoreError, mapAsync } from '../../../../core/base/index.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { requireUnlocked } from './encryption.ts'
 
 export interface ReadCache<T> {

@@ -6,16 +6,14 @@
 
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
-import {
-  type CodedError,
-  concatAll,
-  ignoreError,
-  type Result,
-  tabulate,
-  utf8,
-} from '../../../../core/base/index.ts'
-import { accessNamedPath, pathExists } from '../../../../node/home/index.ts'
-import { type PendingFile, writeAtomically, writeFileInPlace } from '../../../../node/system/index.ts'
+import { concatAll, utf8 } from '../../../../core/base/bytes.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { pathExists } from '../../../../node/home/home.ts'
+import { accessNamedPath } from '../../../../node/home/owner.ts'
+import { writeFileInPlace } from '../../../../node/system/files/create-files.ts'
+import { type PendingFile, writeAtomically } from '../../../../node/system/files/durable-writes.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
 import { readTextBytes } from './decode-text.ts'
 import { assertPlain, decryptStored, type FileChunks, storedChunks } from './encryption.ts'

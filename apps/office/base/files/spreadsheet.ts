@@ -4,7 +4,8 @@
  */
 
 import type { Row } from 'write-excel-file/universal-single-thread'
-import { compact, csvLine } from '../../../../core/base/index.ts'
+import { csvLine } from '../../../../core/base/csv.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import { measureWidths } from '../format/text.ts'
 import { writeNewFileOf } from './read-write.ts'
 import { tableFormatOf } from './table-format.ts'

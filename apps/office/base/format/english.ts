@@ -1,6 +1,6 @@
 /** The client's English words, with the times of `local-time.ts`. Commands print these. */
-import { ENGLISH_CHANGES as CHANGES, type ChangeLocale } from '../../../../client/changes/index.ts'
-import { ENGLISH_VERDICTS as VERDICTS, type VerdictLocale } from '../../../../client/verdict/index.ts'
+import { ENGLISH_CHANGES as CHANGES, type ChangeLocale } from '../../../../client/changes/texts.ts'
+import { ENGLISH_VERDICTS as VERDICTS, type VerdictLocale } from '../../../../client/verdict/texts.ts'
 import { previewFormat } from './local-time.ts'
 
 const { recentTime, timeWithZone } = previewFormat('en')

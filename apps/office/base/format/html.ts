@@ -2,8 +2,8 @@
  * Builds HTML from untrusted values. The `html` template tag escapes every value that is not already `Html`,
  * so other modules do not need to escape anything themselves.
  */
-import { toBase64 } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
+import { toBase64 } from '../../../../core/base/bytes.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
 import { printable } from './text.ts'
 
 export class Html {

@@ -4,9 +4,11 @@
  * this file.
  */
 
-import { createFormat, type LocaleFormat } from '../../../../client/format/index.ts'
-import { calendarTime, isoTime, setOf } from '../../../../core/base/index.ts'
-import { computeIntlZoneOffset, loadTimeZoneData } from '../../../../node/system/index.ts'
+import { createFormat, type LocaleFormat } from '../../../../client/format/format.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { calendarTime } from '../../../../core/base/text.ts'
+import { computeIntlZoneOffset, loadTimeZoneData } from '../../../../node/system/time/time-zones.ts'
 
 const DAY_MS = 86_400_000
 

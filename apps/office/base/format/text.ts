@@ -1,8 +1,9 @@
 /** Formats values as human-readable text, as aligned columns, and as JSON. */
 
-import { assert, toHex } from '../../../../core/base/index.ts'
-import type { Counts } from '../../../../core/election/index.ts'
-import { printable } from '../../../../node/system/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { Counts } from '../../../../core/election/types.ts'
+import { printable } from '../../../../node/system/terminal/text.ts'
 
 export { printable }
 

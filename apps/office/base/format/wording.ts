@@ -1,5 +1,5 @@
 /** The small differences between a text for a person at a terminal, and the released text that scripts read. */
-import { isoTime } from '../../../../core/base/index.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
 import { clockTime, machineTimeZone } from './local-time.ts'
 
 export interface Wording {

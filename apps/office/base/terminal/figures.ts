@@ -1,7 +1,7 @@
 /** Formats tables of figures and lists of names as text. */
 
-import { PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
-import { sumOf } from '../../../../core/base/index.ts'
+import { PLAIN_ENGLISH } from '../../../../client/counting/texts.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
 import { indent, measureWidths, table } from '../format/text.ts'
 
 /** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */

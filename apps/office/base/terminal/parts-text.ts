@@ -1,7 +1,8 @@
 /** Writes the explanation of a result as plain text. */
 
-import type { CountPart, PicturePart } from '../../../../client/counting/index.ts'
-import { maxOf, sumOf, tabulate } from '../../../../core/base/index.ts'
+import type { CountPart, PicturePart } from '../../../../client/counting/parts.ts'
+import { maxOf, sumOf } from '../../../../core/base/collections.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
 import { oneLine } from '../format/text.ts'
 import { divideTable, figuresTable } from './figures.ts'
 import { shortenNames } from './short-names.ts'

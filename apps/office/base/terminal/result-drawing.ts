@@ -1,16 +1,13 @@
 /** Draws the view of a result with the characters of a terminal. */
-import {
-  type DecidedElection,
-  isExchange,
-  paymentsText,
-  type QuestionView,
-  resultView,
-  type SeatGroup,
-  type VerdictLocale,
-  type VotesRow,
-  type VotesTable,
-} from '../../../../client/verdict/index.ts'
-import { compact, maxOf, sortBy } from '../../../../core/base/index.ts'
+
+import { isExchange } from '../../../../client/verdict/json.ts'
+import { paymentsText } from '../../../../client/verdict/projects.ts'
+import type { VerdictLocale } from '../../../../client/verdict/texts.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import type { QuestionView, SeatGroup, VotesRow, VotesTable } from '../../../../client/verdict/view-types.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { compact, sortBy } from '../../../../core/base/lists.ts'
 import { count, indent, oneLine, pairs, table } from '../format/text.ts'
 import { partsText } from './parts-text.ts'
 

@@ -1,11 +1,7 @@
 /** Writes the result of an election or a poll for a terminal, and returns its fields for `--json`. */
-import {
-  countJson,
-  type DecidedElection,
-  decisionField,
-  listSentences,
-  resultView,
-} from '../../../../client/verdict/index.ts'
+import { countJson, decisionField } from '../../../../client/verdict/json.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { listSentences, resultView } from '../../../../client/verdict/view.ts'
 import { ENGLISH_VERDICTS } from '../format/english.ts'
 import { oneLine } from '../format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../format/wording.ts'

@@ -1,4 +1,5 @@
-import { addTo, setOf, unique } from '../../../../core/base/index.ts'
+import { addTo, setOf } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
 
 /** Shortens the names in a column of a table, so that the table fits in a terminal. */
 

@@ -1,5 +1,5 @@
 /** Writes the options that settle a refusal, so that the user can paste them into a POSIX shell. */
-import { shell } from '../../../../core/base/index.ts'
+import { shell } from '../../../../core/base/shell.ts'
 
 /** Returns an option with a list of names, in the form that the command divides into these names again. */
 export function optionText(flag: string, names: readonly string[]): string {

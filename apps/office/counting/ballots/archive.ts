@@ -3,28 +3,25 @@
  * them; `psephos audit` does.
  */
 
-import { compact, fromUtf8, jsonOf, type Result, toHex } from '../../../../core/base/index.ts'
-import {
-  type ArchiveFile,
-  archiveDirectory,
-  isNamedByHash,
-  parseEvent,
-  parseSetup,
-} from '../../../../core/election/index.ts'
+import { fromUtf8, jsonOf, toHex } from '../../../../core/base/bytes.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import type { ArchiveFile } from '../../../../core/election/archive/archive.ts'
+import { archiveDirectory, isNamedByHash } from '../../../../core/election/archive/read-archive.ts'
+import { parseEvent, parseSetup } from '../../../../core/election/archive/read-events.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { parseAnyElection } from '../../../../core/election/formats/election-json.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import {
   type AnyElection,
-  exchangeIn,
   isNumbers,
   type NumbersQuestion,
-  parseAnyElection,
-  statedMethod,
-} from '../../../../core/election/internal.ts'
+} from '../../../../core/election/question-types.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { KINDS } from './kinds.ts'
 import { asBallots } from './plain-lists.ts'
-import type { FileRankings, RankingsRejection } from './rankings.ts'
-import { rejectFile } from './rankings.ts'
+import { type FileRankings, type RankingsRejection, rejectFile } from './rankings.ts'
 
 /** Whether these bytes begin like a Belenios archive. */
 export function isArchive(bytes: Uint8Array): boolean {

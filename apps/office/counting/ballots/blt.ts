@@ -11,7 +11,7 @@
  *     "Ann"            the names of the answers, then the title
  */
 
-import { compact } from '../../../../core/base/index.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import { count } from '../../base/format/text.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import {

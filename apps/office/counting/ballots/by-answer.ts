@@ -1,8 +1,8 @@
 /** Reads spreadsheets that have a column for each answer, with the answer's places, grades or points. */
 
-import { labelled, numberInName } from '../../../../client/counting/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { labelled, numberInName } from '../../../../client/counting/grade-labels.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Optional } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'

@@ -3,7 +3,7 @@
  * ballot.
  */
 
-import { maxOf } from '../../../../core/base/index.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
 import { isAmong, memoizeCells } from './cells.ts'
 import { type BallotTable, type CountColumns, columnText, countCopies } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'

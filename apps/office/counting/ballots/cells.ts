@@ -1,5 +1,5 @@
 /** Reads places, grades, points and marks as people and scanners write them in cells. */
-import { normalised } from '../../../../core/base/index.ts'
+import { normalised } from '../../../../core/base/unicode.ts'
 import { asciiDigits } from '../../importing/tables/numbers.ts'
 
 /** Matches the words that can accompany the number of a place, as in "1st choice" or "Rang 2". */

@@ -1,14 +1,15 @@
 /** Counts the rankings, grades or points in one or more files. */
 
-import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
-import { cutAtTie, withoutWinners } from '../../../../client/verdict/index.ts'
-import { collect, compact, maxOf, tabulate } from '../../../../core/base/index.ts'
-import {
-  countBallots,
-  findDecisiveTie,
-  type NumbersBallot,
-} from '../../../../core/election/counting/index.ts'
-import { electorateUuid, pollIdIn } from '../../../../core/ledger/index.ts'
+import type { CountedNumbers } from '../../../../client/counting/count-numbers.ts'
+import { mistakesOf } from '../../../../client/counting/explain.ts'
+import { cutAtTie, withoutWinners } from '../../../../client/verdict/count.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { collect, compact, tabulate } from '../../../../core/base/lists.ts'
+import { countBallots } from '../../../../core/election/counting/count.ts'
+import { findDecisiveTie } from '../../../../core/election/counting/decisive-tie.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
+import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { ofFile, orFail, usageError } from '../../base/error.ts'
 import { numberIn } from './cells.ts'

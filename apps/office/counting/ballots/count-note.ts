@@ -8,13 +8,9 @@
 
 import { unescape as decodeEscapes } from 'node:querystring'
 import * as z from 'zod'
-import { present } from '../../../../core/base/index.ts'
-import {
-  type CountingMethod,
-  type CountSettings,
-  METHODS,
-  MISTAKES,
-} from '../../../../core/election/counting/index.ts'
+import { present } from '../../../../core/base/present.ts'
+import { type CountingMethod, type CountSettings, METHODS } from '../../../../core/election/counting/count.ts'
+import { MISTAKES } from '../../../../core/election/counting/preferences.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import { KINDS } from './kinds.ts'
 import { type FileRankings, LACKS, rejectFile } from './rankings.ts'

@@ -1,15 +1,13 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
-import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
-import { compact, sortBy } from '../../../../core/base/index.ts'
-import type {
-  CountingMethod,
-  CountSettings,
-  NumbersBallot,
-} from '../../../../core/election/counting/index.ts'
+import { explainCount, mistakesOf } from '../../../../client/counting/explain.ts'
+import { PLAIN_ENGLISH } from '../../../../client/counting/texts.ts'
+import { countView } from '../../../../client/counting/view.ts'
+import { compact, sortBy } from '../../../../core/base/lists.ts'
+import type { CountingMethod, CountSettings } from '../../../../core/election/counting/count.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { count, oneLine } from '../../base/format/text.ts'
-import type { Optional } from '../../base/lists.ts'
-import { joinLines } from '../../base/lists.ts'
+import { joinLines, type Optional } from '../../base/lists.ts'
 import { partsText } from '../../base/terminal/parts-text.ts'
 import { memoizeCells } from './cells.ts'
 import { countFileBallots, type FileCount } from './count-file.ts'

@@ -1,7 +1,8 @@
 /** Checks that a counting method fits the ballots of a file, and converts them to what the method needs. */
 
-import { sumOf } from '../../../../core/base/index.ts'
-import type { CountingMethod, NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import type { CountingMethod } from '../../../../core/election/counting/count.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { isMost } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isAmong, isMark, memoizeCells, wordKey } from './cells.ts'

@@ -1,6 +1,6 @@
 /** Recognises the headings of columns that describe a ballot, rather than what it chooses. */
 
-import { includesAll, without } from '../../../../core/base/index.ts'
+import { includesAll, without } from '../../../../core/base/lists.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { wordKey } from './cells.ts'
 

@@ -1,6 +1,7 @@
 /** Says what each counting method needs from a ballot. */
 
-import type { CountingMethod, NumbersBallot } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod } from '../../../../core/election/counting/count.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { hasRepeats } from '../../base/lists.ts'
 
 /** The meaning of the numbers on a ballot. */

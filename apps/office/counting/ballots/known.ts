@@ -1,14 +1,10 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
 
-import {
-  compact,
-  countWhere,
-  isSameValue,
-  itemsAt,
-  present,
-  type Result,
-} from '../../../../core/base/index.ts'
-import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { compact, countWhere, itemsAt } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import { isSameValue } from '../../../../core/base/same-value.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { hasCodePage, listSpellings, readTextBytes } from '../../base/files/decode-text.ts'

@@ -1,6 +1,6 @@
 /** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
 
-import { unique } from '../../../../core/base/index.ts'
+import { unique } from '../../../../core/base/lists.ts'
 import {
   findMappedColumns,
   findTypedColumn,
@@ -8,8 +8,7 @@ import {
   type RoleColumns,
 } from '../../importing/tables/mapping.ts'
 import { expandExponent, normaliseSigns, wholeNumberIn } from '../../importing/tables/numbers.ts'
-import type { TableRow } from '../../importing/tables/table.ts'
-import { columnCells } from '../../importing/tables/table.ts'
+import { columnCells, type TableRow } from '../../importing/tables/table.ts'
 import { columnsOption } from './advice.ts'
 import { isAmong, memoizeCells, numberIn, wordKey } from './cells.ts'
 import { isOwnHeading } from './count-note.ts'

@@ -1,22 +1,16 @@
 /** Reads the files of one count, such as an archive and a list of paper ballots. */
 
 import { realpath, stat } from 'node:fs/promises'
-import { archivedElectorate, missingVotes } from '../../../../client/archive/index.ts'
-import { mistakesOf } from '../../../../client/counting/index.ts'
-import { checkCompanion } from '../../../../client/index.ts'
-import {
-  compact,
-  countWhere,
-  ignoreError,
-  includesAny,
-  present,
-  setOf,
-  shell,
-  sortDescending,
-  without,
-} from '../../../../core/base/index.ts'
-import type { MistakeRule } from '../../../../core/election/counting/index.ts'
-import { pollIdIn } from '../../../../core/ledger/index.ts'
+import { archivedElectorate, missingVotes } from '../../../../client/archive/audit-figures.ts'
+import { checkCompanion } from '../../../../client/archive/companion.ts'
+import { mistakesOf } from '../../../../client/counting/explain.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { compact, countWhere, includesAny, sortDescending, without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import type { MistakeRule } from '../../../../core/election/counting/preferences.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { loadArchiveStatus } from '../../audit/archive-status.ts'
 import { companionNote, readCompanion } from '../../audit/companion.ts'
 import { requireUnpacked, sourceOfShared, withFile } from '../../audit/file-source.ts'

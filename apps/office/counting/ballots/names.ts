@@ -1,6 +1,7 @@
 /** Reads ballots that name their answers, from the first place to the last. */
 
-import { setOf, sumOf, unique } from '../../../../core/base/index.ts'
+import { setOf, sumOf } from '../../../../core/base/collections.ts'
+import { unique } from '../../../../core/base/lists.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { count } from '../../base/format/text.ts'
 import { listText } from '../../base/terminal/figures.ts'

@@ -1,7 +1,7 @@
 /** Reads two formats: ballots in the JSON that `belenios-tool method` accepts, and Debian's tally sheets. */
 
-import { jsonOf } from '../../../../core/base/index.ts'
-import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { jsonOf } from '../../../../core/base/bytes.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 import {
   expandBallots,

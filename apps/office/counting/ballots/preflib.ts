@@ -9,7 +9,8 @@
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
 
-import { compact, sumOf } from '../../../../core/base/index.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import {
   expandBallots,
   type FileRankings,

@@ -1,7 +1,7 @@
 /** Checks the quorum of a count that has archives. Their companions state it. */
-import { lowerHurdles } from '../../../../client/verdict/index.ts'
-import { sumOf } from '../../../../core/base/index.ts'
-import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { lowerHurdles } from '../../../../client/verdict/eligible.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
 import type { FileRankings } from './rankings.ts'
 
 /** A quorum that the ballots do not reach, by the rolls as they were signed. */

@@ -1,13 +1,11 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import { countWhere, sumOf, tabulate } from '../../../../core/base/index.ts'
-import type {
-  CountingMethod,
-  CountSettings,
-  NumbersBallot,
-} from '../../../../core/election/counting/index.ts'
-import type { AnyElection } from '../../../../core/election/internal.ts'
-import type { Companion } from '../../../../core/election/rules/index.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { countWhere, tabulate } from '../../../../core/base/lists.ts'
+import type { CountingMethod, CountSettings } from '../../../../core/election/counting/count.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
+import type { AnyElection } from '../../../../core/election/question-types.ts'
+import type { Companion } from '../../../../core/election/rules/companion.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { RefusalData } from '../../base/diagnostics/refusal.ts'
 import { reject } from '../../base/diagnostics/rejection.ts'

@@ -4,7 +4,8 @@
  * the file.
  */
 
-import { countWhere, type Result } from '../../../../core/base/index.ts'
+import { countWhere } from '../../../../core/base/lists.ts'
+import type { Result } from '../../../../core/base/result.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { describeEncoding, readTextBytes } from '../../base/files/decode-text.ts'
 import { SEPARATORS, type Separator } from '../../importing/tables/delimited.ts'

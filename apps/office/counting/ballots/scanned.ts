@@ -5,9 +5,11 @@
  * The place of a repeated answer counts as empty, but not towards the limit `skipAtMost`.
  */
 
-import { mistakesOf } from '../../../../client/counting/index.ts'
-import { compact, countWhere, sortNumbers, unique, without } from '../../../../core/base/index.ts'
-import type { CountingMethod, MistakeRule, NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { mistakesOf } from '../../../../client/counting/explain.ts'
+import { compact, countWhere, sortNumbers, unique, without } from '../../../../core/base/lists.ts'
+import type { CountingMethod } from '../../../../core/election/counting/count.ts'
+import type { MistakeRule } from '../../../../core/election/counting/preferences.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { count } from '../../base/format/text.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import { type FileRankings, placesToBallot, type RankGroup } from './rankings.ts'

@@ -5,9 +5,12 @@
  * the ballots run the other way, so the count could elect the least popular answer.
  */
 
-import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
-import { compact, present, unique, without } from '../../../../core/base/index.ts'
-import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
+import type { CountedNumbers } from '../../../../client/counting/count-numbers.ts'
+import { mistakesOf } from '../../../../client/counting/explain.ts'
+import { compact, unique, without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { CountingMethod } from '../../../../core/election/counting/count.ts'
+import type { MistakeRule } from '../../../../core/election/counting/preferences.ts'
 import { usageError } from '../../base/error.ts'
 import { findRepeat } from '../../base/lists.ts'
 import { wordKey } from './cells.ts'

@@ -1,7 +1,8 @@
 /** Reads a spreadsheet or CSV file: `proposal/` completes its mapping, and `table.ts` reads by that alone. */
 
 import { hash } from 'node:crypto'
-import { compact, present, unique } from '../../../../core/base/index.ts'
+import { compact, unique } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import type { Separator } from '../../importing/tables/delimited.ts'
@@ -12,8 +13,13 @@ import { layOutTable } from './layout.ts'
 import { proposeColumns } from './proposal/propose.ts'
 import { warnOfSecondHeading } from './proposal/row-warnings.ts'
 import { proposeRows } from './proposal/rows.ts'
-import type { RankingsRejection } from './rankings.ts'
-import { type FileRankings, quote, type RankingOptions, rejectFile } from './rankings.ts'
+import {
+  type FileRankings,
+  quote,
+  type RankingOptions,
+  type RankingsRejection,
+  rejectFile,
+} from './rankings.ts'
 import { readMappedBallots, warnOfEmptyEnd } from './table.ts'
 
 interface SheetFile extends TableFile {

@@ -6,7 +6,8 @@
  * All other columns and lines are named as left out.
  */
 
-import { compact, countWhere, setOf, sumOf } from '../../../../core/base/index.ts'
+import { setOf, sumOf } from '../../../../core/base/collections.ts'
+import { compact, countWhere } from '../../../../core/base/lists.ts'
 import { count } from '../../base/format/text.ts'
 import type { Optional } from '../../base/lists.ts'
 import { kindOf } from '../../importing/tables/headings.ts'

@@ -1,8 +1,11 @@
 /** Writes ballots as BLT or CSV, so that other programs can count them again. */
 
-import { mistakesOf } from '../../../../client/counting/index.ts'
-import { addTo, csvLine, itemsAt, sortNumbers, unique } from '../../../../core/base/index.ts'
-import { listPreferences, type NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { mistakesOf } from '../../../../client/counting/explain.ts'
+import { addTo } from '../../../../core/base/collections.ts'
+import { csvLine } from '../../../../core/base/csv.ts'
+import { itemsAt, sortNumbers, unique } from '../../../../core/base/lists.ts'
+import { listPreferences } from '../../../../core/election/counting/preferences.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { joinLines } from '../../base/lists.ts'
 import { type CountNote, formatNote, OWN_HEADING } from './count-note.ts'
 import { KINDS } from './kinds.ts'

@@ -1,7 +1,8 @@
 /** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
 
-import { sumBigInts, sumOf, tabulate } from '../../../../core/base/index.ts'
-import { listProjectLimits } from '../../../../core/election/budgets/index.ts'
+import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
+import { listProjectLimits } from '../../../../core/election/budgets/limits.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import type { PabulibCategories } from './categories.ts'
 import {

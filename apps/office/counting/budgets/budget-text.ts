@@ -1,9 +1,10 @@
 /** Shows the count of a budget file, as text for a terminal and as JSON. */
 
-import { fundingLines } from '../../../../client/rules/index.ts'
-import { budgetView as viewProjects } from '../../../../client/verdict/index.ts'
-import { compact, groupBy, sortBy, sortDescending } from '../../../../core/base/index.ts'
-import type { ProjectReason } from '../../../../core/election/verdict/index.ts'
+import { fundingLines } from '../../../../client/rules/budget.ts'
+import { budgetView as viewProjects } from '../../../../client/verdict/projects.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { compact, sortBy, sortDescending } from '../../../../core/base/lists.ts'
+import type { ProjectReason } from '../../../../core/election/verdict/budget-types.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { count, oneLine } from '../../base/format/text.ts'
 import { questionText } from '../../base/terminal/result-drawing.ts'

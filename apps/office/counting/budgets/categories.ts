@@ -1,7 +1,8 @@
 /** Reads the categories of a Pabulib file, with their budgets and their limits for a ballot. */
 
-import { present, unique } from '../../../../core/base/index.ts'
-import type { ProjectCategory } from '../../../../core/election/rules/index.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { ProjectCategory } from '../../../../core/election/rules/types.ts'
 import { amountIn } from '../../importing/tables/amounts.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import { columnOf, type PabulibCell, type PabulibSection, splitItems } from './sections.ts'

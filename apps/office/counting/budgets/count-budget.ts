@@ -1,6 +1,7 @@
 /** Decides which projects of a budget file are funded, by the same rules as an election. */
 
-import { type BudgetVerdict, decideBudget } from '../../../../core/election/verdict/index.ts'
+import { decideBudget } from '../../../../core/election/verdict/budget.ts'
+import type { BudgetVerdict } from '../../../../core/election/verdict/budget-types.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { ofFile, usageError } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'

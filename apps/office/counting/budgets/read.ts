@@ -10,7 +10,8 @@
  * A ballot that repeats a project or breaks a limit is listed as faulty. Amounts can have two decimal places.
  */
 
-import { type CodedError, compact, type Result, without } from '../../../../core/base/index.ts'
+import { compact, without } from '../../../../core/base/lists.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import type { Optional } from '../../base/lists.ts'
 import {

@@ -3,7 +3,9 @@
  * VOTES. Each is a table with a heading row, and with semicolons between its cells.
  */
 
-import { csvLine, includesAll, refuse } from '../../../../core/base/index.ts'
+import { csvLine } from '../../../../core/base/csv.ts'
+import { includesAll } from '../../../../core/base/lists.ts'
+import { refuse } from '../../../../core/base/result.ts'
 import { orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import { amountIn, listAmounts } from '../../importing/tables/amounts.ts'

@@ -5,8 +5,11 @@
  * from a sentence that it knows word for word.
  */
 
-import { intersect, present, shell, unique, without } from '../../../../core/base/index.ts'
-import { type BudgetRule, findFundingConflict } from '../../../../core/election/rules/index.ts'
+import { intersect, unique, without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import { findFundingConflict } from '../../../../core/election/rules/parse-budget.ts'
+import type { BudgetRule } from '../../../../core/election/rules/types.ts'
 import { usageError } from '../../base/error.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import {

@@ -1,8 +1,10 @@
 /** Turns a Pabulib file into the question of an election, and its ballots into marks. */
 
-import { compact, maxOf, present, tabulate } from '../../../../core/base/index.ts'
-import type { ProjectMarks } from '../../../../core/election/budgets/index.ts'
-import type { BudgetBallot } from '../../../../core/election/rules/index.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { compact, tabulate } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { ProjectMarks } from '../../../../core/election/budgets/marks.ts'
+import type { BudgetBallot } from '../../../../core/election/rules/types.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { FileBallot } from './ballots.ts'
 import { toRange } from './categories.ts'

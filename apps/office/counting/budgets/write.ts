@@ -4,14 +4,11 @@
  * The file of an election has no place or dates, and ballots only if they became public, which Pabulib's checker reports as errors.
  */
 
-import { compact, intersect, unique, without } from '../../../../core/base/index.ts'
-import type { ProjectMarks } from '../../../../core/election/budgets/index.ts'
-import type { BudgetRule } from '../../../../core/election/rules/index.ts'
-import {
-  type BudgetVerdict,
-  compareVotes,
-  type ProjectReason,
-} from '../../../../core/election/verdict/index.ts'
+import { compact, intersect, unique, without } from '../../../../core/base/lists.ts'
+import type { ProjectMarks } from '../../../../core/election/budgets/marks.ts'
+import type { BudgetRule } from '../../../../core/election/rules/types.ts'
+import type { BudgetVerdict, ProjectReason } from '../../../../core/election/verdict/budget-types.ts'
+import { compareVotes } from '../../../../core/election/verdict/ties.ts'
 import type { Optional } from '../../base/lists.ts'
 import type { BudgetCount } from './count-budget.ts'
 import { GREEDY_CUSTOM, GREEDY_WITH_MINIMUM, LEFTOVERS, PERCENT_FIELDS } from './fundings.ts'

@@ -1,29 +1,23 @@
 /** Lists the single figures of paper totals, so that commands and desk show and compare the same ones. */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { collect, sortDescending, sumBigInts, sumOf } from '../../../../core/base/index.ts'
-import type { BudgetQuestion } from '../../../../core/election/budgets/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
+import { collect, sortDescending } from '../../../../core/base/lists.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import {
   type AnyQuestion,
-  type Counts,
-  choiceCount,
-  choiceNames,
   isLists,
   isNumbers,
   type NumbersQuestion,
-} from '../../../../core/election/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
-import {
-  budgetsOf,
-  type ElectionRecord,
-  findBudgetExcess,
-  needsDetails,
-  type PaperPile,
-  type PaperTotals,
-  pilesOf,
-  toProjectPoints,
-  unbalancedQuestion,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/question-types.ts'
+import { choiceCount, choiceNames } from '../../../../core/election/setup/questions.ts'
+import type { Counts } from '../../../../core/election/types.ts'
+import { budgetsOf, findBudgetExcess, toProjectPoints } from '../../../../core/ledger/paper/budget-totals.ts'
+import { needsDetails } from '../../../../core/ledger/paper/paper-totals.ts'
+import { unbalancedQuestion } from '../../../../core/ledger/record/paper-details.ts'
+import { pilesOf } from '../../../../core/ledger/record/piles.ts'
+import type { ElectionRecord, PaperPile, PaperTotals } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'

@@ -7,23 +7,19 @@
 
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
-import { votesText } from '../../../../client/format/index.ts'
-import { type CodedError, ok, type Result, refuse, without } from '../../../../core/base/index.ts'
-import type { BudgetQuestion } from '../../../../core/election/budgets/index.ts'
-import { choiceCount, isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
-import {
-  budgetsOf,
-  companionOf,
-  type ElectionRecord,
-  maxPaperPiles,
-  needsDetails,
-  type PaperPile,
-  type PaperTotals,
-  pilesOf,
-  toStoredPoints,
-  withdrawalsOf,
-} from '../../../../core/ledger/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import { isNumbers, type NumbersQuestion } from '../../../../core/election/question-types.ts'
+import { choiceCount } from '../../../../core/election/setup/questions.ts'
+import { budgetsOf, toStoredPoints } from '../../../../core/ledger/paper/budget-totals.ts'
+import { needsDetails } from '../../../../core/ledger/paper/paper-totals.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { withdrawalsOf } from '../../../../core/ledger/record/course.ts'
+import { maxPaperPiles, pilesOf } from '../../../../core/ledger/record/piles.ts'
+import type { ElectionRecord, PaperPile, PaperTotals } from '../../../../core/ledger/types.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { say, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import { problemLine } from '../../base/diagnostics/problem.ts'

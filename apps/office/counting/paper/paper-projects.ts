@@ -6,17 +6,23 @@
  * - a table with the headings "Choice 1", "Choice 2" and so on, or "Projects", with numbers or names below.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { collect, memoize, type Result, sumOf } from '../../../../core/base/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
+import type { Result } from '../../../../core/base/result.ts'
 import {
-  type BudgetQuestion,
   decodeMarks,
   encodeMarks,
   listMarksFaults,
   type ProjectMarks,
-} from '../../../../core/election/budgets/index.ts'
-import { type BudgetRule, hasCents, shownAnswers } from '../../../../core/election/rules/index.ts'
-import type { BudgetExcess, PaperPile } from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
+import { shownAnswers } from '../../../../core/election/rules/budget-question.ts'
+import { hasCents } from '../../../../core/election/rules/money.ts'
+import type { BudgetRule } from '../../../../core/election/rules/types.ts'
+import type { BudgetExcess } from '../../../../core/ledger/paper/budget-totals.ts'
+import type { PaperPile } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'

@@ -1,7 +1,7 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
-import { includesAll } from '../../../../core/base/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { includesAll } from '../../../../core/base/lists.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { headingsOf } from '../../importing/voters/addresses/address.ts'

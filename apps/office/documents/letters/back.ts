@@ -4,11 +4,12 @@
  * pages. So if the file is printed on both sides, no sheet of paper has parts of two letters.
  */
 
-import { compact, sumOf } from '../../../../core/base/index.ts'
-import type { Question } from '../../../../core/election/index.ts'
-import { linesOf, type ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
-import type { Translations } from '../../../../core/election/rules/index.ts'
-import { MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { linesOf, type ReturnCodeLine } from '../../../../core/election/return-codes/lines.ts'
+import type { Translations } from '../../../../core/election/rules/companion.ts'
+import type { Question } from '../../../../core/election/types.ts'
+import { MAX_TEXT_BYTES } from '../../../../core/ledger/limits.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { printable } from '../../base/format/text.ts'
 import { boldParagraph, paragraph } from '../report/markup.ts'

@@ -1,6 +1,7 @@
 /** Fits an election's description, which can have pages, into a letter or an e-mail. */
-import { plainProse } from '../../../../client/drawing/index.ts'
-import { readDescription, splitTelephone } from '../../../../client/index.ts'
+import { plainProse } from '../../../../client/drawing/prose.ts'
+import { splitTelephone } from '../../../../client/queries/telephone.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
 import { LETTER_DESCRIPTION_WIDTH_MAX } from '../../base/limits.ts'
 import { widthOf } from './letterhead.ts'
 

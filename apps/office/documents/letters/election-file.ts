@@ -1,9 +1,10 @@
 /** Reads the facts for letters from a draft file, or from the output of `election show --json`. */
 
 import * as z from 'zod'
-import { present } from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import { type AnyQuestion, exchangeIn } from '../../../../core/election/internal.ts'
+import { present } from '../../../../core/base/present.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import type { AnyQuestion } from '../../../../core/election/question-types.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { OfficeError } from '../../base/error.ts'

@@ -2,8 +2,9 @@
  * Draws the letterhead: logo, organiser, sender's address and date. On a letter with an address, it takes
  * only the space around the envelope's window.
  */
-import { accentsOf } from '../../../../client/drawing/index.ts'
-import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
+import { accentsOf } from '../../../../client/drawing/accents.ts'
+import { pictureUrl } from '../../../../core/election/files/picture.ts'
+import type { Picture } from '../../../../core/election/files/types.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 
 export interface PrintedLetterhead {

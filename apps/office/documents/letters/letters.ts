@@ -7,15 +7,15 @@
  */
 
 import { dirname, join } from 'node:path'
-import { votesText } from '../../../../client/format/index.ts'
-import { groupBy, present, refuse, toHex } from '../../../../core/base/index.ts'
-import {
-  credentialSecret,
-  type FlatRoll,
-  placeOnRoll,
-  publicCredential,
-} from '../../../../core/election/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { present } from '../../../../core/base/present.ts'
+import { refuse } from '../../../../core/base/result.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { placeOnRoll } from '../../../../core/election/voters/roll.ts'
+import type { FlatRoll } from '../../../../core/election/voters/roll-stream.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { say, type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
 import { Refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'

@@ -6,7 +6,7 @@
  */
 
 import { encodeQR } from 'qr'
-import { letterLink } from '../../../../client/index.ts'
+import { letterLink } from '../../../../client/voting/letter-link.ts'
 import { Html, html, pageHead, userText } from '../../base/format/html.ts'
 import { formatAddressLines } from '../../importing/voters/addresses/address.ts'
 import type { AddressColumns } from '../../importing/voters/addresses/address-roles.ts'

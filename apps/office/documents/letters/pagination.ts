@@ -4,12 +4,11 @@
  * of pages, so the estimate also decides where their pages end.
  */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
 import type { Html } from '../../base/format/html.ts'
 import type { LetterField } from './fields.ts'
 import { widthOf } from './letterhead.ts'
-import type { TemplateBlock, TemplatePart } from './template.ts'
-import { lineHas } from './template.ts'
+import { lineHas, type TemplateBlock, type TemplatePart } from './template.ts'
 
 /** The printable height of US Letter, which is less than that of A4. */
 export const PAGE_MM = 244

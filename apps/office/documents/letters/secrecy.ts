@@ -1,8 +1,8 @@
 /** Decides whether letters and e-mails tell voters that every ballot is counted. They can go out before the roll. */
 
 import { join } from 'node:path'
-import { isDisclosureLikely, type WeightGroup } from '../../../../core/election/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { isDisclosureLikely, type WeightGroup } from '../../../../core/election/voters/secrecy.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { readAs } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { rollForLetters } from '../../register/codes/roll.ts'

@@ -5,16 +5,19 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
-import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { fromHex, present, setOf, toHex } from '../../../../core/base/index.ts'
-import { credentialSecret, placeOnRoll, publicCredential } from '../../../../core/election/index.ts'
-import { computeDigits, returnLinesError } from '../../../../core/election/return-codes/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { present } from '../../../../core/base/present.ts'
+import { computeDigits } from '../../../../core/election/return-codes/digits.ts'
+import { returnLinesError } from '../../../../core/election/return-codes/lines.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { placeOnRoll } from '../../../../core/election/voters/roll.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { DESCRIBED } from '../../importing/drafts/translations.ts'

@@ -6,7 +6,9 @@
  *
  * There is no other markup, so a template cannot load or run anything.
  */
-import { type CodedError, compact, ok, type Result, refuse, without } from '../../../../core/base/index.ts'
+
+import { compact, without } from '../../../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { headingKey } from '../../importing/tables/headings.ts'
 import { FIELDS, LATER_FIELDS, type LetterField } from './fields.ts'
 import { phrasesIn } from './texts.ts'

@@ -2,7 +2,7 @@
  * Provides the default letters. They come in the same languages as the voters' page, and use the same terms.
  */
 
-import { mapValues, objectFrom } from '../../../../core/base/index.ts'
+import { mapValues, objectFrom } from '../../../../core/base/collections.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/letters.ts'
 import { FIELDS, type LetterField } from './fields.ts'
 

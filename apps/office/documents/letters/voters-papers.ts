@@ -1,8 +1,8 @@
 /** Finds the ballot papers of each voter, in the registers that were made with the codes of a series. */
 import { join } from 'node:path'
-import { toHex } from '../../../../core/base/index.ts'
-import { memberUuid } from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { memberUuid } from '../../../../core/ledger/record/series.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import { registerIn } from '../../register/codes/credentials-file.ts'
 import { readRegister } from '../../register/codes/register.ts'

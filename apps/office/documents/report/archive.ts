@@ -3,17 +3,14 @@
  * trustees. This module does not verify the archive; the audit does.
  */
 import { createHash } from 'node:crypto'
-import { fromUtf8, toHex } from '../../../../core/base/index.ts'
-import { loadFile, readFiles } from '../../../../core/election/audit/index.ts'
-import {
-  type ByteSource,
-  parseEvent,
-  parseSetup,
-  parseTrustees,
-  sourceOf,
-  type TrusteeKind,
-} from '../../../../core/election/index.ts'
-import { type AnyElection, parseAnyElection } from '../../../../core/election/internal.ts'
+import { fromUtf8, toHex } from '../../../../core/base/bytes.ts'
+import { parseEvent, parseSetup } from '../../../../core/election/archive/read-events.ts'
+import { type ByteSource, sourceOf } from '../../../../core/election/archive/read-tar.ts'
+import { loadFile, readFiles } from '../../../../core/election/audit/files.ts'
+import { parseTrustees } from '../../../../core/election/dkg/verify-trustees.ts'
+import { parseAnyElection } from '../../../../core/election/formats/election-json.ts'
+import type { AnyElection } from '../../../../core/election/question-types.ts'
+import type { TrusteeKind } from '../../../../core/election/types.ts'
 
 /**
  * The parts of an archive that could be read. If the file is not an archive, only `hash` and `bytes` are set.

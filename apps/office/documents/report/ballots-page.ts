@@ -4,9 +4,13 @@
  * prevents the file from loading anything.
  */
 
-import { COUNT_TEXTS, mistakesOf } from '../../../../client/counting/index.ts'
-import { compact, groupBy, optionArgs, shell, sortBy } from '../../../../core/base/index.ts'
-import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
+import { mistakesOf } from '../../../../client/counting/explain.ts'
+import { COUNT_TEXTS } from '../../../../client/counting/texts.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { compact, sortBy } from '../../../../core/base/lists.ts'
+import { optionArgs, shell } from '../../../../core/base/shell.ts'
+import type { CountingMethod } from '../../../../core/election/counting/count.ts'
+import type { MistakeRule } from '../../../../core/election/counting/preferences.ts'
 import { type Html, html, listed, pageHead, userText } from '../../base/format/html.ts'
 import { count } from '../../base/format/text.ts'
 import type { FileRankings } from '../../counting/ballots/rankings.ts'

@@ -3,26 +3,21 @@
  * election, and includes an audit of every ballot.
  */
 
-import {
-  addFigures,
-  allRecords,
-  asResult,
-  type CertifiedExport,
-  type Client,
-  companionFileOf,
-  currentRecords,
-  type DeclarationProof,
-  type ElectionFigures,
-  type ElectionGroup,
-  type ElectionRecords,
-  pollDifferences,
-  proofsFileOf,
-  recordFigures,
-  verifyDeclarationProof,
-} from '../../../../client/index.ts'
-import { sumOf } from '../../../../core/base/index.ts'
-import type { ByteSource } from '../../../../core/election/index.ts'
-import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import { companionFileOf } from '../../../../client/archive/companion.ts'
+import { type DeclarationProof, verifyDeclarationProof } from '../../../../client/archive/declaration.ts'
+import type { CertifiedExport } from '../../../../client/archive/export.ts'
+import { proofsFileOf } from '../../../../client/archive/proofs.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { asResult } from '../../../../client/error.ts'
+import { allRecords, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { pollDifferences } from '../../../../client/queries/results.ts'
+import type { ElectionRecords } from '../../../../client/records/types.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import type { ByteSource } from '../../../../core/election/archive/read-tar.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { writeCompanion } from '../../audit/companion.ts'
 import { fetchArchive } from '../../audit/export.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'

@@ -1,14 +1,11 @@
 /** Renders an election's provisions, its registrars' acts and the network's outages for a report. */
-import {
-  agreedActs,
-  agreedHeading,
-  originLines,
-  outageLines,
-  provisionLines,
-} from '../../../../client/changes/index.ts'
-import type { ElectionRecords } from '../../../../client/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { agreedActs, agreedHeading } from '../../../../client/changes/agreed-acts.ts'
+import { outageLines } from '../../../../client/changes/lines.ts'
+import { originLines, provisionLines } from '../../../../client/changes/provisions.ts'
+import type { ElectionRecords } from '../../../../client/records/types.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { applies, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
 import { type Html, html, listed } from '../../base/format/html.ts'
 import { lineHtml } from './custody.ts'
 import type { ReportLocale } from './locale.ts'

@@ -1,13 +1,13 @@
 /** Describes each check of the audit, and its outcome, for people who know no cryptography. */
 
-import { compact, countDistinct } from '../../../../core/base/index.ts'
+import { compact, countDistinct } from '../../../../core/base/lists.ts'
 import {
   type AuditCheck,
   type AuditReport,
   isIncomplete,
   isNotYet,
   isPending,
-} from '../../../../core/election/audit/index.ts'
+} from '../../../../core/election/audit/report.ts'
 import { type Html, html } from '../../base/format/html.ts'
 import { inEnglish, type ReportLocale } from './locale.ts'
 import { bold, headedTable } from './markup.ts'

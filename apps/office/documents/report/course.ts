@@ -1,20 +1,16 @@
 /** Renders the report's sections about the trustees and about the election's history. */
 
-import { causeText } from '../../../../client/causes/index.ts'
-import { holderText } from '../../../../client/custody/index.ts'
-import {
-  actSentence,
-  type CertifiedGenesis,
-  condenseActs,
-  custodyOf,
-  type ElectionRecords,
-  keyHolder,
-  type RecordedAct,
-  roleText,
-  trusteeParts,
-  trusteeViews,
-} from '../../../../client/index.ts'
-import { allTrustees, buildFaultCause, type Party } from '../../../../core/ledger/index.ts'
+import { causeText } from '../../../../client/causes/text.ts'
+import { custodyOf, keyHolder } from '../../../../client/custody/holders.ts'
+import { holderText } from '../../../../client/custody/lines.ts'
+import { condenseActs } from '../../../../client/records/condense.ts'
+import { actSentence } from '../../../../client/records/phrases.ts'
+import { roleText, trusteeParts, trusteeViews } from '../../../../client/records/trustees.ts'
+import type { ElectionRecords, RecordedAct } from '../../../../client/records/types.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { buildFaultCause } from '../../../../core/ledger/dkg/ceremony.ts'
+import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
+import type { Party } from '../../../../core/ledger/types.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { clockTime } from '../../base/format/local-time.ts'
 import { daysText } from '../text/records-text.ts'

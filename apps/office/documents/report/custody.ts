@@ -1,6 +1,8 @@
 /** Says who can decrypt an election's ballots, as HTML for reports and for the clerk's desk. */
-import { type CustodyLocale, custodyLines, ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
-import type { Custody } from '../../../../client/index.ts'
+
+import type { Custody } from '../../../../client/api/custody.ts'
+import { custodyLines } from '../../../../client/custody/lines.ts'
+import { type CustodyLocale, ENGLISH_CUSTODY } from '../../../../client/custody/texts.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { printable } from '../../base/format/text.ts'
 import { panel, paragraph } from './markup.ts'

@@ -8,7 +8,7 @@
  * - A forger can replace a very new character of Unicode with U+FFFD, as an older Node.js did.
  */
 
-import { countFrom, tabulate } from '../../../../core/base/index.ts'
+import { countFrom, tabulate } from '../../../../core/base/lists.ts'
 import { clockAt, fieldTime, findMoments } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
 

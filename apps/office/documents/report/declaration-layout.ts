@@ -1,16 +1,12 @@
 /** Defines a layout of a declaration, and the proved results that it draws. */
 import { isDeepStrictEqual } from 'node:util'
-import {
-  addFigures,
-  asStandalone,
-  type CertifiedGenesis,
-  type ElectionFigures,
-  isTurnoutByBallots,
-  type ProvedElection,
-  recordFigures,
-  type TrustRoot,
-} from '../../../../client/index.ts'
-import { type DecidedElection, decide, decisionJson } from '../../../../client/verdict/index.ts'
+import type { ProvedElection } from '../../../../client/archive/declaration.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { asStandalone, type ElectionFigures, isTurnoutByBallots } from '../../../../client/result/figures.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../../client/types.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../../client/verdict/json.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
 
 export interface DeclarationLayout {
   hasLanguage(tag: string): boolean

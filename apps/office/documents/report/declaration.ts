@@ -12,42 +12,38 @@
  * Layout 5 adds the budgets of protocol version 7, which no earlier layout may draw.
  */
 
-import { DECLARATION_BYTES_MAX, DECLARATION_OPENING } from '../../../../client/archive/index.ts'
 import {
-  allRecords,
-  type CertifiedGenesis,
   DECLARATION_PROOF,
   type ProvedElection,
-  pollDifferences,
-  type TrustRoot,
   verifyDeclarationProof,
-} from '../../../../client/index.ts'
-import { equalBytes, indexBy, toHex } from '../../../../core/base/index.ts'
+} from '../../../../client/archive/declaration.ts'
+import { DECLARATION_BYTES_MAX, DECLARATION_OPENING } from '../../../../client/archive/files.ts'
+import { allRecords } from '../../../../client/queries/group.ts'
+import { pollDifferences } from '../../../../client/queries/results.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../../client/types.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
 import {
   decodeJson,
-  hashShape,
   integerShape,
   literalShape,
   objectShape,
   textShape,
-} from '../../../../core/election/index.ts'
+} from '../../../../core/election/formats/json.ts'
+import { hashShape } from '../../../../core/election/formats/json-values.ts'
+import { MAX_UUID_LENGTH } from '../../../../core/ledger/limits.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import {
-  applies,
-  companionOf,
-  type ElectionRecord,
   type FindRecord,
   findFirstOriginalElection,
   findLatestElectionCopy,
-  hasEndedWithoutResult,
-  hasResult,
-  isRoster,
-  isSeriesId,
-  listElectorateUuids,
-  MAX_UUID_LENGTH,
-  membershipOf,
-  statusOf,
-  verifyPoll,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/group.ts'
+import { listElectorateUuids } from '../../../../core/ledger/record/poll.ts'
+import { isRoster, isSeriesId, membershipOf } from '../../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, hasResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import { verifyPoll } from '../../../../core/ledger/record/verify-poll.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../base/error.ts'

@@ -1,5 +1,7 @@
 /** Writes drawings as HTML, for reports and for the clerk's desk. */
-import { type Drawing, drawProse } from '../../../../client/drawing/index.ts'
+
+import { drawProse } from '../../../../client/drawing/prose.ts'
+import type { Drawing } from '../../../../client/drawing/tree.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { lineHtml } from './custody.ts'
 

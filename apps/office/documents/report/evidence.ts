@@ -3,12 +3,15 @@
  * commands, keys, certified blocks, and one complete certificate.
  */
 
-import { type ElectionRecords, hasPaperBallots, recordFigures } from '../../../../client/index.ts'
-import { decodeCertificate } from '../../../../consensus/index.ts'
-import { compact, shell, toHex } from '../../../../core/base/index.ts'
-import { type Html, html, listed, userText } from '../../base/format/html.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionRecords } from '../../../../client/records/types.ts'
+import { hasPaperBallots } from '../../../../client/result/figures.ts'
+import { decodeCertificate } from '../../../../consensus/certificate.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../base/format/html.ts'
 import { clockTime } from '../../base/format/local-time.ts'
-import type { HtmlPart } from '../../base/index.ts'
 import { officeText } from './course.ts'
 import { type ReportContent, recordOf } from './figures.ts'
 import { type ReportLocale, zoneOf } from './locale.ts'

@@ -1,17 +1,19 @@
 /** Defines the content of a report, which comes either from the network's records or from an archive. */
-import {
-  auditFigures,
-  type ElectionFigures,
-  type ElectionRecords,
-  recordFigures,
-  type TrustRoot,
-} from '../../../../client/index.ts'
-import { assert } from '../../../../core/base/index.ts'
-import type { AuditReport } from '../../../../core/election/audit/index.ts'
-import type { Picture } from '../../../../core/election/files/index.ts'
-import type { Companion, ElectionOrganiser, Provisions } from '../../../../core/election/rules/index.ts'
-import type { ElectionRecord, ElectionStatus } from '../../../../core/ledger/index.ts'
-import { companionOf, madeChanges, statusOf } from '../../../../core/ledger/index.ts'
+import { auditFigures } from '../../../../client/archive/audit-figures.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionRecords } from '../../../../client/records/types.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import type { AuditReport } from '../../../../core/election/audit/report.ts'
+import type { Picture } from '../../../../core/election/files/types.ts'
+import type { ElectionOrganiser } from '../../../../core/election/rules/appearance.ts'
+import type { Companion } from '../../../../core/election/rules/companion.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import { type ElectionStatus, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Html } from '../../base/format/html.ts'
 import type { ArchiveFacts } from './archive.ts'
 import type { ReportLocale } from './locale.ts'

@@ -3,10 +3,14 @@
  * for each member. Like the report in `page.ts`, it is one self-contained HTML file.
  */
 
-import { addFigures, type ElectionFigures, type GroupResult, gapInSum } from '../../../../client/index.ts'
-import { decide } from '../../../../client/verdict/index.ts'
-import { assert, setOf, shell } from '../../../../core/base/index.ts'
-import { isRoster } from '../../../../core/ledger/index.ts'
+import type { GroupResult } from '../../../../client/queries/group-result.ts'
+import { addFigures } from '../../../../client/queries/record-figures.ts'
+import { type ElectionFigures, gapInSum } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { overviewPaper } from '../../acts/requests/overview.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { changesHtml } from './changes.ts'

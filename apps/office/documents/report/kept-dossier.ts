@@ -6,11 +6,13 @@
 
 import { closeSync } from 'node:fs'
 import { crc32 } from 'node:zlib'
-import { kindOfFile } from '../../../../client/archive/index.ts'
-import type { TrustRoot } from '../../../../client/index.ts'
-import { fromHex, mapAsync, unique } from '../../../../core/base/index.ts'
-import { sha256Hex } from '../../../../core/crypto/index.ts'
-import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import { kindOfFile } from '../../../../client/archive/files.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { mapAsync, unique } from '../../../../core/base/lists.ts'
+import { sha256Hex } from '../../../../core/crypto/hash.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { VerifiedDossier } from '../../acts/disposal/evidence.ts'
 import {
   type NamedArchive,

@@ -1,5 +1,5 @@
 /** The pieces of HTML that reports and letters have in common. Released layouts of declarations use none. */
-import { type Html, type HtmlPart, html } from '../../base/index.ts'
+import { type Html, type HtmlPart, html } from '../../base/format/html.ts'
 
 export function paragraph(content: HtmlPart): Html {
   return html`<p>${content}</p>`

@@ -1,6 +1,6 @@
 /** Writes the table of a vote as HTML, for reports and for the clerk's desk. */
-import { drawOverview } from '../../../../client/drawing/index.ts'
-import { type OverviewPaper, overviewRows } from '../../../../client/verdict/index.ts'
+import { drawOverview } from '../../../../client/drawing/overview.ts'
+import { type OverviewPaper, overviewRows } from '../../../../client/verdict/overview.ts'
 import type { Texts as ResultTexts } from '../../../locales/compiled/results.ts'
 import type { Html } from '../../base/format/html.ts'
 import { drawingHtml } from './drawing.ts'

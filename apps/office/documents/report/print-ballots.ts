@@ -3,8 +3,8 @@
  * election's archive, which is audited first.
  */
 
-import { mistakesOf } from '../../../../client/counting/index.ts'
-import { present } from '../../../../core/base/index.ts'
+import { mistakesOf } from '../../../../client/counting/explain.ts'
+import { present } from '../../../../core/base/present.ts'
 import { companionNote } from '../../audit/companion.ts'
 import { requireKind, sourceOfShared } from '../../audit/file-source.ts'
 import { requireSound } from '../../audit/require-sound.ts'

@@ -10,29 +10,37 @@
  */
 import * as z from 'zod'
 import {
-  allRecords,
-  type Client,
-  condenseActs,
-  currentRecords,
   DECLARATION_PROOF,
   type DeclarationProof,
-  decodeSignedHead,
-  type ElectionGroup,
-  type ElectionRecords,
-  PsephosError,
-  pollDifferences,
-  provingBlock,
-  type RecordedAct,
-  readGroup,
-  type TrustRoot,
   verifyDeclarationProof,
-  withPhraseText,
-} from '../../../../client/index.ts'
-import { fromBase64, indexBy, isObject, present, toBase64, toHex } from '../../../../core/base/index.ts'
-import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
-import { decodeJson } from '../../../../core/election/index.ts'
-import { applies, companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
-import { DESK_LANGUAGES } from '../../../locales/index.ts'
+} from '../../../../client/archive/declaration.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { PsephosError } from '../../../../client/error.ts'
+import { decodeSignedHead } from '../../../../client/light/light-block.ts'
+import {
+  allRecords,
+  currentRecords,
+  type ElectionGroup,
+  readGroup,
+} from '../../../../client/queries/group.ts'
+import { pollDifferences } from '../../../../client/queries/results.ts'
+import { condenseActs } from '../../../../client/records/condense.ts'
+import { withPhraseText } from '../../../../client/records/phrases.ts'
+import { provingBlock } from '../../../../client/records/proving-block.ts'
+import type { ElectionRecords, RecordedAct } from '../../../../client/records/types.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
+import { fromBase64, toBase64, toHex } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { present } from '../../../../core/base/present.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { decodePicture } from '../../../../core/election/files/picture.ts'
+import { findFile } from '../../../../core/election/files/pieces.ts'
+import { decodeJson } from '../../../../core/election/formats/json.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { DESK_LANGUAGES } from '../../../locales/languages.ts'
 import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
 import { describeDifference } from './declaration-difference.ts'

@@ -3,10 +3,13 @@
  * the names in each verdict, and the names, figures and winners in each table of votes. Reports have had this markup
  * since release 0.6, and must keep it.
  */
-import type { ElectionFigures } from '../../../../client/index.ts'
-import { answerNames } from '../../../../client/rules/index.ts'
-import { type DecidedElection, decide, openTieOf, resultView } from '../../../../client/verdict/index.ts'
-import { isDeskLanguage } from '../../../locales/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { answerNames } from '../../../../client/rules/lines.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { openTieOf } from '../../../../client/verdict/lots.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import { isDeskLanguage } from '../../../locales/languages.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { loadReportLocale, type ReportLocale } from './locale.ts'

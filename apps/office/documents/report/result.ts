@@ -1,25 +1,24 @@
 /** Renders a result and its turnout as sections of a report. */
 
-import { methodText, tieRules } from '../../../../client/counting/index.ts'
-import { drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
-import { votesText } from '../../../../client/format/index.ts'
-import type { ElectionFigures, PaperFigures, ResultRow } from '../../../../client/index.ts'
-import { costText, quorumLines } from '../../../../client/rules/index.ts'
-import {
-  countLocaleOf,
-  type DecidedElection,
-  type DecidedQuestion,
-  decide,
-  type QuestionView,
-  resultView,
-} from '../../../../client/verdict/index.ts'
-import { compact } from '../../../../core/base/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
-import { rangeValues } from '../../../locales/index.ts'
+import { methodText, tieRules } from '../../../../client/counting/explain.ts'
+import { drawQuestion } from '../../../../client/drawing/question.ts'
+import { paragraphs } from '../../../../client/drawing/tree.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import type { ElectionFigures, PaperFigures } from '../../../../client/result/figures.ts'
+import type { ResultRow } from '../../../../client/result/rows.ts'
+import { quorumLines } from '../../../../client/rules/lines.ts'
+import { costText } from '../../../../client/rules/money.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { countLocaleOf } from '../../../../client/verdict/texts.ts'
+import type { DecidedElection, DecidedQuestion } from '../../../../client/verdict/types.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import type { QuestionView } from '../../../../client/verdict/view-types.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
+import { rangeValues } from '../../../locales/range.ts'
 import { ruleText } from '../../acts/draft/preview.ts'
-import { type Html, html, userText } from '../../base/format/html.ts'
-import type { HtmlPart } from '../../base/index.ts'
+import { type Html, type HtmlPart, html, userText } from '../../base/format/html.ts'
 import { drawingHtml } from './drawing.ts'
 import type { BallotExceptions } from './figures.ts'
 import { ENGLISH, type ReportLocale } from './locale.ts'

@@ -3,28 +3,23 @@
  * state the election is in.
  */
 
-import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
-import { courseLines, originLines } from '../../../../client/changes/index.ts'
-import {
-  type ElectionFigures,
-  type ElectionRecords,
-  lacksPaperVotes,
-  recordFigures,
-  thresholdText,
-} from '../../../../client/index.ts'
-import { finalityLines } from '../../../../client/verdict/index.ts'
-import { hasFields } from '../../../../core/base/index.ts'
-import type { TrusteeKind } from '../../../../core/election/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  isRoster,
-  madeChanges,
-  type Office,
-  openingOf,
-  registrarsOf,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { storedCause } from '../../../../client/causes/stored-cause.ts'
+import { storedCauseText } from '../../../../client/causes/text.ts'
+import { courseLines } from '../../../../client/changes/lines.ts'
+import { originLines } from '../../../../client/changes/provisions.ts'
+import { lacksPaperVotes, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { thresholdText } from '../../../../client/records/trustees.ts'
+import type { ElectionRecords } from '../../../../client/records/types.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { finalityLines } from '../../../../client/verdict/view.ts'
+import { hasFields } from '../../../../core/base/collections.ts'
+import type { TrusteeKind } from '../../../../core/election/types.ts'
+import { closingOf, madeChanges, openingOf } from '../../../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { Office } from '../../../../core/ledger/state/measure.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type Html, type HtmlPart, html, listed, userText } from '../../base/format/html.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { changesHtml } from './changes.ts'

@@ -1,6 +1,6 @@
 /** Lists what a report says about an election besides its figures, so that a series can say shared things once. */
-import { custodyOf } from '../../../../client/index.ts'
-import { addTo } from '../../../../core/base/index.ts'
+import { custodyOf } from '../../../../client/custody/holders.ts'
+import { addTo } from '../../../../core/base/collections.ts'
 import type { Html } from '../../base/format/html.ts'
 import { type ChangeStatements, changeStatements } from './changes.ts'
 import { custodyHtml } from './custody.ts'

@@ -3,7 +3,7 @@
  * colours, so that nothing is lost on a black-and-white printer.
  */
 
-import { PROSE_STYLE, RESULT_STYLE } from '../../../../client/drawing/index.ts'
+import { PROSE_STYLE, RESULT_STYLE } from '../../../../client/drawing/style.ts'
 import type { Texts } from '../../../locales/compiled/report.ts'
 
 /** The base CSS that all printed documents share. */

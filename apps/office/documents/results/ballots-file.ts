@@ -1,6 +1,7 @@
 /** Writes the ballots of an election's ranked or graded question, with all that a recount needs. */
-import type { ElectionFigures } from '../../../../client/index.ts'
-import { type DecidedNumbers, publishedCount } from '../../../../client/verdict/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { publishedCount } from '../../../../client/verdict/json.ts'
+import type { DecidedNumbers } from '../../../../client/verdict/types.ts'
 import { KINDS } from '../../counting/ballots/kinds.ts'
 import { type BallotsToWrite, formatBallotsBlt, formatBallotsCsv } from '../../counting/ballots/write.ts'
 

@@ -1,7 +1,9 @@
 /** Writes the result of an election's budget question as a Pabulib file. */
-import { type ElectionFigures, turnoutOf } from '../../../../client/index.ts'
-import { answerRows, type DecidedQuestion, type DecidedVotes } from '../../../../client/verdict/index.ts'
-import type { BudgetRule } from '../../../../core/election/rules/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { turnoutOf } from '../../../../client/result/model.ts'
+import { answerRows } from '../../../../client/verdict/rows.ts'
+import type { DecidedQuestion, DecidedVotes } from '../../../../client/verdict/types.ts'
+import type { BudgetRule } from '../../../../core/election/rules/types.ts'
 import { formatElectionBudget } from '../../counting/budgets/write.ts'
 
 type DecidedBudget = DecidedVotes & { readonly rule: BudgetRule }

@@ -1,10 +1,11 @@
 /** Writes a result as a table for spreadsheet programs, or as a file that other programs count again. */
 
 import { extname } from 'node:path'
-import type { ElectionFigures } from '../../../../client/index.ts'
-import { asStandalone } from '../../../../client/result/index.ts'
-import { type DecidedQuestion, decide, resultView } from '../../../../client/verdict/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
+import { asStandalone, type ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import type { DecidedQuestion } from '../../../../client/verdict/types.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { requireFree, writeNewFile } from '../../base/files/read-write.ts'

@@ -1,13 +1,9 @@
 /** Draws a result as a sheet that people read, in the language of its view. */
-import type { CountPart } from '../../../../client/counting/index.ts'
-import type { ElectionFigures } from '../../../../client/index.ts'
-import {
-  paymentsText,
-  type QuestionView,
-  type ResultView,
-  type VotesTable,
-} from '../../../../client/verdict/index.ts'
-import { compact } from '../../../../core/base/index.ts'
+import type { CountPart } from '../../../../client/counting/parts.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { paymentsText } from '../../../../client/verdict/projects.ts'
+import type { QuestionView, ResultView, VotesTable } from '../../../../client/verdict/view-types.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import type { CoverSheet, SheetRow } from '../../base/files/spreadsheet.ts'
 
 const GAP: SheetRow = { cells: [] }

@@ -1,15 +1,13 @@
 /** Describes for `psephos election list`, `show` and `result` how an election differs from its draft. */
 
-import { courseLines, outageLines, withdrawalLines } from '../../../../client/changes/index.ts'
-import { compact, isoTime, present } from '../../../../core/base/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  latestCountStartOf,
-  madeChanges,
-  openingOf,
-  openRequests,
-} from '../../../../core/ledger/index.ts'
+import { courseLines, outageLines, withdrawalLines } from '../../../../client/changes/lines.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { openRequests } from '../../../../core/ledger/changes/allowed.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { latestCountStartOf, madeChanges, openingOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'

@@ -2,59 +2,55 @@
  * Describes a certified election as text and as JSON, including the parties that the election is waiting for.
  */
 
-import { awaitedLines, isPastMeeting } from '../../../../client/changes/index.ts'
-import { custodyLines, holderText } from '../../../../client/custody/index.ts'
-import { votesText } from '../../../../client/format/index.ts'
+import { awaitedLines } from '../../../../client/changes/count.ts'
+import { isPastMeeting } from '../../../../client/changes/status.ts'
+import { custodyOf, keyHolder } from '../../../../client/custody/holders.ts'
+import { custodyLines, holderText } from '../../../../client/custody/lines.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import type { CertifiedExchange } from '../../../../client/queries/exchanges.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import {
-  type CertifiedElection,
-  type CertifiedExchange,
-  type CertifiedGenesis,
   ceremonyView,
-  custodyOf,
-  keyHolder,
   partText,
-  reconciliationOf,
-  recordFigures,
   roleText,
   thresholdText,
   trusteeViews,
-} from '../../../../client/index.ts'
-import { shownCounts } from '../../../../client/result/index.ts'
+} from '../../../../client/records/trustees.ts'
+import { shownCounts } from '../../../../client/result/projects.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../../client/types.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { finalityLines, turnoutShare } from '../../../../client/verdict/view.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { splitDescription } from '../../../../core/election/rules/companion.ts'
+import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { companionOf, publishesBallots, shownDraft } from '../../../../core/ledger/record/companion.ts'
 import {
-  type DecidedElection,
-  decide,
-  finalityLines,
-  turnoutShare,
-} from '../../../../client/verdict/index.ts'
-import { compact, isoTime, present, shell, toHex } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { splitDescription } from '../../../../core/election/rules/index.ts'
-import {
-  allTrustees,
   cancellationOf,
-  ceremonyText,
   closingOf,
-  companionOf,
-  countsEveryBallot,
-  type ElectionRecord,
-  type ElectionStatus,
   eligibleOf,
-  findFatalBallotShortage,
-  isCancelledAfterCount,
-  isDistrict,
-  isDraft,
-  lacksRequiredPaperTotals,
   madeChanges,
-  missingNames,
-  missingPieces,
   openingOf,
   provisionsOf,
-  publishesBallots,
-  registrarsOf,
-  shownDraft,
+} from '../../../../core/ledger/record/course.ts'
+import { findFatalBallotShortage, missingPieces } from '../../../../core/ledger/record/preconditions.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { countsEveryBallot, isDistrict } from '../../../../core/ledger/record/secrecy.ts'
+import {
+  type ElectionStatus,
+  isCancelledAfterCount,
+  isDraft,
   statusOf,
-  waitingText,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
+import { ceremonyText, missingNames, waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { electionCard } from '../../acts/draft/card.ts'
 import {
   answerLines,

@@ -1,35 +1,32 @@
 /** Describes the members of a poll or series and their results, for a terminal and as JSON. */
 
-import { courseLines, isPastMeeting } from '../../../../client/changes/index.ts'
-import { loneRegistrarLines } from '../../../../client/custody/index.ts'
+import { courseLines } from '../../../../client/changes/lines.ts'
+import { isPastMeeting } from '../../../../client/changes/status.ts'
+import { custodyOf } from '../../../../client/custody/holders.ts'
+import { loneRegistrarLines } from '../../../../client/custody/lines.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import type { CountedMember, GroupResult } from '../../../../client/queries/group-result.ts'
 import {
-  type CertifiedElection,
-  type CertifiedGenesis,
-  type CountedMember,
-  custodyOf,
-  type ElectionFigures,
-  type ElectionGroup,
-  type GroupResult,
-  gapOf,
   pollFigures,
   publishedPollFigures,
   recordFigures,
   summariseTurnout,
-} from '../../../../client/index.ts'
-import { shownCounts, type VoteAmounts } from '../../../../client/result/index.ts'
-import { decide } from '../../../../client/verdict/index.ts'
-import { compact, setOf, unique } from '../../../../core/base/index.ts'
-import { addCounts, type Counts } from '../../../../core/election/index.ts'
-import {
-  closingOf,
-  type ElectionWithCeremony,
-  eligibleOf,
-  isRoster,
-  openingOf,
-  type PaperTotals,
-  statusOf,
-  waitingText,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../client/queries/record-figures.ts'
+import { gapOf } from '../../../../client/queries/results.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { shownCounts } from '../../../../client/result/projects.ts'
+import type { VoteAmounts } from '../../../../client/result/rows.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../../client/types.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { compact, unique } from '../../../../core/base/lists.ts'
+import { addCounts } from '../../../../core/election/tally/result.ts'
+import type { Counts } from '../../../../core/election/types.ts'
+import { closingOf, eligibleOf, openingOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import { waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
+import type { ElectionWithCeremony, PaperTotals } from '../../../../core/ledger/types.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
 import { provisionsPreview } from '../../acts/draft/preview.ts'
 import { paperText } from '../../acts/paper/paper-text.ts'

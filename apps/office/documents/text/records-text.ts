@@ -3,19 +3,21 @@
  * between the draft and the result, and says who took the step and in which block.
  */
 
-import { originLines, provisionLines } from '../../../../client/changes/index.ts'
-import {
-  type BallotDays,
-  condenseActs,
-  custodyOf,
-  type ElectionFigures,
-  type ElectionRecords,
-  type RecordedAct,
-  recordFigures,
-} from '../../../../client/index.ts'
-import { type DecisionField, decide, decisionField, finalityLines } from '../../../../client/verdict/index.ts'
-import { isoTime, present, toBase64 } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isRoster, statusOf } from '../../../../core/ledger/index.ts'
+import { originLines, provisionLines } from '../../../../client/changes/provisions.ts'
+import { custodyOf } from '../../../../client/custody/holders.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import { condenseActs } from '../../../../client/records/condense.ts'
+import type { BallotDays, ElectionRecords, RecordedAct } from '../../../../client/records/types.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { type DecisionField, decisionField } from '../../../../client/verdict/json.ts'
+import { finalityLines } from '../../../../client/verdict/view.ts'
+import { toBase64 } from '../../../../core/base/bytes.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { present } from '../../../../core/base/present.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
 import { paperText, paperView } from '../../acts/paper/paper-text.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'

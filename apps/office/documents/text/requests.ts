@@ -1,7 +1,9 @@
 /** Describes an election's requests for `psephos election show`. */
-import { changeText } from '../../../../client/changes/index.ts'
-import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
-import { isoTime, present, unique } from '../../../../core/base/index.ts'
+import { changeText } from '../../../../client/changes/lines.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../../client/types.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { count, oneLine } from '../../base/format/text.ts'

@@ -5,39 +5,40 @@
  * original does not cancel its exchanges of credentials.
  */
 
-import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { readDescription, splitTelephone, withoutTelephone } from '../../../../client/index.ts'
-import { equalBytes, isoTime, objectFrom, present, toHex } from '../../../../core/base/index.ts'
-import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
-import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import {
-  choicesIn,
-  type Majority,
-  type QuestionRule,
-  type RequiredShare,
-  shownAnswers,
-  type TurnoutQuorum,
-} from '../../../../core/election/rules/index.ts'
+import { splitTelephone, withoutTelephone } from '../../../../client/queries/telephone.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { present } from '../../../../core/base/present.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { anyQuestionsJson } from '../../../../core/election/formats/questions-json.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
+import { shownAnswers } from '../../../../core/election/rules/budget-question.ts'
+import { choicesIn } from '../../../../core/election/rules/choice.ts'
+import type {
+  Majority,
+  QuestionRule,
+  RequiredShare,
+  TurnoutQuorum,
+} from '../../../../core/election/rules/types.ts'
+import { canElectionBeCopied, haveSameTexts } from '../../../../core/ledger/changes/copy.ts'
+import { doesCopyKeepOfficers } from '../../../../core/ledger/drafts/officers.ts'
+import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
 import {
   type AccompaniedDraft,
-  buildCurrentDraft,
-  canElectionBeCopied,
-  closingOf,
   companionOf,
-  doesCopyKeepOfficers,
-  type ElectionRecord,
-  findNamedCodeMaker,
-  hasEndedWithoutResult,
-  hasFinalTally,
-  haveSameTexts,
-  isDisposed,
-  madeChanges,
-  membershipOf,
-  NEWEST_VERSION,
-  type Party,
-  provisionsOf,
   type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/companion.ts'
+import { closingOf, hasFinalTally, madeChanges, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { findNamedCodeMaker } from '../../../../core/ledger/record/maker.ts'
+import { buildCurrentDraft } from '../../../../core/ledger/record/registrars.ts'
+import { membershipOf } from '../../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, Party } from '../../../../core/ledger/types.ts'
 import { writeBudget } from './budgets/write.ts'
 import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
 import { writtenEligible } from './eligible.ts'

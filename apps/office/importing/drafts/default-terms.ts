@@ -5,12 +5,14 @@
  * Ids follow from the file as it is written, so no default changes them. Only a poll's id covers its terms.
  */
 
-import { isVacancy } from '../../../../client/index.ts'
-import { collect, isoTime } from '../../../../core/base/index.ts'
-import { isNumbers } from '../../../../core/election/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
-import { MAX_SPARES, MAX_WAIT_MS } from '../../../../core/election/rules/index.ts'
-import { closingOf, type ElectionRecord, type Genesis, provisionsOf } from '../../../../core/ledger/index.ts'
+import { isVacancy } from '../../../../client/governance/vacancy.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { MAX_SPARES, MAX_WAIT_MS } from '../../../../core/election/rules/limits.ts'
+import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord, Genesis } from '../../../../core/ledger/types.ts'
 import { readTime } from '../tables/times.ts'
 import { timeZoneOf } from './draft-file.ts'
 import { isNo, isYes, paperLocationOf, writtenDuration } from './provisions.ts'

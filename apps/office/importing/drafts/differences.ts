@@ -4,19 +4,17 @@
  */
 
 import { isDeepStrictEqual } from 'node:util'
-import { withdrawnName } from '../../../../client/changes/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
-import { splitDescription } from '../../../../core/election/rules/index.ts'
+import { withdrawnName } from '../../../../client/changes/lines.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { splitDescription } from '../../../../core/election/rules/companion.ts'
 import {
   type AccompaniedDraft,
-  closingOf,
   companionOf,
-  type ElectionRecord,
-  provisionsOf,
   shownDraft,
   type WithCompanion,
-  withdrawalsOf,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/companion.ts'
+import { closingOf, provisionsOf, withdrawalsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { isFields } from './rules.ts'
 
 type Path = readonly (string | number)[]

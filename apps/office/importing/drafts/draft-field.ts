@@ -4,9 +4,8 @@
  */
 
 import type { z } from 'zod'
-import type { CodedError, Result } from '../../../../core/base/index.ts'
-import { refuse } from '../../../../core/base/index.ts'
-import { checkedJson } from '../../../../core/base/json/index.ts'
+import { checkedJson } from '../../../../core/base/json/strict.ts'
+import { type CodedError, type Result, refuse } from '../../../../core/base/result.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { textOf } from '../../base/diagnostics/message.ts'

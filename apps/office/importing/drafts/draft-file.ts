@@ -5,25 +5,18 @@
  */
 
 import * as z from 'zod'
-import { isVacancy } from '../../../../client/index.ts'
-import {
-  type CodedError,
-  hasFields,
-  present,
-  type Result,
-  refuse,
-  toHex,
-  without,
-} from '../../../../core/base/index.ts'
-import type { Appearance, ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type ElectionDraft,
-  type Genesis,
-  MAX_DESCRIPTION_BYTES,
-  type Party,
-  pollIdIn,
-} from '../../../../core/ledger/index.ts'
+import { isVacancy } from '../../../../client/governance/vacancy.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { hasFields } from '../../../../core/base/collections.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { type CodedError, type Result, refuse } from '../../../../core/base/result.ts'
+import type { Appearance } from '../../../../core/election/rules/appearance.ts'
+import type { ElectionSeries, Provisions } from '../../../../core/election/rules/provisions.ts'
+import { MAX_DESCRIPTION_BYTES } from '../../../../core/ledger/limits.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
+import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/types.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'

@@ -7,11 +7,12 @@
  * `mandatoryTrustees`. Listing a trustee in both fields is an error.
  */
 
-import { quorum } from '../../../../consensus/index.ts'
-import { type CodedError, equalBytes, fromHex, type Result, toHex } from '../../../../core/base/index.ts'
-import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/index.ts'
-import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/index.ts'
-import { extractTrusteeCard, type TrusteeCard } from '../../../../node/home/index.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
+import { equalBytes, fromHex, toHex } from '../../../../core/base/bytes.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
+import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/signatures.ts'
+import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/types.ts'
+import { extractTrusteeCard, type TrusteeCard } from '../../../../node/home/card.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { rejectDraft } from './draft-field.ts'
 

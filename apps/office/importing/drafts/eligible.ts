@@ -3,10 +3,12 @@
  * enrol or exchange a ticket would make a quorum or a majority of all voters too easy to reach.
  */
 
-import { dependsOnEligible } from '../../../../client/rules/index.ts'
-import { type CodedError, ok, type Result, refuse, sumBigInts, sumOf } from '../../../../core/base/index.ts'
-import type { ElectionRules } from '../../../../core/election/rules/index.ts'
-import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { dependsOnEligible } from '../../../../client/rules/lines.ts'
+import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import type { ElectionRules } from '../../../../core/election/rules/types.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal, type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import type { ExchangeFields } from './exchange-field.ts'

@@ -1,11 +1,18 @@
 /** Builds the drafts of an election's exchanges, and the preview and warnings for the administrator. */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { bigEndian, compact, sortByText, toHex } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { anyQuestionsJson, base58Digits } from '../../../../core/election/index.ts'
-import { type ExchangeTerms, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
-import type { AccompaniedDraft, ElectionDraft } from '../../../../core/ledger/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { bigEndian, toHex } from '../../../../core/base/bytes.ts'
+import { compact, sortByText } from '../../../../core/base/lists.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import {
+  type ExchangeTerms,
+  exchangeQuestion,
+  exchangeUuid,
+} from '../../../../core/election/exchange/exchange.ts'
+import { anyQuestionsJson } from '../../../../core/election/formats/questions-json.ts'
+import { base58Digits } from '../../../../core/election/voters/base58.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'

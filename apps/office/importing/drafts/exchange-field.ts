@@ -5,7 +5,8 @@
  */
 
 import type * as z from 'zod'
-import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { rejectDraft } from './draft-field.ts'
 import { ELECTION, type EXCHANGE, EXCHANGE_SIZE, type EXCHANGE_TIMES } from './schema.ts'

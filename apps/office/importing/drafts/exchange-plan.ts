@@ -3,17 +3,14 @@
  * are split by weight. Each weight gets one exchange, and by default also a reserve exchange. See `core/election/exchange/exchange.ts`.
  */
 
-import type { Result } from '../../../../core/base/index.ts'
-import { maxOf, sumOf } from '../../../../core/base/index.ts'
-import { MAX_TICKETS } from '../../../../core/election/index.ts'
-import {
-  type ElectionDraft,
-  leastStepMs,
-  MAX_TOTAL_WEIGHT,
-  mixingTurnMs,
-  type Parameters,
-  reserveFault,
-} from '../../../../core/ledger/index.ts'
+import { maxOf, sumOf } from '../../../../core/base/collections.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import { MAX_TICKETS } from '../../../../core/election/voters/log-in.ts'
+import { leastStepMs } from '../../../../core/ledger/dkg/deadlines.ts'
+import { MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
+import { mixingTurnMs } from '../../../../core/ledger/mixing/turns.ts'
+import { reserveFault } from '../../../../core/ledger/record/exchange.ts'
+import type { ElectionDraft, Parameters } from '../../../../core/ledger/types.ts'
 import type { RefusalData } from '../../base/diagnostics/refusal.ts'
 import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, HAND_SIGNING_MS } from '../../base/limits.ts'

@@ -3,10 +3,10 @@
  * warning, not a refusal, because two candidates can really have one name.
  */
 
-import type { Translations } from '../../../../client/index.ts'
-import { unique, without } from '../../../../core/base/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
+import type { Translations } from '../../../../client/queries/translations.ts'
+import { unique, without } from '../../../../core/base/lists.ts'
+import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine, printable } from '../../base/format/text.ts'

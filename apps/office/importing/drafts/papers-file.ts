@@ -4,17 +4,16 @@
  */
 
 import * as z from 'zod'
-import { bigEndian, type CodedError, isObject, type Result, utf8 } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { base58Digits, MAX_TICKETS } from '../../../../core/election/index.ts'
-import { CHOOSERS, choicesIn, type PaperSeries } from '../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  companionOf,
-  enrolledUuids,
-  memberUuid,
-  seriesId,
-} from '../../../../core/ledger/index.ts'
+import { bigEndian, utf8 } from '../../../../core/base/bytes.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { CHOOSERS, choicesIn } from '../../../../core/election/rules/choice.ts'
+import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
+import { base58Digits } from '../../../../core/election/voters/base58.ts'
+import { MAX_TICKETS } from '../../../../core/election/voters/log-in.ts'
+import { type AccompaniedDraft, companionOf } from '../../../../core/ledger/record/companion.ts'
+import { enrolledUuids, memberUuid, seriesId } from '../../../../core/ledger/record/series.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { bookletIn } from './appearance/text.ts'
 import { hasCodes } from './default-terms.ts'

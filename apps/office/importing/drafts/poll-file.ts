@@ -5,22 +5,15 @@
  */
 
 import * as z from 'zod'
-import {
-  type CodedError,
-  countDistinct,
-  isObject,
-  objectFrom,
-  type Result,
-} from '../../../../core/base/index.ts'
-import {
-  type AccompaniedDraft,
-  checkDraft,
-  type IdentifiedPoll,
-  type PollNames,
-  pollDrafts,
-  pollFault,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { countDistinct } from '../../../../core/base/lists.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { checkDraft } from '../../../../core/ledger/drafts/draft.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { IdentifiedPoll, PollNames } from '../../../../core/ledger/record/poll.ts'
+import { pollDrafts, pollFault } from '../../../../core/ledger/record/verify-poll.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { rejectDraft, requireDraftFile, requirePart } from './draft-field.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'

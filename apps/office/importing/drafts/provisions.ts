@@ -1,18 +1,21 @@
 /** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
 
-import { type CodedError, objectFrom, ok, present, type Result } from '../../../../core/base/index.ts'
-import { throwJsonError } from '../../../../core/base/json/index.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { throwJsonError } from '../../../../core/base/json/strict.ts'
+import { present } from '../../../../core/base/present.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import {
-  type ClosingRange,
   MAX_KEEP_MS,
   MAX_REOPEN_MS,
   MAX_SPARES,
   MAX_WAIT_MS,
   MIN_EARLY_VOTERS,
   MIN_WAIT_MS,
-  type Provisions,
-} from '../../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/rules/limits.ts'
+import type { ClosingRange, Provisions } from '../../../../core/election/rules/provisions.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { readTime } from '../tables/times.ts'
 import { collectProblems, type DraftField } from './draft-field.ts'

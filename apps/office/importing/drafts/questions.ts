@@ -10,11 +10,19 @@
  */
 
 import type * as z from 'zod'
-import { isObject, present, utf8 } from '../../../../core/base/index.ts'
-import { throwJsonError } from '../../../../core/base/json/index.ts'
-import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
-import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
-import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { throwJsonError } from '../../../../core/base/json/strict.ts'
+import { present } from '../../../../core/base/present.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { parseAnyQuestions } from '../../../../core/election/formats/questions-json.ts'
+import { methodExtra, statedMethod } from '../../../../core/election/numbers/stated-method.ts'
+import {
+  type AnyQuestion,
+  isLists,
+  isNumbers,
+  type NumbersQuestion,
+} from '../../../../core/election/question-types.ts'
+import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/limits.ts'
 import { nameKey } from '../voters/names.ts'
 import type { DraftField } from './draft-field.ts'
 import { CHOICE, LISTS, RANKED } from './schema.ts'

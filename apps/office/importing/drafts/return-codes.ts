@@ -3,13 +3,13 @@
  * ask before they draft it. Registrars ask again before they sign, because the ledger enforces only a part.
  */
 
-import { equalBytes } from '../../../../core/base/index.ts'
-import type { AnyQuestion } from '../../../../core/election/index.ts'
-import { MAX_RETURN_LINES, returnLinesError } from '../../../../core/election/return-codes/index.ts'
-import type { ElectionDraft, Party } from '../../../../core/ledger/index.ts'
-import { MAX_HOSTS } from '../../../../node/web/index.ts'
-import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { MAX_RETURN_LINES } from '../../../../core/election/limits.ts'
+import type { AnyQuestion } from '../../../../core/election/question-types.ts'
+import { returnLinesError } from '../../../../core/election/return-codes/lines.ts'
+import type { ElectionDraft, Party } from '../../../../core/ledger/types.ts'
+import { MAX_HOSTS } from '../../../../node/home/limits.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { oneLine, printable } from '../../base/format/text.ts'
 import { findLookalike, visibleKey } from './labels.ts'
 

@@ -4,27 +4,27 @@
  * does not belong to the question's rule is refused.
  */
 
-import type { Result } from '../../../../core/base/index.ts'
-import { hasFields, isObject, setOf, without } from '../../../../core/base/index.ts'
-import { object, oneOf, throwJsonError } from '../../../../core/base/json/index.ts'
-import { findLimitsError, listProvedLimits } from '../../../../core/election/budgets/index.ts'
-import { type AnyQuestion, isLists, isNumbers, type Question } from '../../../../core/election/index.ts'
-import {
-  APPORTIONMENTS,
-  BASE_ERRORS,
-  type BudgetBallot,
-  baseError,
-  baseOf,
-  buildBudgetQuestion,
-  type ElectionRules,
-  MAX_SEATS,
-  MAX_WEIGHT_SCALE,
-  type Majority,
-  type MajorityBase,
-  parseRules,
-  type QuestionRule,
-  sortByCost,
-} from '../../../../core/election/rules/index.ts'
+import { hasFields, setOf } from '../../../../core/base/collections.ts'
+import { object, oneOf, throwJsonError } from '../../../../core/base/json/strict.ts'
+import { without } from '../../../../core/base/lists.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { findLimitsError, listProvedLimits } from '../../../../core/election/budgets/limit-statement.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
+import { BASE_ERRORS, baseError, baseOf } from '../../../../core/election/rules/base.ts'
+import { buildBudgetQuestion } from '../../../../core/election/rules/budget-question.ts'
+import { APPORTIONMENTS } from '../../../../core/election/rules/keywords.ts'
+import { MAX_SEATS, MAX_WEIGHT_SCALE } from '../../../../core/election/rules/limits.ts'
+import { sortByCost } from '../../../../core/election/rules/money.ts'
+import { parseRules } from '../../../../core/election/rules/parse.ts'
+import type {
+  BudgetBallot,
+  ElectionRules,
+  Majority,
+  MajorityBase,
+  QuestionRule,
+} from '../../../../core/election/rules/types.ts'
+import type { Question } from '../../../../core/election/types.ts'
 import { COSTS_EXAMPLE, parseBudget } from './budgets/read.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { checkQuestions, checkTieOrder, requireAnswer } from './questions.ts'

@@ -8,10 +8,13 @@
  * with exchanges are hashes of parsed fields.
  */
 import * as z from 'zod'
-import { objectFrom } from '../../../../core/base/index.ts'
-import { METHODS, MISTAKES } from '../../../../core/election/counting/index.ts'
-import { APPORTIONMENTS, CHOOSERS, MAX_SERIES } from '../../../../core/election/rules/index.ts'
-import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { METHODS } from '../../../../core/election/counting/count.ts'
+import { MISTAKES } from '../../../../core/election/counting/preferences.ts'
+import { CHOOSERS } from '../../../../core/election/rules/choice.ts'
+import { APPORTIONMENTS } from '../../../../core/election/rules/keywords.ts'
+import { MAX_SERIES } from '../../../../core/election/rules/limits.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
 
 /** Returns a schema that parses as `read` does, and that editors and the reference describe as `written`. */
 function readAs<Read, Written>(

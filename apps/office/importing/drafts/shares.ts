@@ -5,18 +5,18 @@
  * The functions that take `where` throw a `throwJsonError`, so call them only inside `checkedJson`.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { throwJsonError } from '../../../../core/base/json/index.ts'
-import {
-  BASE_PARTS,
-  type BasePart,
-  MAX_DENOMINATOR,
-  type Majority,
-  type RequiredShare,
-  type StatedBase,
-  statedBase,
-  type TurnoutQuorum,
-} from '../../../../core/election/rules/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { throwJsonError } from '../../../../core/base/json/strict.ts'
+import { statedBase } from '../../../../core/election/rules/base.ts'
+import { BASE_PARTS } from '../../../../core/election/rules/keywords.ts'
+import { MAX_DENOMINATOR } from '../../../../core/election/rules/limits.ts'
+import type {
+  BasePart,
+  Majority,
+  RequiredShare,
+  StatedBase,
+  TurnoutQuorum,
+} from '../../../../core/election/rules/types.ts'
 import { canBeThousands, weightIn } from '../voters/weights.ts'
 
 /** The words with which a share begins. */

@@ -7,39 +7,27 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type * as z from 'zod'
-import {
-  certifyTranslations,
-  splitTelephone,
-  type Translations,
-  withTelephone,
-} from '../../../../client/index.ts'
-import {
-  type CodedError,
-  collect,
-  hasFields,
-  isObject,
-  ok,
-  present,
-  type Result,
-  refuse,
-} from '../../../../core/base/index.ts'
-import { type AnyQuestion, TRANSLATIONS_BYTES_MAX } from '../../../../core/election/index.ts'
+import { splitTelephone, withTelephone } from '../../../../client/queries/telephone.ts'
+import { certifyTranslations, type Translations } from '../../../../client/queries/translations.ts'
+import { hasFields } from '../../../../core/base/collections.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { TRANSLATIONS_BYTES_MAX } from '../../../../core/election/limits.ts'
+import type { AnyQuestion } from '../../../../core/election/question-types.ts'
+import { listQuestionTexts } from '../../../../core/election/rules/budget-question.ts'
 import {
   type Companion,
   encodeCompanion,
-  listQuestionTexts,
   withCompanionLine,
-} from '../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  checkDraft,
-  type ElectionDraft,
-  lacksCompanion,
-} from '../../../../core/ledger/index.ts'
-import { replaceFileAtomically } from '../../../../node/system/index.ts'
+} from '../../../../core/election/rules/companion.ts'
+import { checkDraft } from '../../../../core/ledger/drafts/draft.ts'
+import { type AccompaniedDraft, lacksCompanion } from '../../../../core/ledger/record/companion.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
+import { replaceFileAtomically } from '../../../../node/system/files/durable-writes.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
-import type { DraftField } from './draft-field.ts'
-import { rejectDraft } from './draft-field.ts'
+import { type DraftField, rejectDraft } from './draft-field.ts'
 import { ELECTION } from './schema.ts'
 import { plainDigits } from './shares.ts'
 

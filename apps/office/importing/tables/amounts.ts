@@ -4,7 +4,7 @@
  * typed and pasted amounts. It reads no word for a multiple, such as `k` or `Mio`.
  */
 
-import { collect, sortDescending, unique } from '../../../../core/base/index.ts'
+import { collect, sortDescending, unique } from '../../../../core/base/lists.ts'
 import { GROUPED, normaliseSigns } from './numbers.ts'
 
 /** Splits a cell into the text before its number, the number, and the text after it. */

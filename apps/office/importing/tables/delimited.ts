@@ -5,7 +5,8 @@
  * yields several columns.
  */
 
-import { type CodedError, ok, plainCell, type Result } from '../../../../core/base/index.ts'
+import { plainCell } from '../../../../core/base/csv.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'

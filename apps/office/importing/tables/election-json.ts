@@ -1,15 +1,11 @@
 /** Reads the saved output of `election show --json`, or a draft file in its place. */
 
-import {
-  assert,
-  type CodedError,
-  isObject,
-  ok,
-  type Result,
-  unicodeJson,
-} from '../../../../core/base/index.ts'
-import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
-import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
+import { unicodeJson } from '../../../../core/base/unicode.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { MAX_SERIES } from '../../../../core/election/rules/limits.ts'
+import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/limits.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { readUnicode } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'

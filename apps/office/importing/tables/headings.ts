@@ -1,6 +1,6 @@
 /** Recognises the usual column headings in lists of people, in many languages. */
 
-import { normalised } from '../../../../core/base/index.ts'
+import { normalised } from '../../../../core/base/unicode.ts'
 import { hasRepeats } from '../../base/lists.ts'
 
 /**

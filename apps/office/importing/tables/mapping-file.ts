@@ -1,7 +1,7 @@
 /** Saves and loads a mapping (`mapping.ts`) as JSON. */
 
 import type { z } from 'zod'
-import { jsonOf } from '../../../../core/base/index.ts'
+import { jsonOf } from '../../../../core/base/bytes.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readText, writeNewFile } from '../../base/files/read-write.ts'

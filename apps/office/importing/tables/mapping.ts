@@ -4,7 +4,9 @@
  */
 
 import * as z from 'zod'
-import { indexesWhere, maxOf, ok, type Result, tabulate } from '../../../../core/base/index.ts'
+import { maxOf } from '../../../../core/base/collections.ts'
+import { indexesWhere, tabulate } from '../../../../core/base/lists.ts'
+import { ok, type Result } from '../../../../core/base/result.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'

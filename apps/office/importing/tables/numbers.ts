@@ -1,6 +1,7 @@
 /** Converts the numeric cells of a workbook to text, and reads whole numbers as people write them. */
 
-import { compact, normalised } from '../../../../core/base/index.ts'
+import { compact } from '../../../../core/base/lists.ts'
+import { normalised } from '../../../../core/base/unicode.ts'
 import type { TableCell } from './table.ts'
 
 const DAY_MS = 86_400_000

@@ -4,7 +4,7 @@
  * later row has the closing one, all rows between them become one cell.
  */
 
-import { addTo } from '../../../../core/base/index.ts'
+import { addTo } from '../../../../core/base/collections.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 
 interface Span {

@@ -4,7 +4,7 @@
  * refuses ambiguous files.
  */
 
-import type { CodedError, Result } from '../../../../core/base/index.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { binaryMessage, detectBinaryKind, readTextBytes } from '../../base/files/decode-text.ts'

@@ -1,6 +1,6 @@
 /** The words that a typed time can have. The names of months, weekdays and zones come from `Intl`. */
 
-import { without } from '../../../../core/base/index.ts'
+import { without } from '../../../../core/base/lists.ts'
 import { zoneForIntl } from '../../base/format/local-time.ts'
 
 const LANGUAGES = 'en en-GB de fr es it pt nl pl cs ru uk tr el sv da fi hu ro ar he fa ja zh ko'.split(' ')

@@ -3,7 +3,10 @@
  * "2027年5月2日 8時". Each step takes its part out of the text, and a text with a word left over is refused. A
  * text that can be read in two ways is refused, too, and the error shows both readings.
  */
-import { type CodedError, compact, normalised, ok, type Result, refuse } from '../../../../core/base/index.ts'
+
+import { compact } from '../../../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { normalised } from '../../../../core/base/unicode.ts'
 import { findMoments, isTimeZone, localDateText } from '../../base/format/local-time.ts'
 import { TIME_LENGTH_MAX } from '../../base/limits.ts'
 import { asciiDigits } from './numbers.ts'

@@ -9,7 +9,7 @@
  * election already uses the list, such a cell causes only a warning, so that the election can go on.
  */
 
-import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal, refusal } from '../../base/diagnostics/refusal.ts'
 import { binaryMessage } from '../../base/files/decode-text.ts'

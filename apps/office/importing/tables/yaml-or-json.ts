@@ -1,8 +1,9 @@
 /** Reads hand-written files in YAML 1.2 or JSON. Accepts the curly quotation marks of word processors. */
 
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
-import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { parseYaml } from '../../../../node/home/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { isObject } from '../../../../core/base/unknown.ts'
+import { parseYaml } from '../../../../node/home/yaml-file.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { readUnicode } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'

@@ -3,7 +3,7 @@
  * with these fields. As in Belenios, the login defaults to the address, and the weight to 1.
  */
 import * as z from 'zod'
-import { jsonOf } from '../../../../core/base/index.ts'
+import { jsonOf } from '../../../../core/base/bytes.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { ROWS_MAX } from '../../base/limits.ts'
 import type { TableRow, TableSheet } from '../tables/table.ts'

@@ -1,5 +1,7 @@
 /** Turns the roles of a mapping into the columns from which a voter is read. */
-import { present, without } from '../../../../core/base/index.ts'
+
+import { without } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../tables/headings.ts'
 import type { RoleColumns } from '../tables/mapping.ts'
 import type { VoterRole } from './mapping.ts'

@@ -3,7 +3,7 @@
  * differences (see `nameKey`).
  */
 
-import { setOf } from '../../../../core/base/index.ts'
+import { setOf } from '../../../../core/base/collections.ts'
 import { nameKey } from './names.ts'
 
 /** A person on a list. */

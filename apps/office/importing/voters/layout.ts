@@ -3,7 +3,9 @@
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise warnings.
  */
 
-import { collect, objectFrom, present, unique } from '../../../../core/base/index.ts'
+import { objectFrom } from '../../../../core/base/collections.ts'
+import { collect, unique } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { reject } from '../../base/diagnostics/rejection.ts'
@@ -15,8 +17,7 @@ import {
   type RoleColumns,
 } from '../tables/mapping.ts'
 import type { TableFile } from '../tables/read.ts'
-import type { TableRow, TableSheet } from '../tables/table.ts'
-import { rowNumbers } from '../tables/table.ts'
+import { rowNumbers, type TableRow, type TableSheet } from '../tables/table.ts'
 import {
   ADDRESS_ROLES,
   type AddressColumns,

@@ -2,8 +2,9 @@
  * Describes how a list of voters was parsed, so that the user can check the result before the list is used.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { compact, sumBigInts } from '../../../../core/base/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { describeEncoding } from '../../base/files/decode-text.ts'
 import { count } from '../../base/format/text.ts'

@@ -2,11 +2,10 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { pathExists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import type { RefusalWords } from '../../base/diagnostics/refusal.ts'
 import { reject } from '../../base/diagnostics/rejection.ts'
-import type { ReadingOption } from '../../base/files/ambiguous-list.ts'
-import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
+import { ambiguousListError, type ReadingOption } from '../../base/files/ambiguous-list.ts'
 import { COLUMN_NAME, type ColumnName, mappingSchema, type TableMapping } from '../tables/mapping.ts'
 import { loadMapping } from '../tables/mapping-file.ts'
 import type { ReadOptions } from '../tables/read.ts'

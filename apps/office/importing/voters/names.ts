@@ -1,5 +1,5 @@
 /** Cleans and compares voters' names, which different people and programs write in different ways. */
-import { normalised } from '../../../../core/base/index.ts'
+import { normalised } from '../../../../core/base/unicode.ts'
 import { VOTER_NAME_LENGTH_MAX } from '../../base/limits.ts'
 import { asciiDigits } from '../tables/numbers.ts'
 

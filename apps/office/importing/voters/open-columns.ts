@@ -9,12 +9,11 @@
  * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
  */
 
-import { collect } from '../../../../core/base/index.ts'
+import { collect } from '../../../../core/base/lists.ts'
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../base/limits.ts'
 import { isMost } from '../../base/lists.ts'
 import { optionValue } from '../tables/mapping.ts'
-import type { TableRow } from '../tables/table.ts'
-import { columnCells } from '../tables/table.ts'
+import { columnCells, type TableRow } from '../tables/table.ts'
 import type { VoterListLayout } from './layout.ts'
 import type { RowSelection } from './mapping.ts'
 import { freeColumns } from './proposal/columns.ts'

@@ -4,16 +4,13 @@
  * one (`Rules.weightScale`). People type and read votes; only the ledger and JSON have the whole numbers.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { unique } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  membershipOf,
-  pollIdIn,
-  type WithCompanion,
-} from '../../../../core/ledger/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { companionOf, type WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
+import { membershipOf } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'

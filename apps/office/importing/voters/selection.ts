@@ -3,14 +3,13 @@
  * "Voted on paper: yes" or "Status: Deceased".
  */
 
-import { indexBy, ok } from '../../../../core/base/index.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { ok } from '../../../../core/base/result.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { FEW_VALUES_MAX } from '../../base/limits.ts'
 import { findMappedColumns, findTypedColumn, nameColumns } from '../tables/mapping.ts'
-import type { TableRow } from '../tables/table.ts'
-import { columnCells } from '../tables/table.ts'
-import type { MappingOptions, RowSelection } from './mapping.ts'
-import { rejectList } from './mapping.ts'
+import { columnCells, type TableRow } from '../tables/table.ts'
+import { type MappingOptions, type RowSelection, rejectList } from './mapping.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
 import { areMixed, isNumeral, isTick, maySayNo } from './proposal/marks.ts'
 import { groupValues, isFilled, type RowChoice, type ValueGroup, valueKey, valuesMessage } from './values.ts'

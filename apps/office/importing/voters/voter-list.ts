@@ -4,20 +4,22 @@
  */
 
 import { hash } from 'node:crypto'
-import { present, type Result, sumBigInts } from '../../../../core/base/index.ts'
-import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { type RefusalData, type RefusalWords, refusal } from '../../base/diagnostics/refusal.ts'
 import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
 import { readList, type TableFileRejection } from '../tables/read.ts'
-import type { TableRow } from '../tables/table.ts'
 import {
   cellName,
   columnLetter,
   countExtraCells,
   rowNumbers,
+  type TableRow,
   type UnclearCell,
   unclearText,
 } from '../tables/table.ts'
@@ -25,8 +27,7 @@ import type { AddressColumns } from './addresses/address-roles.ts'
 import { convertBeleniosJson } from './belenios-list.ts'
 import { joinName, type VoterColumns } from './columns.ts'
 import { addressOf, type FileCells, findLayout, otherHeadingsOf, type VoterListLayout } from './layout.ts'
-import type { MappingOptions } from './mapping.ts'
-import { rejectList } from './mapping.ts'
+import { type MappingOptions, rejectList } from './mapping.ts'
 import { cleanName, nameKey, voterNameError } from './names.ts'
 import { isUnique } from './proposal/columns.ts'
 import { rowText } from './proposal/mapping-warning.ts'

@@ -1,6 +1,6 @@
 /** Reads a list of voters from its file. */
 
-import { pathExists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { ofFile } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../base/limits.ts'

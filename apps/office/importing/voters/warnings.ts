@@ -1,6 +1,7 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
 
-import { hasFields, memoize, objectFrom } from '../../../../core/base/index.ts'
+import { hasFields, objectFrom } from '../../../../core/base/collections.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
 import { someOf, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../tables/headings.ts'
 import { asciiDigits } from '../tables/numbers.ts'

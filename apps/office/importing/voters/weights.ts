@@ -2,7 +2,10 @@
  * Reads a column of weights. Belenios counts whole votes, so decimals and fractions are all multiplied by one
  * number. Nothing is rounded. The whole column decides whether 1.250 has decimals or a thousands separator.
  */
-import { countDistinct, maxOf, ok, type Result } from '../../../../core/base/index.ts'
+
+import { maxOf } from '../../../../core/base/collections.ts'
+import { countDistinct } from '../../../../core/base/lists.ts'
+import { ok, type Result } from '../../../../core/base/result.ts'
 import { expandExponent, listWholeReadings, normaliseSigns, wholeNumberIn } from '../tables/numbers.ts'
 
 export type DecimalSign = '.' | ','

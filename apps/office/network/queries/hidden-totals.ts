@@ -2,17 +2,11 @@
  * Reads the paper totals that wait in an election of protocol version 7. {@link withReadTotals} gives them the form
  * of older elections, so that plans and views need not tell the versions apart. Only `sendRequests` does.
  */
-import { collect } from '../../../../core/base/index.ts'
-import {
-  decryptEnvelopeKey,
-  type ElectionRecord,
-  type HiddenTotalsAct,
-  listVacantSeatsAt,
-  openTotals,
-  registrarSeatOf,
-  type TotalsAct,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { decryptEnvelopeKey, openTotals } from '../../../../core/ledger/paper/totals-envelope.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { listVacantSeatsAt } from '../../../../core/ledger/state/offices.ts'
+import type { ElectionRecord, HiddenTotalsAct, TotalsAct, WholeAct } from '../../../../core/ledger/types.ts'
 import type { SigningKey, SigningSession } from '../session.ts'
 
 /** Totals that this registrar can read, with the two forms in which the ledger takes their signature. */

@@ -14,16 +14,15 @@
  *   Other programs can choose any expiry.
  * - Strikes have no time in the record, so they outdate nothing here. The plan of totals compares with them.
  */
-import { type ChangeLocale, changeTime, madeText } from '../../../../client/changes/index.ts'
-import { equalBytes, unique } from '../../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  hasResult,
-  isMeetingMotion,
-  type MadeChange,
-  madeChanges,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+
+import { madeText } from '../../../../client/changes/lines.ts'
+import { type ChangeLocale, changeTime } from '../../../../client/changes/texts.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import { isMeetingMotion } from '../../../../core/ledger/record/series.ts'
+import { hasResult } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, MadeChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../../base/limits.ts'
 
 type Kind = WholeAct['kind']

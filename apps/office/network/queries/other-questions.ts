@@ -1,9 +1,9 @@
 /** Refuses a poll whose electorates got different questions, because its votes cannot be added up. */
 
-import { type GroupResult, withOtherQuestions } from '../../../../client/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import type { GroupResult } from '../../../../client/queries/group-result.ts'
+import { withOtherQuestions } from '../../../../client/queries/same-questions.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { draftNames } from './records.ts'
 

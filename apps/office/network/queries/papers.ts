@@ -2,40 +2,35 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
+import type { Client } from '../../../../client/connection/client.ts'
 import {
-  type CertifiedElection,
-  type Client,
   currentRecords,
   type ElectionGroup,
   type GroupMember,
   readOriginals,
-} from '../../../../client/index.ts'
-import { isoTime, maxOf, minOf, toHex } from '../../../../core/base/index.ts'
-import { checkedJson } from '../../../../core/base/json/index.ts'
-import {
-  MAX_SPARES,
-  type PaperSeries,
-  requireSeries,
-  splitDescription,
-} from '../../../../core/election/rules/index.ts'
+} from '../../../../client/queries/group.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { maxOf, minOf } from '../../../../core/base/collections.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { checkedJson } from '../../../../core/base/json/strict.ts'
+import { splitDescription } from '../../../../core/election/rules/companion.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
+import { type PaperSeries, requireSeries } from '../../../../core/election/rules/provisions.ts'
+import { companionOf, publishesBallots } from '../../../../core/ledger/record/companion.ts'
 import {
   closingOf,
-  companionOf,
-  countsEveryBallot,
-  type ElectionRecord,
   eligibleOf,
-  hasEndedWithoutResult,
-  isCorrectedElectionCopy,
-  isPollId,
-  isSeriesId,
   madeChanges,
-  membershipOf,
-  memberUuid,
   openingOf,
   provisionsOf,
-  publishesBallots,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { isPollId } from '../../../../core/ledger/record/poll.ts'
+import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
+import { isSeriesId, membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
+import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
@@ -98,7 +93,7 @@ export function isFirstPaper(record: ElectionRecord): boolean {
 }
 
 /** Returns the member whose place an election holds or has held. */
-export function memberOf({ members }: ElectionGroup, { draft }: ElectionRecord): GroupMember | undefined {
+export function findMember({ members }: ElectionGroup, { draft }: ElectionRecord): GroupMember | undefined {
   return members.find((member) => uuidsOf(recordsIn(versionsOf(member))).includes(draft.uuid))
 }
 

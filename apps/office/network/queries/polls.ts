@@ -1,7 +1,10 @@
 /** Warns of a poll whose electorates differ. */
 
-import { asResult, type Client, type ElectionGroup, pollDifferences } from '../../../../client/index.ts'
-import { pollIdIn } from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { asResult } from '../../../../client/error.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import { pollDifferences } from '../../../../client/queries/results.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { say, type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { otherQuestionsMessage } from './other-questions.ts'

@@ -1,7 +1,9 @@
 /** Picks the records of elections out of what holds them. */
-import type { CertifiedExchange, Client } from '../../../../client/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { hasEndedWithoutResult, type WithStatus } from '../../../../core/ledger/index.ts'
+
+import type { Client } from '../../../../client/connection/client.ts'
+import type { CertifiedExchange } from '../../../../client/queries/exchanges.ts'
+import { hasEndedWithoutResult, type WithStatus } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 export function recordsIn(holders: readonly { readonly record: ElectionRecord }[] = []): ElectionRecord[] {
   return holders.map(({ record }) => record)

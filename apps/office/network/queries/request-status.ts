@@ -3,40 +3,40 @@
  * version 4 on, and all other acts of several registrars from version 5 on.
  */
 
-import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { equalBytes, groupBy, sha256Hex, toHex } from '../../../../core/base/index.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { sha256Hex } from '../../../../core/base/sha256.ts'
+import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
+import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
 import {
-  agreedTotals,
-  anyRegistrarSeatOf,
-  applies,
-  areSameTotals,
-  type ChangeRequest,
   closingOf,
-  countMissingSignatures,
-  type ElectionRecord,
-  faultOfChange,
-  findRegistrarActError,
-  hasResult,
-  isBeforeCount,
-  isDisclosureReason,
-  isOnlineCountAccepted,
-  isPlanChange,
-  isSameRegistrarAct,
-  type MadeAct,
   madeChanges,
   maxCountWaitMs,
-  type PlanChange,
+  supportersOf,
+} from '../../../../core/ledger/record/course.ts'
+import {
+  anyRegistrarSeatOf,
   registrarSeatOf,
   registrarsOf,
-  releaseFigures,
-  statusOf,
   successionsOf,
-  supportersOf,
-  type WaitingRequest,
-  type WholeAct,
-  type WithStatus,
-  withoutEvidence,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/registrars.ts'
+import { isSameRegistrarAct, withoutEvidence } from '../../../../core/ledger/record/requests-ssz.ts'
+import { isDisclosureReason, isOnlineCountAccepted } from '../../../../core/ledger/record/secrecy.ts'
+import { hasResult, isBeforeCount, statusOf, type WithStatus } from '../../../../core/ledger/record/status.ts'
+import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
+import { countMissingSignatures } from '../../../../core/ledger/requests/waiting.ts'
+import type {
+  ChangeRequest,
+  ElectionRecord,
+  MadeAct,
+  PlanChange,
+  WaitingRequest,
+  WholeAct,
+} from '../../../../core/ledger/types.ts'
 import { nameOf } from '../party-names.ts'
 import { type Decision, findLaterDecisions } from './later-decisions.ts'
 import { hasSealedBallots } from './sealed-totals.ts'

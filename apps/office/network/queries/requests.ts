@@ -3,39 +3,37 @@
  * records alone, so all desks and commands agree on them.
  */
 
-import { compact, sortDescending } from '../../../../core/base/index.ts'
+import { compact, sortDescending } from '../../../../core/base/lists.ts'
+import { findActStatusError } from '../../../../core/ledger/changes/allowed.ts'
+import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import {
+  closingOf,
+  madeChanges,
+  openingOf,
+  provisionsOf,
+  revocationOf,
+} from '../../../../core/ledger/record/course.ts'
+import { findNamedCodeMaker, lacksMakerSignature } from '../../../../core/ledger/record/maker.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
+import { lacksReturnKey } from '../../../../core/ledger/record/preconditions.ts'
 import {
   anyRegistrarSeatOf,
   buildCurrentDraft,
-  type ChangeRequest,
+  printerOf,
+} from '../../../../core/ledger/record/registrars.ts'
+import { isMeetingMotion, isRoster } from '../../../../core/ledger/record/series.ts'
+import {
   canStrikeVotersOff,
-  closingOf,
-  companionOf,
-  type ElectionRecord,
-  findActStatusError,
-  findNamedCodeMaker,
-  findRegistrarActError,
   hasEnded,
   hasResult,
   isBeforeClosing,
   isDraft,
-  isMeetingMotion,
-  isRoster,
-  lacksMakerSignature,
-  lacksRequiredPaperTotals,
-  lacksReturnKey,
-  madeChanges,
-  openingOf,
-  type PlanChange,
-  pollIdIn,
-  printerOf,
-  provisionsOf,
-  releaseFigures,
-  resultFigures,
-  revocationOf,
-  undecidedStrikes,
-  type WholeAct,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/status.ts'
+import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { releaseFigures, resultFigures } from '../../../../core/ledger/requests/figures.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ChangeRequest, ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { includesBytes } from '../../base/lists.ts'
 import { isTooOld } from '../require-version.ts'
 import {

@@ -1,16 +1,14 @@
 /** Compares a registrar's paper totals with signed ones that leave some ballots sealed. */
-import { present } from '../../../../core/base/index.ts'
+import { present } from '../../../../core/base/present.ts'
 import {
-  areSameTotals,
   budgetsOf,
-  countKnownPaper,
-  type ElectionRecord,
   faultOfTotals,
-  type PaperDetails,
-  type PaperTotals,
   toProjectPoints,
   toStoredPoints,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/paper/budget-totals.ts'
+import { areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { countKnownPaper } from '../../../../core/ledger/record/secrecy.ts'
+import type { ElectionRecord, PaperDetails, PaperTotals } from '../../../../core/ledger/types.ts'
 
 /** Returns the totals of the ballots that `totals` have beyond `base`; undefined if no ballots can give them. */
 export function subtractTotals(

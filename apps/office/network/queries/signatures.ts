@@ -1,7 +1,9 @@
 /** Says who has signed an act of several registrars, and who must still sign it. */
 
-import { maxOf, minOf, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { maxOf, minOf } from '../../../../core/base/collections.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { uniqueBytes } from '../../base/lists.ts'
 import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from './request-status.ts'
 

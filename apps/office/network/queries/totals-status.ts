@@ -1,27 +1,22 @@
 /** Tracks the registrars' agreement on the totals of the paper ballots, and checks totals for mistakes. */
 
-import { countWhere, sumBigInts } from '../../../../core/base/index.ts'
-import {
-  type AnyQuestion,
-  choiceCount,
-  isLists,
-  isNumbers,
-  type Question,
-} from '../../../../core/election/index.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { countWhere } from '../../../../core/base/lists.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
+import { choiceCount } from '../../../../core/election/setup/questions.ts'
+import type { Question } from '../../../../core/election/types.ts'
+import { faultOfTotals } from '../../../../core/ledger/paper/budget-totals.ts'
 import {
   agreedTotals,
-  applies,
   areSameTotals,
-  type ElectionRecord,
   excessOverRoll,
-  faultOfTotals,
-  madeChanges,
-  type PaperTotals,
-  registrarSeatOf,
-  undecidedStrikes,
   unspentStatements,
-  votersOnPaper,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/paper/paper-totals.ts'
+import { applies } from '../../../../core/ledger/protocol-version.ts'
+import { madeChanges, votersOnPaper } from '../../../../core/ledger/record/course.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'

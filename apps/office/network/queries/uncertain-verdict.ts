@@ -1,7 +1,8 @@
 /** Reads from the records whether a verdict depends on uncertain ballots. */
-import { addFigures, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
-import { decide } from '../../../../client/verdict/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 /** Whether uncertain ballots withhold a verdict of an election, or of all electorates of a poll. */
 export function isVerdictUncertain(

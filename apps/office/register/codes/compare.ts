@@ -7,9 +7,12 @@
  * them.
  */
 
-import { addTo, compact, indexBy, intersect, toHex, without } from '../../../../core/base/index.ts'
-import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
-import type { ExchangeTerms } from '../../../../core/election/internal.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { addTo, indexBy } from '../../../../core/base/collections.ts'
+import { compact, intersect, without } from '../../../../core/base/lists.ts'
+import type { ExchangeTerms } from '../../../../core/election/exchange/exchange.ts'
+import type { RollEntry } from '../../../../core/election/types.ts'
+import type { FlatRoll } from '../../../../core/election/voters/roll-stream.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'

@@ -6,10 +6,11 @@
  */
 
 import { basename, dirname, join } from 'node:path'
-import { type CodedError, mapAsync, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { isCredential } from '../../../../core/election/index.ts'
-import { seriesIdIn } from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { isCredential } from '../../../../core/election/voters/credentials.ts'
+import { seriesIdIn } from '../../../../core/ledger/record/series.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { headingKey, kindOf } from '../../importing/tables/headings.ts'

@@ -14,17 +14,18 @@
  */
 
 import { join } from 'node:path'
-import { letterLink } from '../../../../client/index.ts'
-import { compact, countWhere, indexesWhere, present, sumBigInts, toHex } from '../../../../core/base/index.ts'
-import {
-  compareCredentials,
-  isUuid,
-  publicCredentialsJson,
-  type RollEntry,
-  rollDigest,
-} from '../../../../core/election/index.ts'
-import { seriesIdIn } from '../../../../core/ledger/index.ts'
-import { collectAfterLargeCount } from '../../../../node/system/index.ts'
+import { letterLink } from '../../../../client/voting/letter-link.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { compact, countWhere, indexesWhere } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import type { RollEntry } from '../../../../core/election/types.ts'
+import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import { rollDigest } from '../../../../core/election/voters/seal.ts'
+import { seriesIdIn } from '../../../../core/ledger/record/series.ts'
+import { collectAfterLargeCount } from '../../../../node/system/process/garbage-collection.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
@@ -49,8 +50,7 @@ import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
 import { countUsualSpares, isPerson, newSpares, SPARE_CODES_FILE } from './spare-lines.ts'
 import { readPages } from './voters-page.ts'
 import type { WantedSpares } from './wanted-spares.ts'
-import type { WeightReport } from './weight-report.ts'
-import { weightsOf } from './weight-report.ts'
+import { type WeightReport, weightsOf } from './weight-report.ts'
 
 export interface CredentialsOptions extends VoterFileOptions {
   /** The path of the list of voters. */

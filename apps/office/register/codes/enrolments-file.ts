@@ -7,24 +7,16 @@
  */
 
 import * as z from 'zod'
-import {
-  type CodedError,
-  csvLine,
-  fromHex,
-  jsonOf,
-  ok,
-  plainCell,
-  type Result,
-  refuse,
-  toHex,
-} from '../../../../core/base/index.ts'
+import { fromHex, jsonOf, toHex } from '../../../../core/base/bytes.ts'
+import { csvLine, plainCell } from '../../../../core/base/csv.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { isCredential } from '../../../../core/election/voters/credentials.ts'
 import {
   type Enrolment,
   type EnrolmentTexts,
   enrolmentTexts,
-  isCredential,
   verifyEnrolment,
-} from '../../../../core/election/index.ts'
+} from '../../../../core/election/voters/enrolment.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { headingKey, kindOf } from '../../importing/tables/headings.ts'
 import { readList } from '../../importing/tables/read.ts'

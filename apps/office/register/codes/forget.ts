@@ -8,17 +8,11 @@
 import type { Dirent } from 'node:fs'
 import { open, readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import {
-  compact,
-  flatMapAsync,
-  ignoreError,
-  includesAny,
-  mapAsync,
-  setOf,
-  without,
-} from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { compact, flatMapAsync, includesAny, mapAsync, without } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { changeFile } from '../../base/files/change-file.ts'

@@ -6,7 +6,7 @@
  * verify it. A plan therefore names each person whom it finds by a former name, and takes weights from the chain.
  */
 import * as z from 'zod'
-import { jsonOf } from '../../../../core/base/index.ts'
+import { jsonOf } from '../../../../core/base/bytes.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 
 export const HISTORY_COLUMN = 'carried'

@@ -1,11 +1,18 @@
 /** Generates private credentials in parallel on all CPU cores. */
 
 import type { Worker } from 'node:worker_threads'
-import { tabulate, toHex } from '../../../../core/base/index.ts'
-import type { Random } from '../../../../core/crypto/index.ts'
-import { createCredential, credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
-import { groupOf } from '../../../../core/election/internal.ts'
-import { runOnThreads, startThread, systemRandom } from '../../../../node/system/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
+import type { Random } from '../../../../core/crypto/random.ts'
+import { groupOf } from '../../../../core/election/exchange/exchange.ts'
+import {
+  createCredential,
+  credentialSecret,
+  publicCredentials,
+} from '../../../../core/election/voters/credentials.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
+import { startThread } from '../../../../node/system/threads/start-thread.ts'
+import { runOnThreads } from '../../../../node/system/threads/thread-pool.ts'
 
 /**
  * A batch of new credentials. It uses flat arrays instead of one object per credential, because there can be

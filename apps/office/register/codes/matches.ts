@@ -6,7 +6,7 @@
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { groupBy } from '../../../../core/base/index.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { writeTable } from '../../base/files/spreadsheet.ts'
 import { TABLE_FORMATS, type TableFormat } from '../../base/files/table-format.ts'

@@ -10,24 +10,20 @@ import { join } from 'node:path'
 import { setImmediate as pause } from 'node:timers/promises'
 import * as z from 'zod'
 import {
-  collect,
   concatAll,
   equalBytes,
   fromBase64,
   fromHex,
   jsonOf,
-  tabulate,
   toBase64,
   toHex,
-} from '../../../../core/base/index.ts'
-import {
-  flatRoll,
-  hashedRoll,
-  type RollEntry,
-  rollEntries,
-  type SealedLine,
-} from '../../../../core/election/index.ts'
-import { type ElectionRecord, membershipOf, memberUuid } from '../../../../core/ledger/index.ts'
+} from '../../../../core/base/bytes.ts'
+import { collect, tabulate } from '../../../../core/base/lists.ts'
+import type { RollEntry } from '../../../../core/election/types.ts'
+import { flatRoll, hashedRoll, rollEntries } from '../../../../core/election/voters/roll.ts'
+import type { SealedLine } from '../../../../core/election/voters/seal.ts'
+import { membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'

@@ -1,19 +1,16 @@
 /** Decides whether the register or the codes in a directory are still needed. They cannot be made again. */
 
 import { join } from 'node:path'
-import { allRecords, type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { equalBytes, mapAsync } from '../../../../core/base/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import {
-  canElectionBeCopied,
-  type ElectionRecord,
-  hasEnded,
-  isRoster,
-  memberUuid,
-  seriesIdIn,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { allRecords, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { mapAsync } from '../../../../core/base/lists.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
+import { isRoster, memberUuid, seriesIdIn } from '../../../../core/ledger/record/series.ts'
+import { hasEnded, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { versionsOf } from '../../network/queries/papers.ts'

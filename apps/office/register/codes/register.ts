@@ -7,14 +7,15 @@
 
 import { hash } from 'node:crypto'
 import { join } from 'node:path'
-import { fromHex, present } from '../../../../core/base/index.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { present } from '../../../../core/base/present.ts'
 import {
   credentialSecret,
   isCredential,
   publicCredential,
-  type SealedLine,
-} from '../../../../core/election/index.ts'
-import { collectAfterLargeCount } from '../../../../node/system/index.ts'
+} from '../../../../core/election/voters/credentials.ts'
+import type { SealedLine } from '../../../../core/election/voters/seal.ts'
+import { collectAfterLargeCount } from '../../../../node/system/process/garbage-collection.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'

@@ -14,18 +14,17 @@
 import { join } from 'node:path'
 import { gcm } from '@noble/ciphers/aes.js'
 import * as z from 'zod'
-import { bigEndian, fromHex, jsonOf, ok, refuse, toBigEndian, toHex } from '../../../../core/base/index.ts'
-import {
-  deriveBytes,
-  GENERATOR,
-  multiplySecret,
-  ORDER,
-  pointToHex,
-  randomScalar,
-} from '../../../../core/crypto/index.ts'
-import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
-import { hexSchema, systemRandom } from '../../../../node/system/index.ts'
+import { bigEndian, fromHex, jsonOf, toBigEndian, toHex } from '../../../../core/base/bytes.ts'
+import { ok, refuse } from '../../../../core/base/result.ts'
+import { GENERATOR, ORDER, pointToHex } from '../../../../core/crypto/group.ts'
+import { deriveBytes } from '../../../../core/crypto/hash.ts'
+import { randomScalar } from '../../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../../core/crypto/secrets.ts'
+import { isKeyOf } from '../../../../core/election/return-codes/deal-key.ts'
+import type { ReturnKey } from '../../../../core/election/return-codes/key.ts'
+import { pathExists } from '../../../../node/home/home.ts'
+import { hexSchema } from '../../../../node/system/files/json-files.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readAs, readText, replaceFile, writeNewFile } from '../../base/files/read-write.ts'

@@ -5,9 +5,13 @@
  *
  * With spare codes, the file wraps the roll: `{"spares":[positions],"roll":[credentials]}`.
  */
-import { includesAll, toHex } from '../../../../core/base/index.ts'
-import { payloadHash } from '../../../../core/election/index.ts'
-import { companionOf, type ElectionRecord, madeChanges } from '../../../../core/ledger/index.ts'
+
+import { toHex } from '../../../../core/base/bytes.ts'
+import { includesAll } from '../../../../core/base/lists.ts'
+import { payloadHash } from '../../../../core/election/archive/events.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 /**
  * Returns the hash of a roll file in hexadecimal. If `wanted` is the hash of the same roll in its other form

@@ -1,23 +1,18 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
 import { join } from 'node:path'
-import { type CodedError, equalBytes, ok, present, type Result, sumOf } from '../../../../core/base/index.ts'
-import { POINT_BYTES } from '../../../../core/crypto/index.ts'
-import {
-  type FlatRoll,
-  type HashedRoll,
-  hashedRoll,
-  parseRoll,
-  payloadHash,
-  type WeightGroup,
-  weightGroups,
-} from '../../../../core/election/index.ts'
-import {
-  type ElectionRecord,
-  isCorrectedElectionCopy,
-  MAX_TOTAL_WEIGHT,
-  MAX_VOTERS,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { present } from '../../../../core/base/present.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
+import { POINT_BYTES } from '../../../../core/crypto/group.ts'
+import { payloadHash } from '../../../../core/election/archive/events.ts'
+import { type HashedRoll, hashedRoll, parseRoll } from '../../../../core/election/voters/roll.ts'
+import type { FlatRoll } from '../../../../core/election/voters/roll-stream.ts'
+import { type WeightGroup, weightGroups } from '../../../../core/election/voters/secrecy.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'

@@ -10,16 +10,16 @@
  *   ballots.
  * - A hostile register can exhaust memory. The clerk must then restart without it.
  */
-import { fromBase64, toBase64 } from '../../../../core/base/index.ts'
+import { fromBase64, toBase64 } from '../../../../core/base/bytes.ts'
+import { credentialSecret } from '../../../../core/election/voters/credentials.ts'
 import {
   createSeal,
-  credentialSecret,
   type SealedLine,
   type SealedRegister,
   sealFingerprint,
   verifySeal,
-} from '../../../../core/election/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
+} from '../../../../core/election/voters/seal.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 
 /** The heading of the register column that holds the seal. */

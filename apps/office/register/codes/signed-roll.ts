@@ -3,14 +3,12 @@
  * could not vote.
  */
 
-import { countDistinct, indexesWhere, toHex } from '../../../../core/base/index.ts'
-import { rollEntries } from '../../../../core/election/index.ts'
-import {
-  type ElectionRecord,
-  hasMakerSignedRegister,
-  madeChanges,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { countDistinct, indexesWhere } from '../../../../core/base/lists.ts'
+import { rollEntries } from '../../../../core/election/voters/roll.ts'
+import { hasMakerSignedRegister } from '../../../../core/ledger/changes/spares.ts'
+import { madeChanges, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'

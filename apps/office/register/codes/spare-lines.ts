@@ -2,10 +2,13 @@
  * Writes and recognises the lines of spare codes in a register. In place of a name, such a line has the
  * number of the spare's letter, its weight and the register's secret, so the seal covers all three.
  */
-import { addTo, sortDescending, sumBigInts, tabulate, toHex } from '../../../../core/base/index.ts'
-import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
-import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
+
+import { toHex } from '../../../../core/base/bytes.ts'
+import { addTo, sumBigInts } from '../../../../core/base/collections.ts'
+import { sortDescending, tabulate } from '../../../../core/base/lists.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
+import { systemRandom } from '../../../../node/system/random.ts'
 import { usageError } from '../../base/error.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'

@@ -1,6 +1,7 @@
 /** Checks that no voter was missed when a register or a file of entries was parsed. */
 
-import { collect, setOf } from '../../../../core/base/index.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { collect } from '../../../../core/base/lists.ts'
 import { findUnreadLine, splitRawLines } from '../../importing/tables/raw-lines.ts'
 
 /** The credential and proof that the parser found in one entry or row, in hexadecimal. */

@@ -1,12 +1,8 @@
 /** Answers the questions about codes and letters that need only the certified record. */
-import {
-  type ElectionRecord,
-  isBeforeClosing,
-  issueOf,
-  isUnusedSpare,
-  provisionsOf,
-  revocationOf,
-} from '../../../../core/ledger/index.ts'
+
+import { issueOf, isUnusedSpare, provisionsOf, revocationOf } from '../../../../core/ledger/record/course.ts'
+import { isBeforeClosing } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 /** Whether the roll's entry at `index` belongs to a voter now: it is neither revoked nor an unused spare. */
 export function isValidCode(record: ElectionRecord, credential: Uint8Array, index: number): boolean {

@@ -1,31 +1,25 @@
 /** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
 
-import type { CertifiedElection } from '../../../../client/index.ts'
-import {
-  countWhere,
-  equalBytes,
-  fromHex,
-  memoize,
-  present,
-  setOf,
-  toHex,
-} from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { equalBytes, fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { countWhere } from '../../../../core/base/lists.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
+import { present } from '../../../../core/base/present.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
 import {
   currentCredential,
-  type ElectionRecord,
   firstCredential,
-  isBeforeCount,
-  isCorrectedElectionCopy,
   issueOf,
-  isVoterChange,
   madeChanges,
   provisionsOf,
   revocationOf,
-  statusOf,
-  type VoterChange,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { isBeforeCount, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, VoterChange } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'

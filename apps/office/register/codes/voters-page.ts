@@ -4,8 +4,8 @@
  */
 
 import { domainToUnicode } from 'node:url'
-import { unique } from '../../../../core/base/index.ts'
-import { parsePageAddress } from '../../../../network/index.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { parsePageAddress } from '../../../../network/page-addresses.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../base/limits.ts'
 

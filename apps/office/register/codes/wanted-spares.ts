@@ -1,5 +1,5 @@
 /** Says how many spare codes a draft asks for. */
-import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
 
 /** A number of spares to make. `usual` leaves it to the size of the list. */
 export type WantedSpares = number | 'usual'

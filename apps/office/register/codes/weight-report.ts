@@ -3,15 +3,18 @@
  * help. The commands and pages that make rolls use it.
  */
 
-import { votesText } from '../../../../client/format/index.ts'
-import { groupBy, sortDescending, sumOf } from '../../../../core/base/index.ts'
+import { votesText } from '../../../../client/format/votes.ts'
+import { groupBy, sumOf } from '../../../../core/base/collections.ts'
+import { sortDescending } from '../../../../core/base/lists.ts'
 import {
   isDisclosureLikely,
   MIN_SUBTOTAL_VOTERS,
   type WeightGroup,
   weightGroups,
-} from '../../../../core/election/index.ts'
-import { countsEveryBallot, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/voters/secrecy.ts'
+import type { WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */

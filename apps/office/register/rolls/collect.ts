@@ -6,8 +6,11 @@
  * A single run reports every refused entry, with its file, its line and how to fix it. A voter without an
  * entry is also reported, unless the `missing` option says how to treat such voters.
  */
-import { equalBytes, shell, toHex, without } from '../../../../core/base/index.ts'
-import type { Enrolment, RollEntry } from '../../../../core/election/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import type { RollEntry } from '../../../../core/election/types.ts'
+import type { Enrolment } from '../../../../core/election/voters/enrolment.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'

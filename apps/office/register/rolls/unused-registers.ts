@@ -1,6 +1,6 @@
 /** Skips the registers of exchanges that did not take place, such as an unused reserve exchange. */
 
-import type { Client } from '../../../../client/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { includesBytes } from '../../base/lists.ts'
 import { fetchExchanges } from '../../network/queries/records.ts'

@@ -4,8 +4,8 @@
  * people who have not voted, so it is only made on request.
  */
 
-import type { Client } from '../../../../client/index.ts'
-import { compact, countWhere } from '../../../../core/base/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { compact, countWhere } from '../../../../core/base/lists.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { requireFree } from '../../base/files/read-write.ts'
 import { encodeWorkbook, writeTable } from '../../base/files/spreadsheet.ts'

@@ -3,16 +3,16 @@
  * also counts.
  */
 
-import { type CertifiedVoter, type Client, madeStrikes, type RecordedAct } from '../../../../client/index.ts'
-import { batchesOf, fromHex, toHex } from '../../../../core/base/index.ts'
-import {
-  currentCredential,
-  type ElectionRecord,
-  firstCredential,
-  listStruckTickets,
-  MAX_PROVED_VOTERS,
-  type MadeUnstrike,
-} from '../../../../core/ledger/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { madeStrikes } from '../../../../client/records/strikes.ts'
+import type { RecordedAct } from '../../../../client/records/types.ts'
+import type { CertifiedVoter } from '../../../../client/types.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { batchesOf } from '../../../../core/base/collections.ts'
+import { MAX_PROVED_VOTERS } from '../../../../core/ledger/limits.ts'
+import { currentCredential, firstCredential } from '../../../../core/ledger/record/course.ts'
+import { listStruckTickets } from '../../../../core/ledger/tickets/ticket-evidence.ts'
+import type { ElectionRecord, MadeUnstrike } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'

@@ -1,6 +1,6 @@
 /** Finds people by their keys, such as names. It stores only hashes, because a register can have a million people. */
 import { randomInt } from 'node:crypto'
-import { assert } from '../../../../core/base/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
 
 /** Maximum number of people. A person's index fills the low bits of an entry, and a key's hash the others. */
 const MAX_PEOPLE = 2 ** 24

@@ -3,8 +3,9 @@
  * matches identifies voters. Any other column may say who came, whatever its heading
  * (`importing/voters/open-columns.ts`).
  */
-import { fromHex, indexBy } from '../../../../core/base/index.ts'
-import { isPaperCode } from '../../../../core/election/index.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { isPaperCode } from '../../../../core/election/voters/paper-code.ts'
 import { ADDRESS_ROLES } from '../../importing/voters/addresses/address-roles.ts'
 import type { ColumnMatch, VoterListLayout } from '../../importing/voters/layout.ts'
 import { unorderedKey } from '../../importing/voters/names.ts'

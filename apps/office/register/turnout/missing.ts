@@ -3,7 +3,7 @@
  * registers.
  */
 import { basename, dirname, join, resolve } from 'node:path'
-import { isUuid } from '../../../../core/election/index.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
 import { readVoters } from '../../importing/voters/voters-file.ts'

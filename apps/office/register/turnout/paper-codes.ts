@@ -16,8 +16,9 @@ import {
   parsePaperCode,
   plainStation,
   verifyPaperCode,
-} from '../../../../core/election/index.ts'
-import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/voters/paper-code.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 /** The election and the polling station that a code must name in order to be valid. */
 export interface PaperCodeScope {

@@ -7,16 +7,10 @@
  * their rows, so a number never overrules a name unless the clerk has named its column.
  */
 
-import {
-  countWhere,
-  fromHex,
-  includesAny,
-  memoize,
-  setOf,
-  sortBy,
-  unique,
-  without,
-} from '../../../../core/base/index.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { countWhere, includesAny, sortBy, unique, without } from '../../../../core/base/lists.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
 import { mayNumberRows } from '../../importing/tables/headings.ts'
 import type { TableRow } from '../../importing/tables/table.ts'
 import { joinName } from '../../importing/voters/columns.ts'

@@ -13,8 +13,10 @@
  * strikes a voter off a corrected paper only if it says that the paper ballot counts there.
  */
 
-import { fromHex, groupBy, includesAll, includesAny, indexBy, toHex } from '../../../../core/base/index.ts'
-import { isPaperCode } from '../../../../core/election/index.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { groupBy, indexBy } from '../../../../core/base/collections.ts'
+import { includesAll, includesAny } from '../../../../core/base/lists.ts'
+import { isPaperCode } from '../../../../core/election/voters/paper-code.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'

@@ -11,9 +11,11 @@
  */
 
 import { dirname, join } from 'node:path'
-import { archivedBallots, type Client } from '../../../../client/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { isRoster, revocationOf } from '../../../../core/ledger/index.ts'
+import { archivedBallots } from '../../../../client/archive/ballots.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { revocationOf } from '../../../../core/ledger/record/course.ts'
+import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { fetchArchive } from '../../audit/export.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'
 import { withTemporaryFile } from '../../audit/temporary-file.ts'

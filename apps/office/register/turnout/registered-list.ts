@@ -1,7 +1,8 @@
 /** Reads a list whose people are to be found in registers that exist already. */
 import { dirname, join } from 'node:path'
-import { compact, countWhere, mapAsync, type Result } from '../../../../core/base/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { compact, countWhere, mapAsync } from '../../../../core/base/lists.ts'
+import type { Result } from '../../../../core/base/result.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { ignoring, ofFile } from '../../base/error.ts'
 import { optionOf } from '../../base/files/ambiguous-list.ts'
 import { readInput } from '../../base/files/read-write.ts'

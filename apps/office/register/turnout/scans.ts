@@ -3,8 +3,8 @@
  * text, so the file is not parsed as a table. Instead, each line is verified on its own, and only the first
  * line can be a heading.
  */
-import { appendTo } from '../../../../core/base/index.ts'
-import { isPaperCode } from '../../../../core/election/index.ts'
+import { appendTo } from '../../../../core/base/collections.ts'
+import { isPaperCode } from '../../../../core/election/voters/paper-code.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../base/limits.ts'

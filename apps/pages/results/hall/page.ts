@@ -2,28 +2,26 @@
  * The screen for the hall of a meeting: the motion, its turnout and then its verdict, in large type. It shows
  * only motions that the registrars have signed, so that the administrator alone cannot write on it.
  */
-import { failureLines, waitLines } from '../../../../client/changes/index.ts'
+
+import { waitLines } from '../../../../client/changes/count.ts'
+import { failureLines } from '../../../../client/changes/lines.ts'
+import { STALE_AFTER_MS } from '../../../../client/limits.ts'
 import {
-  canChange,
   currentMotion,
-  type ElectionFigures,
-  type ElectionWatch,
   followMeeting,
   type MeetingMotion,
   type MeetingProceedings,
-  readDescription,
-  recordFigures,
-  STALE_AFTER_MS,
-  turnoutOf,
-} from '../../../../client/index.ts'
-import { shownAnswers } from '../../../../core/election/rules/index.ts'
-import {
-  cancellationOf,
-  companionOf,
-  hasEnded,
-  hasEndedWithoutResult,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../client/queries/motions.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import { canChange } from '../../../../client/queries/status.ts'
+import { readDescription } from '../../../../client/queries/translations.ts'
+import type { ElectionWatch } from '../../../../client/queries/watch.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { turnoutOf } from '../../../../client/result/model.ts'
+import { shownAnswers } from '../../../../core/election/rules/budget-question.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { cancellationOf } from '../../../../core/ledger/record/course.ts'
+import { hasEnded, hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
 import {
   type ElementChild,
   element,

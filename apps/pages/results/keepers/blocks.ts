@@ -1,14 +1,16 @@
 /** Reduces verified blocks to what the page shows. Of a ballot, nothing is kept but that it is one. */
-import { type CertifiedGenesis, type LightBlock, PsephosError, proposerOf } from '../../../../client/index.ts'
-import { addTo, equalBytes, setOf, unwrap } from '../../../../core/base/index.ts'
-import {
-  decodeTransaction,
-  isEncodedBallot,
-  isStub,
-  type TransactionKind,
-  transactionsRoot,
-  validatorsRoot,
-} from '../../../../core/ledger/index.ts'
+
+import { PsephosError } from '../../../../client/error.ts'
+import type { CertifiedGenesis, LightBlock } from '../../../../client/types.ts'
+import { proposerOf } from '../../../../consensus/quorum.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { addTo, setOf } from '../../../../core/base/collections.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { isStub } from '../../../../core/ledger/blocks/cut-block.ts'
+import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
+import { validatorsRoot } from '../../../../core/ledger/state/state.ts'
+import type { TransactionKind } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, isEncodedBallot } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import type { Texts } from '../../../locales/compiled/keepers.ts'
 
 export type Subject = keyof Texts['subjects']

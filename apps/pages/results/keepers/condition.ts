@@ -9,19 +9,14 @@
  * - A failure during a rest shows only when the rest must end.
  * - If all servers that answer are behind, or the device's clock is fast, a network can look stopped.
  */
-import type { CertifiedGovernance } from '../../../../client/index.ts'
-import { minOf } from '../../../../core/base/index.ts'
-import {
-  closingOf,
-  type ElectionSummary,
-  type Genesis,
-  isBeforeCount,
-  isUpcoming,
-  longestRestMs,
-  MIN_STANDSTILL_MS,
-  maxAwakeGapMs,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import type { CertifiedGovernance } from '../../../../client/types.ts'
+import { minOf } from '../../../../core/base/collections.ts'
+import { MIN_STANDSTILL_MS } from '../../../../core/ledger/limits.ts'
+import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
+import { longestRestMs, maxAwakeGapMs } from '../../../../core/ledger/protocol-version.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { isBeforeCount, isUpcoming, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { Genesis } from '../../../../core/ledger/types.ts'
 
 /**
  * - `quiet`: a block is overdue, but a rest is allowed. No signature tells a rest from a failure.

@@ -2,16 +2,16 @@
  * Follows the newest blocks through the light client. It only reads, so a resting network goes on resting.
  * Headers and transactions are downloaded once, and within the limits of `limits.ts`.
  */
-import {
-  type CertifiedGenesis,
-  type CertifiedGovernance,
-  type Client,
-  certifiedGenesis,
-  orThrow,
-  seriesAmong,
-} from '../../../../client/index.ts'
-import { collect, countWhere, mapAsync, tabulate, unique, without } from '../../../../core/base/index.ts'
-import { companionOf, type Genesis, hasEnded, statusOf } from '../../../../core/ledger/index.ts'
+
+import type { Client } from '../../../../client/connection/client.ts'
+import { orThrow } from '../../../../client/error.ts'
+import { seriesAmong } from '../../../../client/queries/listed-groups.ts'
+import { certifiedGenesis } from '../../../../client/queries/offices.ts'
+import type { CertifiedGenesis, CertifiedGovernance } from '../../../../client/types.ts'
+import { collect, countWhere, mapAsync, tabulate, unique, without } from '../../../../core/base/lists.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { hasEnded, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { Genesis } from '../../../../core/ledger/types.ts'
 import { codeOf } from '../../parts/errors.ts'
 import { countSubjects, nameSigners, type SignedBlock } from './blocks.ts'
 import { isOverdue, judgeCondition, latestRestEnd, type NetworkCondition, type Pace } from './condition.ts'

@@ -3,7 +3,7 @@
  * and the changes of members. The light client verifies all of it.
  */
 
-import { memoize } from '../../../../core/base/index.ts'
+import { memoize } from '../../../../core/base/memoize.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/keepers.ts'
 import { button, type ElementChild, element, h2, paragraph, quietLine } from '../../parts/element.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'

@@ -1,9 +1,11 @@
 /** Draws the page "Who keeps this record". */
 
-import { joinSentences } from '../../../../client/format/index.ts'
-import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { equalBytes, quorum, unique } from '../../../../core/base/index.ts'
-import type { OfficeChange } from '../../../../core/ledger/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { unique } from '../../../../core/base/lists.ts'
+import { quorum } from '../../../../core/base/quorum.ts'
+import type { OfficeChange } from '../../../../core/ledger/state/measure.ts'
 import type { Texts } from '../../../locales/compiled/keepers.ts'
 import {
   definition,

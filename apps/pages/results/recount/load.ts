@@ -1,5 +1,8 @@
 /** Downloads an election's archive from the nodes. The client verifies the archive as it arrives. */
-import { type CertifiedExport, type Client, needsUrn, proofsFileOf } from '../../../../client/index.ts'
+import type { CertifiedExport } from '../../../../client/archive/export.ts'
+import { proofsFileOf } from '../../../../client/archive/proofs.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { needsUrn } from '../../../../client/records/compare-audit.ts'
 
 /**
  * How many downloaded bytes are collected into each blob. Blobs are used because the browser can keep large

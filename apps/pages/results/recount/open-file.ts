@@ -5,9 +5,10 @@ import {
   type FileKind,
   kindOfFile,
   readDossier,
-} from '../../../../client/archive/index.ts'
-import { fromUtf8, jsonOf } from '../../../../core/base/index.ts'
-import { archiveParts, sourceOf } from '../../../../core/election/index.ts'
+} from '../../../../client/archive/files.ts'
+import { fromUtf8, jsonOf } from '../../../../core/base/bytes.ts'
+import { archiveParts } from '../../../../core/election/archive/read-archive.ts'
+import { sourceOf } from '../../../../core/election/archive/read-tar.ts'
 import { actionsLine, button, element, h2, paragraph, SECONDARY, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import type { ObserverLocale } from '../parts.ts'

@@ -3,17 +3,19 @@
  * the certified one, and the outcome of each check.
  */
 
-import { failureLines } from '../../../../client/changes/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
-import { differenceOf, needsUrn } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { type AuditReport, isIncomplete, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
+import { failureLines } from '../../../../client/changes/lines.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { differenceOf, needsUrn } from '../../../../client/records/compare-audit.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import {
-  type ElectionRecord,
-  isOpenOrAwaitingCount,
-  provedLimitsOf,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+  type AuditReport,
+  isIncomplete,
+  isNotYet,
+  isPending,
+} from '../../../../core/election/audit/report.ts'
+import { provedLimitsOf } from '../../../../core/ledger/record/ballot-limits.ts'
+import { isOpenOrAwaitingCount, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import {
   actionsLine,
   bold,

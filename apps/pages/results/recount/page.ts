@@ -2,11 +2,12 @@
  * Leads a visitor through a recount: choosing the archive, watching the progress, and reading the outcome.
  */
 
-import { custodyOf, statusFileOf } from '../../../../client/index.ts'
-import { ignoreError } from '../../../../core/base/index.ts'
-import { isUuid } from '../../../../core/election/index.ts'
-import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { custodyOf } from '../../../../client/custody/holders.ts'
+import { statusFileOf } from '../../../../client/records/archive-status.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/limits.ts'
+import { isUuid } from '../../../../core/election/setup/election.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { element } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import { sleep } from '../../parts/sleep.ts'

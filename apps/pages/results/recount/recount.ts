@@ -6,7 +6,7 @@
  * archive is a `Blob`, so every worker can read it without making a copy.
  */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
 import { WORKER } from './worker.ts'
 import type {
   ExtraFiles,

@@ -3,12 +3,16 @@
  * estimated size of the download.
  */
 
-import { disposalText } from '../../../../client/changes/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
-import { ballotsOnBoard } from '../../../../client/index.ts'
-import { countWhere, sumOf } from '../../../../core/base/index.ts'
-import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
-import { type ElectionRecord, isDisposed, statusOf } from '../../../../core/ledger/index.ts'
+import { disposalText } from '../../../../client/changes/lines.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import { ballotsOnBoard } from '../../../../client/records/compare-audit.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { countWhere } from '../../../../core/base/lists.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { choiceCount } from '../../../../core/election/setup/questions.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { actionsLine, button, element, fieldLabel, panel, paragraph, SECONDARY } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { type ObserverLocale, section, ways } from '../parts.ts'

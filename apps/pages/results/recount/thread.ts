@@ -4,22 +4,19 @@
  */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { assert } from '../../../../core/base/index.ts'
-import { loadArithmetic } from '../../../../core/crypto/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { loadArithmetic } from '../../../../core/crypto/points.ts'
+import { type ByteSource, createReadAhead } from '../../../../core/election/archive/read-tar.ts'
+import { type OpenAudit, openAudit } from '../../../../core/election/audit/audit.ts'
+import type { AuditHints } from '../../../../core/election/audit/batch-verify.ts'
+import { createExaminer, type ExaminedBallots } from '../../../../core/election/audit/examine.ts'
 import {
-  type AuditHints,
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
   type BallotWork,
-  type ByteSource,
   ballotCount,
-  createExaminer,
-  createReadAhead,
-  type ExaminedBallots,
-  type OpenAudit,
-  openAudit,
-} from '../../../../core/election/audit/index.ts'
-import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
+} from '../../../../core/election/audit/work.ts'
+import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/limits.ts'
 import type { ExtraFiles, RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
 
 /**

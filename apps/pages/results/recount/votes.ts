@@ -1,16 +1,14 @@
 /** Draws the result that a recount found, and its votes beside the certified ones. */
-import {
-  auditFigures,
-  checkCompanion,
-  type ElectionFigures,
-  recordFigures,
-} from '../../../../client/index.ts'
-import { shownCounts } from '../../../../client/result/index.ts'
-import type { AuditReport } from '../../../../core/election/audit/index.ts'
-import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
-import { exchangeIn } from '../../../../core/election/internal.ts'
-import { shownQuestion } from '../../../../core/election/rules/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { auditFigures } from '../../../../client/archive/audit-figures.ts'
+import { checkCompanion } from '../../../../client/archive/companion.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { shownCounts } from '../../../../client/result/projects.ts'
+import type { AuditReport } from '../../../../core/election/audit/report.ts'
+import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import { type AnyQuestion, isNumbers } from '../../../../core/election/question-types.ts'
+import { shownQuestion } from '../../../../core/election/rules/budget-question.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type ElementChild, paragraph } from '../../parts/element.ts'
 import { type ObserverLocale, section } from '../parts.ts'
 import { drawLater } from '../verdict/lazy-drawer.ts'

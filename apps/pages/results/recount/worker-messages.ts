@@ -1,5 +1,8 @@
 /** Defines the messages that the recount page and its workers exchange. */
-import type { AuditReport, BallotWork, ExaminedBallots } from '../../../../core/election/audit/index.ts'
+
+import type { ExaminedBallots } from '../../../../core/election/audit/examine.ts'
+import type { AuditReport } from '../../../../core/election/audit/report.ts'
+import type { BallotWork } from '../../../../core/election/audit/work.ts'
 
 /**
  * The data that workers need to examine ballots. Each worker gets its own copy, because the page cannot use

@@ -1,27 +1,23 @@
 /** Draws rules and results as DOM nodes. */
-import { methodText, tieRules } from '../../../../client/counting/index.ts'
-import {
-  type Drawing,
-  drawOverview,
-  drawQuestion,
-  drawVotes,
-  paragraphs,
-} from '../../../../client/drawing/index.ts'
-import type { Translations } from '../../../../client/index.ts'
-import { type ElectionFigures, rowName, type VotesResult, voteRows } from '../../../../client/result/index.ts'
-import { localeForRules, quorumLines, ruleLines, weightText } from '../../../../client/rules/index.ts'
-import {
-  countLocaleOf,
-  decide,
-  finalityLines,
-  type OverviewPaper,
-  overviewRows,
-  resultView,
-  type VerdictLocale,
-} from '../../../../client/verdict/index.ts'
-import { collect, setOf } from '../../../../core/base/index.ts'
-import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
-import type { ElectionRules } from '../../../../core/election/rules/index.ts'
+import { methodText, tieRules } from '../../../../client/counting/explain.ts'
+import { drawOverview } from '../../../../client/drawing/overview.ts'
+import { drawQuestion } from '../../../../client/drawing/question.ts'
+import { drawVotes } from '../../../../client/drawing/tables.ts'
+import { type Drawing, paragraphs } from '../../../../client/drawing/tree.ts'
+import type { Translations } from '../../../../client/queries/translations.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import type { VotesResult } from '../../../../client/result/model.ts'
+import { rowName, voteRows } from '../../../../client/result/rows.ts'
+import { quorumLines, ruleLines } from '../../../../client/rules/lines.ts'
+import { localeForRules, weightText } from '../../../../client/rules/texts.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { type OverviewPaper, overviewRows } from '../../../../client/verdict/overview.ts'
+import { countLocaleOf, type VerdictLocale } from '../../../../client/verdict/texts.ts'
+import { finalityLines, resultView } from '../../../../client/verdict/view.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { type AnyQuestion, isNumbers } from '../../../../core/election/question-types.ts'
+import type { ElectionRules } from '../../../../core/election/rules/types.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { element, h3, isolated, present, userText } from '../../parts/element.ts'
 import { createNodes, type DomNodes } from '../../parts/nodes.ts'

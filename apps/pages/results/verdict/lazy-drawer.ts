@@ -1,7 +1,7 @@
 /** Loads the code and the texts of rules and verdicts when a screen first needs them. */
 
-import { getOrInsert } from '../../../../core/base/index.ts'
-import type { Language } from '../../../locales/index.ts'
+import { getOrInsert } from '../../../../core/base/collections.ts'
+import type { Language } from '../../../locales/languages.ts'
 import { div, paragraph, waitingLine } from '../../parts/element.ts'
 import { errorText, missingPartError } from '../../parts/errors.ts'
 import type { DomNodes } from '../../parts/nodes.ts'

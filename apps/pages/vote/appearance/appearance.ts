@@ -2,7 +2,7 @@
  * Shows voters an election's organiser, pictures, statements, documents and random order. The page loads this
  * folder only if an election has one of them.
  */
-import { shownOrder } from '../../../../client/drawing/index.ts'
+import { shownOrder } from '../../../../client/drawing/order.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { element } from '../../parts/element.ts'

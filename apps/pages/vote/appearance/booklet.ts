@@ -2,7 +2,7 @@
  * Loads all statements and pictures of an election as one file. Only the clock causes another attempt, so no
  * request shows what interests a voter.
  */
-import type { Booklet } from '../../../../core/election/files/index.ts'
+import type { Booklet } from '../../../../core/election/files/types.ts'
 
 /** How long the page waits before each further attempt. */
 const PAUSES_MS: readonly number[] = [3000, 15_000, 60_000]

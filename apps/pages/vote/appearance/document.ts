@@ -1,5 +1,5 @@
 /** Offers a question's document. The page only saves it, so that nothing in it runs with the page's rights. */
-import type { QuestionAppearance } from '../../../../core/election/rules/index.ts'
+import type { QuestionAppearance } from '../../../../core/election/rules/appearance.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { button, element, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'

@@ -2,7 +2,7 @@
  * Draws the pictures and statements of answers. Each part has its final size before the booklet arrives, so
  * that no answer moves under a voter's finger.
  */
-import type { QuestionAppearance } from '../../../../core/election/rules/index.ts'
+import type { QuestionAppearance } from '../../../../core/election/rules/appearance.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { element, isolated, paragraph } from '../../parts/element.ts'
 import { createCanvas, paint } from '../../parts/picture.ts'

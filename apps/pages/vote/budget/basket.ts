@@ -2,7 +2,7 @@
  * The bar at the lower edge of the window: what is left, the chosen projects, and Continue. It also says what a
  * choice lacks, because a summary of errors at the top would cost the voter the place in a long list.
  */
-import { joinSentences } from '../../../../client/format/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import {
   button,
   type ElementChild,

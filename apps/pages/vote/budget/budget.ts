@@ -3,11 +3,8 @@
  * style only if an election has a budget. The other screens see a question whose answers are the projects.
  */
 import type { Question } from '../../../../client/pages.ts'
-import {
-  type BudgetRule,
-  hasPublicBallots,
-  type QuestionRule,
-} from '../../../../core/election/rules/index.ts'
+import { hasPublicBallots } from '../../../../core/election/rules/budget-question.ts'
+import type { BudgetRule, QuestionRule } from '../../../../core/election/rules/types.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/vote-budget.ts'
 import { bold, button, element, li, PLAIN, panel, paragraph, ul } from '../../parts/element.ts'
 import { encodeChoice } from '../choices.ts'

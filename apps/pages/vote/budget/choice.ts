@@ -1,14 +1,13 @@
 /** Relates a voter's choice to the marks and limits of a budget. `core/election/budgets/` has the rules themselves. */
 import type { Question } from '../../../../client/pages.ts'
-import { sumBigInts, sumOf } from '../../../../core/base/index.ts'
+import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
+import { listProjectLimits, type ProjectLimit } from '../../../../core/election/budgets/limits.ts'
 import {
   listMarksFaults,
-  listProjectLimits,
   type MarksFault,
-  type ProjectLimit,
   type ProjectMarks,
-} from '../../../../core/election/budgets/index.ts'
-import type { BudgetRule } from '../../../../core/election/rules/index.ts'
+} from '../../../../core/election/budgets/marks.ts'
+import type { BudgetRule } from '../../../../core/election/rules/types.ts'
 import { isSingle, NO_CHOICE, type VoterChoice } from '../choices.ts'
 
 /** A budget without its blank vote, which is a choice of its own on the page. */

@@ -1,5 +1,5 @@
 /** Searches, filters and sorts the projects. All of it happens on the device, so no server learns a voter's interests. */
-import { getOrInsert } from '../../../../core/base/index.ts'
+import { getOrInsert } from '../../../../core/base/collections.ts'
 import { button, type ElementChild, element, PLAIN } from '../../parts/element.ts'
 import { spoken } from '../kinds/controls.ts'
 import type { VoteStep } from '../session.ts'

@@ -1,12 +1,9 @@
 /** Puts the limits of a budget into words, and how a choice stands against them. */
-import { createFormat, joinSentences } from '../../../../client/format/index.ts'
-import { amountText } from '../../../../client/rules/index.ts'
-import {
-  listProjectLimits,
-  type MarksFault,
-  type ProjectLimit,
-} from '../../../../core/election/budgets/index.ts'
-import { costOf } from '../../../../core/election/rules/index.ts'
+import { createFormat, joinSentences } from '../../../../client/format/format.ts'
+import { amountText } from '../../../../client/rules/money.ts'
+import { listProjectLimits, type ProjectLimit } from '../../../../core/election/budgets/limits.ts'
+import type { MarksFault } from '../../../../core/election/budgets/marks.ts'
+import { costOf } from '../../../../core/election/rules/money.ts'
 import type { Texts } from '../../../locales/compiled/vote-budget.ts'
 import { type ElementChild, element, isolated } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'

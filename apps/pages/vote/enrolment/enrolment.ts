@@ -10,7 +10,8 @@
  */
 
 import type { Election } from '../../../../client/pages.ts'
-import { ignoreError, mapAsync, without } from '../../../../core/base/index.ts'
+import { mapAsync, without } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { hasEndedWithoutResult, isDraft, isUpcoming } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import { sleep } from '../../parts/sleep.ts'

@@ -4,7 +4,7 @@
  * exchange. As a result, even the office that printed the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange } from '../../../../client/pages.ts'
-import { sortBy, sortDescending, without } from '../../../../core/base/index.ts'
+import { sortBy, sortDescending, without } from '../../../../core/base/lists.ts'
 import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/errors.ts'
 import { requestPersistence, type VoterKey } from './keys.ts'

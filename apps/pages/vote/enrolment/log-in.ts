@@ -11,10 +11,13 @@
  * will be later than the voter's.
  */
 
-import { TOKEN_SECOND_MS, warningsIn } from '../../../../client/index.ts'
+import { warningsIn } from '../../../../client/enrolment/receipts.ts'
+import { TOKEN_SECOND_MS } from '../../../../client/limits.ts'
 import type { DeskFailure, DeskNotice, HandedIn } from '../../../../client/pages.ts'
-import { ignoreError, mapAsync, reasonOf, sortBy, unique, without } from '../../../../core/base/index.ts'
-import { choicesIn } from '../../../../core/election/rules/index.ts'
+import { mapAsync, sortBy, unique, without } from '../../../../core/base/lists.ts'
+import { reasonOf } from '../../../../core/base/text.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { choicesIn } from '../../../../core/election/rules/choice.ts'
 import { pageAddress } from '../screens/parts.ts'
 import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {

@@ -1,7 +1,7 @@
 /** Draws QR codes as inline SVG, because the content security policy allows no external images. */
 
 import { encodeQR } from 'qr'
-import { draw } from '../../../../client/drawing/index.ts'
+import { draw } from '../../../../client/drawing/tree.ts'
 import type { ElementChild } from '../../parts/element.ts'
 import { createNodes } from '../../parts/nodes.ts'
 

@@ -2,8 +2,9 @@
  * The interface between the screens and the special kinds of question, such as rankings. `kinds.ts`
  * implements all these kinds, and the page loads that file only if an election needs it.
  */
-import type { QuestionMethod } from '../../../../client/index.ts'
+
 import type { Question } from '../../../../client/pages.ts'
+import type { QuestionMethod } from '../../../../client/queries/counting-method.ts'
 import type { ElementChild } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 

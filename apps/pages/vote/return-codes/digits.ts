@@ -3,7 +3,7 @@
  * (docs/specification/return-codes.md). The page loads this folder only if an election has return codes.
  */
 
-import { joinSentences } from '../../../../client/format/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'

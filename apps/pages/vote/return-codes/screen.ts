@@ -4,7 +4,7 @@
  * that until the closing.
  */
 
-import { joinSentences } from '../../../../client/format/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import type { Election, QuestionDigits } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-digits.ts'
 import {

@@ -2,10 +2,10 @@
  * Tells the voter who can decrypt the ballots. The page fetches this information while the voter answers the
  * questions, so that the first screen does not wait for it.
  */
-import type { CustodyLines } from '../../../../client/custody/index.ts'
-import { joinSentences } from '../../../../client/format/index.ts'
+import type { CustodyLines } from '../../../../client/custody/lines.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import type { Election } from '../../../../client/pages.ts'
-import { mapAsync, unique } from '../../../../core/base/index.ts'
+import { mapAsync, unique } from '../../../../core/base/lists.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import { type ElementChild, element, paragraph, paragraphs } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'

@@ -1,6 +1,6 @@
 /** Small elements that several screens use. */
 
-import { createFormat } from '../../../../client/format/index.ts'
+import { createFormat } from '../../../../client/format/format.ts'
 import { writeLink } from '../../../../client/links.ts'
 import type { Election } from '../../../../client/pages.ts'
 import {

@@ -3,9 +3,9 @@
  * otherwise. For rankings, grades, points and lists, `kinds/` draws the answers, and for budgets `budget/`.
  */
 
-import { joinSentences } from '../../../../client/format/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import type { Question } from '../../../../client/pages.ts'
-import { rangeValues } from '../../../locales/index.ts'
+import { rangeValues } from '../../../locales/range.ts'
 import { button, element, form, h1, legend, span, userText } from '../../parts/element.ts'
 import type { FieldError } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'

@@ -3,7 +3,7 @@
  * a meeting. It says the state with its date, then the turnout, then the next step.
  */
 
-import { joinSentences } from '../../../../client/format/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { hasEnded, isBeforeClosing, statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
 import {

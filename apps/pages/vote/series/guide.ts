@@ -4,7 +4,7 @@
  * for a series.
  */
 import type { Election, OwnPaper } from '../../../../client/pages.ts'
-import { ignoreError } from '../../../../core/base/index.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'

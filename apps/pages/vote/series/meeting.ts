@@ -1,6 +1,6 @@
 /** Makes the page follow a meeting: to each motion when it opens, and to the verdict when it is counted. */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { ignoreError } from '../../../../core/base/index.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, errorText } from '../../parts/errors.ts'
 import { notice } from '../../parts/notices.ts'

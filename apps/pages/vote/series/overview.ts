@@ -1,7 +1,8 @@
 /** The overview of a voter's ballot papers or motions, with the one receipt for all of them. */
-import { joinSentences } from '../../../../client/format/index.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { collect, countWhere, minOf, sortDescending } from '../../../../core/base/index.ts'
+import { minOf } from '../../../../core/base/collections.ts'
+import { collect, countWhere, sortDescending } from '../../../../core/base/lists.ts'
 import {
   hasEndedWithoutResult,
   hasResult,

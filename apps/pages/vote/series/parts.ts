@@ -1,7 +1,8 @@
 /** Elements and translations that the screens of a series share. */
-import type { Translations } from '../../../../client/index.ts'
+
 import type { Election } from '../../../../client/pages.ts'
-import type { Companion } from '../../../../core/election/rules/index.ts'
+import type { Translations } from '../../../../client/queries/translations.ts'
+import type { Companion } from '../../../../core/election/rules/companion.ts'
 import { type ElementChild, element, h3, PLAIN, present, userText } from '../../parts/element.ts'
 import { setTranslations } from '../../parts/original.ts'
 

@@ -1,8 +1,12 @@
 /** Draws the verdict of a motion in a few lines. The observers' page has the whole result. */
-import { createFormat, joinSentences } from '../../../../client/format/index.ts'
-import { recordBehind, recordFigures } from '../../../../client/index.ts'
+import { createFormat, joinSentences } from '../../../../client/format/format.ts'
 import type { Voter } from '../../../../client/pages.ts'
-import { decide, ENGLISH_VERDICTS, type QuestionView, resultView } from '../../../../client/verdict/index.ts'
+import { recordBehind } from '../../../../client/queries/api-election.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import type { QuestionView } from '../../../../client/verdict/view-types.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import {
   bold,

@@ -1,8 +1,9 @@
 /** What voters can check for themselves: their ballot, and their device. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { verifyChallenge, verifyReceipt } from '../../../../client/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { verifyChallenge } from '../../../../client/voting/challenge.ts'
+import { verifyReceipt } from '../../../../client/voting/receipt.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { assertScreen, atHeading } from '../../../support/browser/screen.ts'
 import { aBrowser, savedWith, toCheck, type VoteStage, voteElsewhere } from '../stage.ts'
 

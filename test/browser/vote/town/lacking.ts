@@ -1,7 +1,7 @@
 /** Every browser votes, or says why it cannot. */
 import assert from 'node:assert/strict'
 import type { Browser } from 'playwright-core'
-import { LANGUAGES } from '../../../../apps/locales/index.ts'
+import { LANGUAGES } from '../../../../apps/locales/languages.ts'
 import { startChromium } from '../../../support/browser/chromium.ts'
 import { atHeading } from '../../../support/browser/screen.ts'
 import { INDEXED_DB, LOCKDOWN, takeAway } from '../../lockdown.ts'

@@ -1,7 +1,7 @@
 /** Several voters use one browser, one after the other. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { letterLink } from '../../../../client/index.ts'
+import { letterLink } from '../../../../client/voting/letter-link.ts'
 import { atHeading } from '../../../support/browser/screen.ts'
 import { aBrowser, toCheck, type VoteStage } from '../stage.ts'
 

@@ -2,9 +2,10 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { toHex } from '../../../../core/base/index.ts'
-import { publicCredentialsJson } from '../../../../core/election/index.ts'
-import { type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { answersFile } from '../../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import {

@@ -1,4 +1,4 @@
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { extend, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { inTown, says } from '../../../support/office/town.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'

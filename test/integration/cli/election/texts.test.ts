@@ -2,11 +2,13 @@
 
 import { strict as assert } from 'node:assert'
 import { readCandidates, readChoice } from '../../../../apps/cli/voting/typed-answers.ts'
-import { PLAIN_ENGLISH, tieRules } from '../../../../client/counting/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import type { CountingMethod, CountSettings } from '../../../../core/election/counting/index.ts'
-import { type AnyQuestion, createCredential } from '../../../../core/election/index.ts'
-import { methodExtra } from '../../../../core/election/internal.ts'
+import { tieRules } from '../../../../client/counting/explain.ts'
+import { PLAIN_ENGLISH } from '../../../../client/counting/texts.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { CountingMethod, CountSettings } from '../../../../core/election/counting/count.ts'
+import { methodExtra } from '../../../../core/election/numbers/stated-method.ts'
+import type { AnyQuestion } from '../../../../core/election/question-types.ts'
+import { createCredential } from '../../../../core/election/voters/credentials.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
 import {
   aChain,

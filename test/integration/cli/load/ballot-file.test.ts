@@ -11,19 +11,22 @@ import { makeBallots, requireBallotTarget } from '../../../../apps/cli/load/prep
 import { writeNewFileOf } from '../../../../apps/office/base/files/read-write.ts'
 import { randomChoice } from '../../../../apps/office/base/random-choice.ts'
 import { uncountableIn } from '../../../../client/queries/counting-method.ts'
-import { concat, concatAll, toHex, unwrap } from '../../../../core/base/index.ts'
+import { concat, concatAll, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { tracker } from '../../../../core/election/ballots/tracker.ts'
+import { listBallotFaults, verifyBallot } from '../../../../core/election/ballots/verify-ballot.ts'
+import { accelerateBallot } from '../../../../core/election/batch-verification/accelerate.ts'
 import { acceleratorBytes } from '../../../../core/election/batch-verification/accelerator.ts'
-import { METHODS } from '../../../../core/election/counting/index.ts'
+import { METHODS } from '../../../../core/election/counting/count.ts'
+import { methodExtra } from '../../../../core/election/numbers/stated-method.ts'
+import type { Ballot } from '../../../../core/election/types.ts'
+import { createCredential } from '../../../../core/election/voters/credentials.ts'
 import {
-  accelerateBallot,
-  type Ballot,
-  createCredential,
-  tracker,
-  verifyBallot,
-} from '../../../../core/election/index.ts'
-import { listBallotFaults, methodExtra } from '../../../../core/election/internal.ts'
-import { decodeTransaction, encodeTransaction, transactionId } from '../../../../core/ledger/index.ts'
-import { encodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
+  decodeTransaction,
+  encodeTransaction,
+  transactionId,
+} from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeTransactionBatch, type OfferedTransaction } from '../../../../network/messages/transactions.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { anExchangeDraft } from '../../../support/ledger/exchange-builders.ts'
 import {

@@ -5,9 +5,10 @@ import { LOAD_BATCH_BALLOTS, LOAD_GATHER_MS, LOAD_REQUESTS_PER_PEER } from '../.
 import { scheduleEvenly } from '../../../../apps/cli/load/recorder.ts'
 import { type LoadOutcome, type LoadSettings, runLoad } from '../../../../apps/cli/load/run.ts'
 import type { SubmitTarget } from '../../../../apps/cli/load/submit.ts'
-import type { Client, FinalisedBlock } from '../../../../client/index.ts'
-import type { OfferedTransaction, SubmitOutcome } from '../../../../network/index.ts'
-import { sleep } from '../../../../node/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import type { FinalisedBlock } from '../../../../client/types.ts'
+import type { OfferedTransaction, SubmitOutcome } from '../../../../network/messages/transactions.ts'
+import { sleep } from '../../../../node/system/time/clock.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 
 const BLOCK_INTERVAL_MS = 100

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { fetchReport, readReport } from '../../../../apps/cli/operating/report.ts'
 import { protocolText, reportText } from '../../../../apps/cli/operating/report-text.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
 import { aNodeNetwork, aRunningNetwork, nameOf } from '../../../support/node/node-network.ts'
 
 describe('the report of a node', () => {

@@ -4,7 +4,7 @@ import { readReport, type StatusReport } from '../../../../apps/cli/operating/re
 import { reportView } from '../../../../apps/cli/operating/report-view.ts'
 import { createScreen } from '../../../../apps/cli/operating/screen.ts'
 import { drawFrame, pipeText } from '../../../../apps/cli/operating/top-frame.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
 import { aRunningNetwork } from '../../../support/node/node-network.ts'
 
 const SIZE = { columns: 80, rows: 24 }

@@ -3,21 +3,21 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { writeRoll } from '../../../../apps/office/register/codes/credentials.ts'
-import { asResult } from '../../../../client/index.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  compareCredentials,
-  parsePublicCredentials,
-  publicCredential,
-  publicCredentialsJson,
-} from '../../../../core/election/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import {
   type ExchangeTerms,
   exchangeIn,
   exchangeQuestion,
   exchangeUuid,
-} from '../../../../core/election/internal.ts'
-import { countingExchanges, type ElectionDraft, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/exchange/exchange.ts'
+import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { parsePublicCredentials, publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
+import { countingExchanges } from '../../../../core/ledger/record/exchange.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { aHub, aPeer, viewOf } from '../../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { createClient } from '../../../support/client/client.ts'

@@ -2,13 +2,11 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync } from 'node:fs'
-import { toHex } from '../../../../core/base/index.ts'
-import {
-  compareCredentials,
-  publicCredential,
-  publicCredentialsJson,
-} from '../../../../core/election/index.ts'
-import type { ElectionDraft } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
 import {
   castInExchange,

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { namedIn, withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
-import { type ElectionRecord, paperVotingCountersOf } from '../../../../core/ledger/index.ts'
+import { paperVotingCountersOf } from '../../../../core/ledger/paper/paper.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { PapersScene } from '../../../support/desk/ballot-papers.ts'
 import {
   answer,

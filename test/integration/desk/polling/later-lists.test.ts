@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { paperFileOf } from '../../../../apps/desk/store/paper.ts'
-import { draftedAt } from '../../../../core/ledger/index.ts'
+import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
 import { type PapersScene, WARD_LIST } from '../../../support/desk/ballot-papers.ts'
 import {
   answer,

@@ -12,8 +12,11 @@ import {
   withStrikesSent,
 } from '../../../../apps/desk/model/paper/ticks.ts'
 import type { KnownVoter, PaperFile } from '../../../../apps/desk/store/paper.ts'
-import { isoTime, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../../core/election/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { createBallot } from '../../../../core/election/ballots/create-ballot.ts'
+import { credentialSecret } from '../../../../core/election/voters/credentials.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import {
   openPapers,

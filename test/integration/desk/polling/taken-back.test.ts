@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
-import { isoTime } from '../../../../core/base/index.ts'
-import { isCancelledAfterCount } from '../../../../core/ledger/index.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { isCancelledAfterCount } from '../../../../core/ledger/record/status.ts'
 import {
   openPapers,
   type PapersScene,

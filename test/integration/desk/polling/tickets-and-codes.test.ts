@@ -8,20 +8,20 @@ import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { ticked } from '../../../../apps/desk/model/paper/ticks.ts'
 import { hasNamelessCodes } from '../../../../apps/desk/pages/polling/paper-codes.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { createExchangeBallot } from '../../../../core/election/exchange/ballot.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
 import { encodeProof } from '../../../../core/election/formats/compact.ts'
-import {
-  compareCredentials,
-  createCredential,
-  createPaperCode,
-  credentialSecret,
-  paperCodeText,
-  publicCredential,
-  publicCredentialsJson,
-} from '../../../../core/election/index.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
 import { proveKnowledge } from '../../../../core/election/proofs/schnorr.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
+import {
+  createCredential,
+  credentialSecret,
+  publicCredential,
+} from '../../../../core/election/voters/credentials.ts'
+import { createPaperCode, paperCodeText } from '../../../../core/election/voters/paper-code.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, type DeskBrowser, type DeskScene } from '../../../support/desk/desk.ts'
 import { seenIn, strike } from '../../../support/desk/registrar.ts'

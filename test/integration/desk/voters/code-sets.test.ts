@@ -16,9 +16,10 @@ import { tableOf, writeIssued } from '../../../../apps/office/register/codes/cre
 import { readCredentials } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { issueHere } from '../../../../apps/office/register/codes/issue.ts'
 import { readRoll } from '../../../../apps/office/register/codes/roll.ts'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { rollEntries } from '../../../../core/election/index.ts'
-import type { Transaction } from '../../../../core/ledger/index.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { rollEntries } from '../../../../core/election/voters/roll.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import {
   atADesk,

@@ -7,7 +7,7 @@ import { loadVoters, storeList } from '../../../../apps/desk/model/voters/list.t
 import { assignRoles, meaningsOf } from '../../../../apps/desk/pages/voters/mapping/meanings.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
-import { membershipOf } from '../../../../core/ledger/index.ts'
+import { membershipOf } from '../../../../core/ledger/record/series.ts'
 import { withPapers } from '../../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskReply, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { beginDraft } from '../../../support/desk/desk-drafts.ts'

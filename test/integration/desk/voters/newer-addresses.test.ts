@@ -10,7 +10,8 @@ import { readVoterList } from '../../../../apps/office/importing/voters/voter-li
 import { tableOf, type VoterTable, writeIssued } from '../../../../apps/office/register/codes/credentials.ts'
 import { readCredentials } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { issueHere } from '../../../../apps/office/register/codes/issue.ts'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const aTable = (text: string, options: MappingOptions): VoterTable =>

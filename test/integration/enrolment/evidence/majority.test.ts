@@ -9,19 +9,15 @@ import { indexExchanges } from '../../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
-import type { Entry } from '../../../../client/index.ts'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import {
-  GENERATOR,
-  hashToScalar,
-  linearCombination,
-  pointToHex,
-  precompute,
-} from '../../../../core/crypto/index.ts'
+import type { Entry } from '../../../../client/api/enrolment-messages.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { GENERATOR, pointToHex, precompute } from '../../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../../core/crypto/hash.ts'
+import { linearCombination } from '../../../../core/crypto/points.ts'
 import { groupOf, NEUTRAL } from '../../../../core/election/exchange/exchange.ts'
-import { buildSignaturePrefix } from '../../../../core/election/formats/ballot-json.ts'
+import { anyBallotJson, buildSignaturePrefix } from '../../../../core/election/formats/ballot-json.ts'
 import { buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
-import { anyBallotJson } from '../../../../core/election/internal.ts'
 import { encryptNumbers } from '../../../../core/election/numbers/encrypt.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'

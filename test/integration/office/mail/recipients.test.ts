@@ -6,8 +6,9 @@ import { readVoterList } from '../../../../apps/office/importing/voters/voter-li
 import { RecipientCodes, readRecipients } from '../../../../apps/office/mail/recipients.ts'
 import { tableOf, writeIssued } from '../../../../apps/office/register/codes/credentials.ts'
 import { issueHere } from '../../../../apps/office/register/codes/issue.ts'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const UUID = 'xVDErXArD7asnG'

@@ -7,16 +7,12 @@
  * - After the count has begun, the requests that needed an earlier time. A checker makes sure that the ledger
  *   takes no signature under them.
  */
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import {
-  type Act,
-  type ElectionRecord,
-  releaseFigures,
-  resultFigures,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { unpackStrikeEntry } from '../../../../core/ledger/paper/paper.ts'
+import { releaseFigures, resultFigures } from '../../../../core/ledger/requests/figures.ts'
 import { requireElectionLists } from '../../../../core/ledger/state/state.ts'
 import { copyListValueAt } from '../../../../core/ledger/trees/list-tree.ts'
+import type { Act, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { rollIndexesOf } from '../../../support/ledger/changes.ts'
 import { countingOf, FIRST_NEWCOMER, type ModelSignature, SEATS } from './model.ts'
 import { isBeforeCount, type OrderWorld, recordIn } from './network.ts'

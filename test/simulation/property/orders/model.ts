@@ -2,7 +2,7 @@
  * Keeps an account of what people have done, by persons and signatures. It is told which transactions the
  * ledger has taken, but never what the ledger made of them, and it uses no code of the product.
  */
-import type { Request } from '../../../../core/ledger/index.ts'
+import type { Request } from '../../../../core/ledger/types.ts'
 import { BALLOTS, CLOSING_HOUR, CODES, FIRST_BALLOTS, LATER_HOUR, type TestBallotName } from './poll.ts'
 
 export type ModelSubject =

@@ -3,17 +3,18 @@
  * validators.
  */
 import { strict as assert } from 'node:assert'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  electionRecord,
-  type State,
-  type Transaction,
-  transactionId,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { checkTransactionInContext } from '../../../../core/ledger/kinds/check.ts'
 import { MAX_TOTALS_MS } from '../../../../core/ledger/limits.ts'
-import { createElectionFinder, nextBlockRulesOf } from '../../../../core/ledger/state/state.ts'
+import {
+  createElectionFinder,
+  electionRecord,
+  nextBlockRulesOf,
+  type State,
+} from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { aChange, aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aDecryption } from '../../../support/ledger/ledger-builders.ts'
 import { buildBlock } from '../../../support/ledger/plain-transactions.ts'

@@ -2,10 +2,12 @@
  * Sets up the poll from which all orders start: a motion in Harbour and Hill, with one trustee, and three
  * registrars of whom two must sign. Ann has voted in Harbour, and Cy and Di in Hill. Ben of Harbour has not.
  */
-import { toHex } from '../../../../core/base/index.ts'
-import { ballotId } from '../../../../core/election/index.ts'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import { pollDrafts, type State, type Transaction } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { pollDrafts } from '../../../../core/ledger/record/verify-poll.ts'
+import type { State } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { frozenPoll } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import * as b from '../../../support/ledger/ledger-builders.ts'

@@ -1,18 +1,13 @@
 /** Makes the transactions that a registrar sends, in the form of the poll's protocol version. */
-import { toHex } from '../../../../core/base/index.ts'
-import { SIGNATURE_BYTES } from '../../../../core/crypto/index.ts'
-import {
-  type Act,
-  electionRecord,
-  isPlanChange,
-  type PaperTotals,
-  type Request,
-  releaseFigures,
-  requestId,
-  resolveUnstrikeAct,
-  resultFigures,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { SIGNATURE_BYTES } from '../../../../core/crypto/signatures.ts'
+import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
+import { requestId } from '../../../../core/ledger/record/requests-ssz.ts'
+import { releaseFigures, resultFigures } from '../../../../core/ledger/requests/figures.ts'
+import { resolveUnstrikeAct } from '../../../../core/ledger/requests/unstrike.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Act, PaperTotals, Request } from '../../../../core/ledger/types.ts'
 import { credentialOf } from '../../../support/ledger/changes.ts'
 import { hideIfNeeded, openIfLast } from '../../../support/ledger/hidden-totals.ts'
 import { keyOf, strikeStepOf } from '../../../support/ledger/ledger-builders.ts'

@@ -1,9 +1,9 @@
 /** Reads what the public sees of the poll: the two records, and the verdict that a client gives. */
 import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
-import { decide } from '../../../../client/verdict/index.ts'
-import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
-import type { OrderWorld } from './network.ts'
-import { recordIn } from './network.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { type OrderWorld, recordIn } from './network.ts'
 import { ELECTORATES, type TestElectorate } from './poll.ts'
 
 export interface PartView {

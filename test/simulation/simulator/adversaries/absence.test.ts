@@ -1,9 +1,9 @@
 /** The three adversaries of [R24]. */
 import { strict as assert } from 'node:assert'
-import { proposerOf } from '../../../../consensus/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { verifySignature } from '../../../../core/crypto/index.ts'
-import { decodePulse, encodePulse } from '../../../../network/index.ts'
+import { proposerOf } from '../../../../consensus/quorum.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { verifySignature } from '../../../../core/crypto/signatures.ts'
+import { decodePulse, encodePulse } from '../../../../network/messages/pulse.ts'
 import { FAREWELL } from '../../../../node/consensus/idle/pulses.ts'
 import { encodePulseForSigning } from '../../../../node/keys/signing-rules.ts'
 import { intermittent } from '../../../tools/simulate/adversaries/intermittent.ts'

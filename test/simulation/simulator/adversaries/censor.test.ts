@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { encodeTransactionBatch } from '../../../../network/index.ts'
+import { encodeTransactionBatch } from '../../../../network/messages/transactions.ts'
 import { censor } from '../../../tools/simulate/adversaries/censor.ts'
 import { write } from '../../../tools/simulate/adversaries/speech.ts'
 import { createDice } from '../../../tools/simulate/dice.ts'

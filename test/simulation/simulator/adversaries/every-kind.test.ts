@@ -3,8 +3,9 @@
  * by what others say.
  */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { encodeCertifiedBlock, encodeTransactionBatch } from '../../../../network/index.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { encodeCertifiedBlock } from '../../../../network/messages/blocks.ts'
+import { encodeTransactionBatch } from '../../../../network/messages/transactions.ts'
 import { ADVERSARIES } from '../../../tools/simulate/adversaries/index.ts'
 import { write } from '../../../tools/simulate/adversaries/speech.ts'
 import { createDice } from '../../../tools/simulate/dice.ts'

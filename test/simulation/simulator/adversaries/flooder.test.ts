@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { MAX_ROUND } from '../../../../consensus/index.ts'
-import { TOPIC_LIMITS } from '../../../../network/index.ts'
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
+import { TOPIC_LIMITS } from '../../../../network/topic-limits.ts'
 import { flooder } from '../../../tools/simulate/adversaries/flooder.ts'
 import { read, write } from '../../../tools/simulate/adversaries/speech.ts'
 import { createDice } from '../../../tools/simulate/dice.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import { blockId, decodeBlock } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { blockId, decodeBlock } from '../../../../core/ledger/blocks/block.ts'
 import {
   hollow,
   stuffed,

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import { decodeEnvelope } from '../../../../network/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { decodeEnvelope } from '../../../../network/messages/blocks.ts'
 import { replayer } from '../../../tools/simulate/adversaries/replayer.ts'
 import { write } from '../../../tools/simulate/adversaries/speech.ts'
 import { createDice } from '../../../tools/simulate/dice.ts'

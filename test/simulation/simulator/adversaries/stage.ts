@@ -3,26 +3,16 @@
  * adversary gets to hear, and what it can do. Everything follows from the seed.
  */
 import { strict as assert } from 'node:assert'
-import {
-  authenticate,
-  type BlockId,
-  type Message,
-  type Signed,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-} from '../../../../consensus/index.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import { ballotId } from '../../../../core/election/index.ts'
-import {
-  type Block,
-  blockId,
-  decodeBlock,
-  decodeTransaction,
-  encodeBlock,
-  encodeTransaction,
-  executeBlock,
-} from '../../../../core/ledger/index.ts'
+import { authenticate } from '../../../../consensus/authenticate.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { BlockId, Message, Signed, StatementKind, StatementOf } from '../../../../consensus/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { blockId, decodeBlock, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { executeBlock } from '../../../../core/ledger/blocks/execute.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block } from '../../../../core/ledger/types.ts'
 import {
   aBallot,
   aChain,

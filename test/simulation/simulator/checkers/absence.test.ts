@@ -1,6 +1,6 @@
 /** Convictions by the checkers of turns [R24] and of punctual ballots [T5]. */
 import assert from 'node:assert/strict'
-import { proposerOf } from '../../../../consensus/index.ts'
+import { proposerOf } from '../../../../consensus/quorum.ts'
 import type { Happening } from '../../../tools/simulate/types.ts'
 import {
   BLOCKS,

@@ -1,7 +1,9 @@
 /** Convictions by the checkers of blocks: agreement, validity. */
 import assert from 'node:assert/strict'
-import { fromHex, unwrap } from '../../../../core/base/index.ts'
-import { type Block, decodeBlock } from '../../../../core/ledger/index.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import type { Block } from '../../../../core/ledger/types.ts'
 import type { Happening } from '../../../tools/simulate/types.ts'
 import { type CommitHappening, committing, convicts, withBlock } from './convictions.ts'
 import {

@@ -1,13 +1,10 @@
 /** Ways to spoil the honest run, and to see who is convicted. */
 import assert from 'node:assert/strict'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  type Block,
-  blockId,
-  decodeBlock,
-  encodeBlock,
-  transactionsRoot,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { blockId, decodeBlock, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
+import type { Block } from '../../../../core/ledger/types.ts'
 import type { Happening } from '../../../tools/simulate/types.ts'
 import { BLOCKS, certificateOf, changed, judge } from './honest-run.ts'
 

@@ -5,21 +5,17 @@
  * who is convicted.
  */
 
-import {
-  encodeCertificate,
-  encodeEvidence,
-  encodeMessage,
-  type Message,
-  proposerOf,
-  type Signed,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-} from '../../../../consensus/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { ballotId } from '../../../../core/election/index.ts'
-import { blockId, encodeBlock, encodeTransaction } from '../../../../core/ledger/index.ts'
-import { encodeEnvelope } from '../../../../network/index.ts'
+import { encodeCertificate } from '../../../../consensus/certificate.ts'
+import { encodeEvidence } from '../../../../consensus/evidence.ts'
+import { encodeMessage } from '../../../../consensus/message.ts'
+import { proposerOf } from '../../../../consensus/quorum.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { Message, Signed, StatementKind, StatementOf } from '../../../../consensus/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { blockId, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeEnvelope } from '../../../../network/messages/blocks.ts'
 import {
   aBallot,
   aChain,

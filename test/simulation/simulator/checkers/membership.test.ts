@@ -1,14 +1,11 @@
 /** The checkers' recount of who the validators are, against chains of the ledger's making. */
 import assert from 'node:assert/strict'
-import { toHex } from '../../../../core/base/index.ts'
-import {
-  type Block,
-  type BlockHeader,
-  encodeBlock,
-  encodeTransaction,
-  type OfficeChange,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import type { OfficeChange } from '../../../../core/ledger/state/measure.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block, BlockHeader } from '../../../../core/ledger/types.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, extend, keyOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { CHECKERS } from '../../../tools/simulate/checkers/index.ts'

@@ -1,6 +1,6 @@
 /** Convictions by the checkers of what blocks lead to: evidence on the chain, state root, ballots. */
 import assert from 'node:assert/strict'
-import { statementBytes } from '../../../../consensus/index.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
 import type { Happening } from '../../../tools/simulate/types.ts'
 import { committing, convicts, withBlock } from './convictions.ts'
 import {

@@ -3,7 +3,8 @@
  * evidence.
  */
 import assert from 'node:assert/strict'
-import { type Message, type Signed, statementBytes } from '../../../../consensus/index.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { Message, Signed } from '../../../../consensus/types.ts'
 import type { Happening } from '../../../tools/simulate/types.ts'
 import {
   BLOCKS,

@@ -1,21 +1,15 @@
 import assert from 'node:assert/strict'
-import {
-  decodeEvidence,
-  encodeMessage,
-  quorum,
-  type Statement,
-  type StatementKind,
-  statementBytes,
-} from '../../../../consensus/index.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  blockId,
-  decodeBlock,
-  decodeTransaction,
-  encodeTransaction,
-  transactionsRoot,
-} from '../../../../core/ledger/index.ts'
-import { encodeEnvelope } from '../../../../network/index.ts'
+import { decodeEvidence } from '../../../../consensus/evidence.ts'
+import { encodeMessage } from '../../../../consensus/message.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { Statement, StatementKind } from '../../../../consensus/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { blockId, decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeEnvelope } from '../../../../network/messages/blocks.ts'
 import { buildEvidenceTransaction } from '../../../../node/consensus/evidence.ts'
 import {
   readAccusation,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { concat } from '../../../../core/base/index.ts'
-import type { DurableFiles } from '../../../../storage/index.ts'
+import { concat } from '../../../../core/base/bytes.ts'
+import type { DurableFiles } from '../../../../storage/types.ts'
 import { createDice } from '../../../tools/simulate/dice.ts'
 import { SimulatedDisk } from '../../../tools/simulate/world/disk.ts'
 import { SimulatedFiles } from '../../../tools/simulate/world/files.ts'

@@ -3,7 +3,8 @@
  * new invalid one. It combines real signatures of others into justifications, complete or not, and sends each
  * message to a random part of the network.
  */
-import { MAX_ROUND, type Message, type Signed } from '../../../../consensus/index.ts'
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
+import type { Message, Signed } from '../../../../consensus/types.ts'
 import type { AdversaryView, ConsensusAdversary } from '../consensus-network.ts'
 
 const REMEMBERED = 400

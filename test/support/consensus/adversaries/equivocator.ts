@@ -3,7 +3,9 @@
  * commits for every block, round changes with and without a prepared block. Equivocators that share one
  * memory cooperate: all of them tell each half only about its own block.
  */
-import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
+
+import { proposerOf, quorum } from '../../../../consensus/quorum.ts'
+import type { Message, Signed } from '../../../../consensus/types.ts'
 import type { AdversaryView, ConsensusAdversary } from '../consensus-network.ts'
 
 /** Shared by equivocators that cooperate: the half of the network that was shown each block. */

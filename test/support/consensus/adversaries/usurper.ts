@@ -3,7 +3,9 @@
  * replace the prepared or final block. It justifies this with round changes that actually demand the old
  * block, or with its own claim that the new block was prepared in a higher round.
  */
-import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
+
+import { proposerOf, quorum } from '../../../../consensus/quorum.ts'
+import type { Message, Signed } from '../../../../consensus/types.ts'
 import type { AdversaryView, ConsensusAdversary } from '../consensus-network.ts'
 
 export function usurper(): ConsensusAdversary {

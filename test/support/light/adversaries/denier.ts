@@ -1,5 +1,5 @@
 /** Shows its newest head, and then refuses to show anything below it. */
-import { NetworkError } from '../../../../network/index.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
 import type { LightChain } from '../chain.ts'
 import { honestResponse, type LightPeer, sending } from '../peers.ts'
 

@@ -1,7 +1,7 @@
 /** Sends an endless sequence of chunks, each of which is a valid light block. */
 
 import { toSentLightBlock } from '../../../../client/light/light-block.ts'
-import { encodeLightBlock } from '../../../../network/index.ts'
+import { encodeLightBlock } from '../../../../network/messages/blocks.ts'
 import type { LightChain } from '../chain.ts'
 import type { LightPeer } from '../peers.ts'
 

@@ -4,9 +4,9 @@
  * block.
  */
 
-import { MAX_HEIGHT } from '../../../../consensus/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { validatorsRoot } from '../../../../core/ledger/index.ts'
+import { MAX_HEIGHT } from '../../../../consensus/limits.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { validatorsRoot } from '../../../../core/ledger/state/state.ts'
 import { keyOf } from '../../basics/parties.ts'
 import { aSignedHeader, type LightChain, validatorNames } from '../chain.ts'
 import { type LightPeer, sending } from '../peers.ts'

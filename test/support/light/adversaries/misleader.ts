@@ -2,7 +2,7 @@
  * Gives false hints about the heights at which the validator set changes: as many true but useless blocks as
  * fit.
  */
-import { MAX_LIGHT_BLOCKS } from '../../../../network/index.ts'
+import { MAX_LIGHT_BLOCKS } from '../../../../network/limits.ts'
 import type { LightChain } from '../chain.ts'
 import { honestResponse, type LightPeer, sending } from '../peers.ts'
 

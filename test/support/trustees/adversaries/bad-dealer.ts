@@ -2,9 +2,12 @@
  * Deals a wrong share to one member. The share is correctly encrypted, but not on the polynomial that the
  * dealer revealed.
  */
-import { assert, unwrap } from '../../../../core/base/index.ts'
-import { modOrder } from '../../../../core/crypto/index.ts'
-import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../core/election/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { modOrder } from '../../../../core/crypto/group.ts'
+import { decodeTrusteeCertificate } from '../../../../core/election/dkg/certificate.ts'
+import { polynomialAt } from '../../../../core/election/dkg/coefficients.ts'
+import { createShare } from '../../../../core/election/dkg/share.ts'
 import { buildDealingKeyContext } from '../../../../node/keys/trustee/dkg-secrets.ts'
 import { derivePolynomial } from '../../../../node/keys/trustee-secrets.ts'
 import { seededRandom } from '../../basics/parties.ts'

@@ -1,23 +1,16 @@
 /** Reveals other coefficients than those it committed to, with matching shares and signatures. */
 
-import { unwrap } from '../../../../core/base/index.ts'
-import { deriveScalar } from '../../../../core/crypto/index.ts'
-import {
-  type CeremonyKeys,
-  createPublicPolynomial,
-  createShare,
-  decodeTrusteeCertificate,
-  encodePublicPolynomial,
-  polynomialAt,
-} from '../../../../core/election/index.ts'
-import {
-  contextOf,
-  type ElectionWithCeremony,
-  memberNumber,
-  type Transaction,
-  type TransactionOf,
-  trusteePlace,
-} from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { deriveScalar } from '../../../../core/crypto/hash.ts'
+import { decodeTrusteeCertificate } from '../../../../core/election/dkg/certificate.ts'
+import { polynomialAt } from '../../../../core/election/dkg/coefficients.ts'
+import { createPublicPolynomial, encodePublicPolynomial } from '../../../../core/election/dkg/polynomial.ts'
+import { createShare } from '../../../../core/election/dkg/share.ts'
+import type { CeremonyKeys } from '../../../../core/election/dkg/types.ts'
+import { contextOf, memberNumber } from '../../../../core/ledger/dkg/ceremony.ts'
+import { trusteePlace } from '../../../../core/ledger/record/trustees.ts'
+import type { Transaction, TransactionOf } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionWithCeremony } from '../../../../core/ledger/types.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import {

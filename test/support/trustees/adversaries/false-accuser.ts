@@ -1,7 +1,10 @@
 /** Complains about a good share, with a valid proof of the share that it really received. */
-import { assert, unwrap } from '../../../../core/base/index.ts'
-import { createComplaint, decodeShare, encodeComplaint } from '../../../../core/election/index.ts'
-import { memberNumber, proveShare, trusteePlace } from '../../../../core/ledger/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { createComplaint, encodeComplaint } from '../../../../core/election/dkg/complaint.ts'
+import { decodeShare } from '../../../../core/election/dkg/share.ts'
+import { memberNumber, proveShare } from '../../../../core/ledger/dkg/ceremony.ts'
+import { trusteePlace } from '../../../../core/ledger/record/trustees.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { electionSeenBy, resigned, stolenKeys, type TrusteeAdversary, tampering } from '../tampering.ts'
 

@@ -1,5 +1,5 @@
 /** Deals a share to one member that this member cannot decrypt. */
-import { assert } from '../../../../core/base/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
 import { resigned, type TrusteeAdversary, tampering } from '../tampering.ts'
 
 /** Creates the adversary. `victim` is the index of the cheated member, from 0. */

@@ -2,22 +2,19 @@
  * Certifies another member's encryption key as its own. It learns the key before the other member's
  * certificate is finalised, and gets its own copy into a block first.
  */
-import { assert, unwrap } from '../../../../core/base/index.ts'
-import { writeCertificate } from '../../../../core/election/dkg/messages.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import {
   decodeTrusteeCertificate,
   encodeTrusteeCertificate,
-  type TrusteeCertificate,
-} from '../../../../core/election/index.ts'
+} from '../../../../core/election/dkg/certificate.ts'
+import { writeCertificate } from '../../../../core/election/dkg/messages.ts'
+import type { TrusteeCertificate } from '../../../../core/election/dkg/types.ts'
 import { signMessage } from '../../../../core/election/proofs/schnorr.ts'
-import {
-  contextOf,
-  decodeTransaction,
-  memberNumber,
-  type Transaction,
-  type TransactionOf,
-  trusteePlace,
-} from '../../../../core/ledger/index.ts'
+import { contextOf, memberNumber } from '../../../../core/ledger/dkg/ceremony.ts'
+import { trusteePlace } from '../../../../core/ledger/record/trustees.ts'
+import type { Transaction, TransactionOf } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import {
   type CorruptedTrustee,

@@ -1,8 +1,8 @@
 /** Withholds its partial decryption until the election no longer needs one, and submits it then. */
 
-import { unwrap } from '../../../../core/base/index.ts'
-import { decodeTransaction } from '../../../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../../../network/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { SubmitOutcome } from '../../../../network/messages/transactions.ts'
 import { type TrusteeAdversary, WITHHELD } from '../tampering.ts'
 
 /** Creates the adversary. `told` collects the answers to the late submissions. */

@@ -1,8 +1,8 @@
 /** A mandatory trustee that republishes another trustee's key under its own name. */
 
-import { unwrap } from '../../../../core/base/index.ts'
-import { decodeTransaction } from '../../../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../../../network/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { SubmitOutcome } from '../../../../network/messages/transactions.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { electionSeenBy, hidingMandatory, resigned, type TrusteeAdversary, tampering } from '../tampering.ts'
 

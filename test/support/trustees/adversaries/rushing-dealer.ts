@@ -3,15 +3,13 @@
  * it committed to or another one (T17).
  */
 
-import { assert, unwrap } from '../../../../core/base/index.ts'
-import {
-  awaitedPlaces,
-  decodeTransaction,
-  type ElectionWithCeremony,
-  encodeTransaction,
-  trusteePlace,
-} from '../../../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../../../network/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { awaitedPlaces } from '../../../../core/ledger/dkg/ceremony.ts'
+import { trusteePlace } from '../../../../core/ledger/record/trustees.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony } from '../../../../core/ledger/types.ts'
+import type { SubmitOutcome } from '../../../../network/messages/transactions.ts'
 import { type TrusteeAdversary, WITHHELD } from '../tampering.ts'
 import { otherDealing } from './broken-commitment.ts'
 

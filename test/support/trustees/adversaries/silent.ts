@@ -1,5 +1,5 @@
 /** Withholds its transactions of one kind, and behaves honestly otherwise. */
-import type { TransactionKind } from '../../../../core/ledger/index.ts'
+import type { TransactionKind } from '../../../../core/ledger/transactions/transaction.ts'
 import { type TrusteeAdversary, tampering } from '../tampering.ts'
 
 /** Withholds its transactions of this kind. */

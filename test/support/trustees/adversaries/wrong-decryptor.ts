@@ -1,20 +1,15 @@
 /** Decrypts with another key than the one it published, and proves that it did so correctly (T19). */
 
-import { assert, unwrap } from '../../../../core/base/index.ts'
-import { deriveScalar } from '../../../../core/crypto/index.ts'
-import {
-  createPartialDecryption,
-  decodeTally,
-  encodePartialDecryption,
-} from '../../../../core/election/index.ts'
-import {
-  decodeTransaction,
-  electionOf,
-  encodeTransaction,
-  type Transaction,
-  type TransactionOf,
-} from '../../../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../../../network/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { deriveScalar } from '../../../../core/crypto/hash.ts'
+import { encodePartialDecryption } from '../../../../core/election/formats/decryption-ssz.ts'
+import { decodeTally } from '../../../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../../../core/election/tally/partial-decryption.ts'
+import { electionOf } from '../../../../core/ledger/record/belenios-election.ts'
+import type { Transaction, TransactionOf } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { SubmitOutcome } from '../../../../network/messages/transactions.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import { type CorruptedTrustee, electionSeenBy, resigned, type TrusteeAdversary } from '../tampering.ts'

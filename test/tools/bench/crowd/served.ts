@@ -11,7 +11,7 @@ import {
 import type { LoadSite, ReadyBallot } from '../../../../apps/cli/load/page-session.ts'
 import { ballotsNeeded } from '../../../../apps/cli/load/run.ts'
 import { findFreePorts } from '../../../../apps/cli/ports.ts'
-import { electionOf } from '../../../../core/ledger/index.ts'
+import { electionOf } from '../../../../core/ledger/record/belenios-election.ts'
 import { RELEASED_VERSION } from '../../../support/releases/released.ts'
 import { type Build, programOf } from '../builds.ts'
 import { withCachedNetwork } from '../cached-network.ts'

@@ -3,7 +3,7 @@
  * connections, timers and everything it meant to say. Once it is the proposer; once two, so that the quorum
  * is gone; once long enough to be left far behind.
  */
-import { proposerOf } from '../../../../consensus/index.ts'
+import { proposerOf } from '../../../../consensus/quorum.ts'
 import type { Scenario, ScenarioFigures } from '../scenario.ts'
 import { type ChaosWorld, VALIDATORS } from '../world.ts'
 

@@ -1,13 +1,8 @@
 /** What travels beside ballots. */
 
-import { ok, refuse } from '../../../../core/base/index.ts'
-import {
-  decodeCoordinates,
-  encodeCoordinates,
-  GENERATOR,
-  IDENTITY,
-  multiply,
-} from '../../../../core/crypto/index.ts'
+import { ok, refuse } from '../../../../core/base/result.ts'
+import { decodeCoordinates, encodeCoordinates } from '../../../../core/crypto/coordinates.ts'
+import { GENERATOR, IDENTITY, multiply } from '../../../../core/crypto/group.ts'
 import { verifyAccelerated } from '../../../../core/election/batch-verification/verify-accelerated.ts'
 import { anAcceleratedBallot, asSent, TOOLS } from '../../../support/election/accelerated.ts'
 import { anElection, aQuestion } from '../../../support/election/builders.ts'

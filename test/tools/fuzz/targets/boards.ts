@@ -5,11 +5,18 @@ import { zipSync } from 'fflate'
 import { OfficeError, orFail } from '../../../../apps/office/base/error.ts'
 import { createBoardCheck } from '../../../../client/archive/board-check.ts'
 import { readDossier } from '../../../../client/archive/files.ts'
-import { ok, refuse } from '../../../../core/base/index.ts'
+import { ok, refuse } from '../../../../core/base/result.ts'
 import { writeArchive } from '../../../../core/election/archive/archive.ts'
-import { archiveDirectory } from '../../../../core/election/archive/read-archive.ts'
+import { compareArchives } from '../../../../core/election/archive/compare.ts'
+import { payloadHash } from '../../../../core/election/archive/events.ts'
+import {
+  archiveDirectory,
+  archiveParts,
+  readArchive,
+} from '../../../../core/election/archive/read-archive.ts'
+import { sourceOf } from '../../../../core/election/archive/read-tar.ts'
 import { encodeTar } from '../../../../core/election/archive/tar.ts'
-import * as election from '../../../../core/election/index.ts'
+import { auditArchive } from '../../../../core/election/audit/audit.ts'
 import { pack, rehashed, unpack } from '../../../support/election/archive-files.ts'
 import { decodeTar } from '../../../support/election/whole-tar.ts'
 import { ROOT } from '../../../support/source/source-files.ts'
@@ -36,7 +43,7 @@ export function archives(): readonly FuzzTarget[] {
     tarUnderChecksums(made),
     ofBytes(
       { name: 'archive', covers: 'core/election/archive/read-archive.ts readArchive', samples },
-      election.readArchive,
+      readArchive,
       ({ timestamp, entries }) => writeArchive(timestamp, entries),
     ),
     ofBytes(
@@ -50,7 +57,7 @@ export function archives(): readonly FuzzTarget[] {
       samples: [zipSync({ 'README.txt': small.subarray(0, 9), '1/election.bel': small }, { mtime: 1e12 })],
       take: (input) =>
         declaredLater(OfficeError, async () => {
-          orFail(await readDossier(election.sourceOf(input)))
+          orFail(await readDossier(sourceOf(input)))
           return undefined
         }),
     },
@@ -63,7 +70,7 @@ export function archives(): readonly FuzzTarget[] {
         samples: [whole.archive],
       },
       (bytes) => {
-        const compared = election.compareArchives(bytes, whole.archive)
+        const compared = compareArchives(bytes, whole.archive)
         return compared.ok ? ok(compared.value) : compared
       },
     ),
@@ -122,7 +129,7 @@ function audit(): FuzzTarget {
   const target = ofText(named, (text) => {
     const archive = boardWith(text)
     if (archive === undefined) return refuse('malformed', 'no file of the board')
-    const report = election.auditArchive(archive)
+    const report = auditArchive(archive)
     const failing = report.checks.find((check) => !check.ok)
     return failing === undefined ? ok(report) : refuse('fails', failing.name)
   })
@@ -132,7 +139,7 @@ function audit(): FuzzTarget {
 /** What a client makes of a board that a peer sends, given the head that a quorum certified. */
 function exported(): FuzzTarget {
   const events = recordings().whole.entries.filter(({ kind }) => kind === 'event')
-  const head = { height: events.length - 1, hash: election.payloadHash(events.at(-1)!.json) }
+  const head = { height: events.length - 1, hash: payloadHash(events.at(-1)!.json) }
   return ofText(
     {
       name: 'board of a peer',
@@ -143,7 +150,7 @@ function exported(): FuzzTarget {
       const archive = boardWith(text)
       if (archive === undefined) return refuse('malformed', 'no file of the board')
       const check = createBoardCheck(head)
-      for (const part of election.archiveParts(election.sourceOf(archive))) {
+      for (const part of archiveParts(sourceOf(archive))) {
         const taken = part.ok ? check.take(part.value) : part
         if (!taken.ok) return taken
       }

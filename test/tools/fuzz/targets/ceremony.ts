@@ -2,11 +2,14 @@
  * Messages between trustees of a ceremony, as they are once decrypted: their encryption is right, whatever is
  * in it.
  */
-import { utf8 } from '../../../../core/base/index.ts'
-import { CCM_NONCE_BYTES, encryptCcm, MAX_CCM_BYTES } from '../../../../core/crypto/ccm/index.ts'
-import { GENERATOR, multiplySecret, pointToHex, sha256 } from '../../../../core/crypto/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { CCM_NONCE_BYTES, encryptCcm, MAX_CCM_BYTES } from '../../../../core/crypto/ccm/ccm.ts'
+import { GENERATOR, pointToHex } from '../../../../core/crypto/group.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { multiplySecret } from '../../../../core/crypto/secrets.ts'
+import { polynomialAt } from '../../../../core/election/dkg/coefficients.ts'
 import { decryptShare, openMessage } from '../../../../core/election/dkg/share.ts'
-import { type EncryptedShare, polynomialAt } from '../../../../core/election/index.ts'
+import type { EncryptedShare } from '../../../../core/election/dkg/types.ts'
 import { seeded } from '../../../support/election/builders.ts'
 import { ceremonyMembers, shareContext } from '../../../support/election/ceremony.ts'
 import { channelText, secretText, signedText } from '../../../support/election/cheating-dealer.ts'

@@ -1,24 +1,25 @@
 /** Decoders of rules, companions, and the transactions and records that carry them or paper details. */
 
 import { readFileSync } from 'node:fs'
-import { concat, fromHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  decodeBooklet,
-  decodePicture,
-  decodeRemainingBooklet,
-  encodeBooklet,
-  findFile,
-  piecesOf,
-  referenceTo,
-} from '../../../../core/election/files/index.ts'
+import { concat, fromHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeBooklet, encodeBooklet } from '../../../../core/election/files/booklet.ts'
+import { decodeRemainingBooklet } from '../../../../core/election/files/booklet-pieces.ts'
+import { decodePicture } from '../../../../core/election/files/picture.ts'
+import { findFile, piecesOf, referenceTo } from '../../../../core/election/files/pieces.ts'
 import {
   decodeCompanion,
-  type ElectionRules,
   encodeCompanion,
-  parseRules,
   withCompanionLine,
-} from '../../../../core/election/rules/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/rules/companion.ts'
+import { parseRules } from '../../../../core/election/rules/parse.ts'
+import type { ElectionRules } from '../../../../core/election/rules/types.ts'
+import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
+import { faultOfTotals } from '../../../../core/ledger/paper/budget-totals.ts'
+import { decryptEnvelopeKey, openTotals } from '../../../../core/ledger/paper/totals-envelope.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { decodeRecord, encodeRecord } from '../../../../core/ledger/record/record.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCouncil, aCouncilDraft, aLogo, aPortrait } from '../../../support/ledger/appearance.ts'
 import { COMPANION, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
 import { QUESTIONS } from '../../../support/ledger/ledger-builders.ts'
@@ -42,10 +43,10 @@ export function companions(): readonly FuzzTarget[] {
     (name) =>
       JSON.parse(readFileSync(new URL(`../../../vectors/ledger/${name}.json`, import.meta.url), 'utf8')),
   )
-  const changed = unwrap(ledger.decodeRecord(fromHex(changes.record)!))
+  const changed = unwrap(decodeRecord(fromHex(changes.record)!))
   const pinned = (...names: readonly string[]): readonly Uint8Array[] =>
     names.map((name) => fromHex(vectors[name])!)
-  const record = unwrap(ledger.decodeRecord(pinned('record with an annex')[0]!))
+  const record = unwrap(decodeRecord(pinned('record with an annex')[0]!))
   return [
     ...files(),
     ofJson({ name: 'rules', covers: 'core/election/rules/parse.ts parseRules', samples: [RULES] }, (json) =>
@@ -81,12 +82,11 @@ export function companions(): readonly FuzzTarget[] {
         ],
       },
       (bytes) => {
-        const decoded = ledger.decodeTransaction(bytes)
-        if (decoded.ok && decoded.value.kind === 'paperTotals')
-          ledger.faultOfTotals(record, decoded.value.totals)
+        const decoded = decodeTransaction(bytes)
+        if (decoded.ok && decoded.value.kind === 'paperTotals') faultOfTotals(record, decoded.value.totals)
         return decoded
       },
-      ledger.encodeTransaction,
+      encodeTransaction,
     ),
     ofBytes(
       {
@@ -95,16 +95,16 @@ export function companions(): readonly FuzzTarget[] {
         samples: hiddenTotals.transactions.map((hex: string) => fromHex(hex)),
       },
       (bytes) => {
-        const decoded = ledger.decodeTransaction(bytes)
+        const decoded = decodeTransaction(bytes)
         const { uuid = '', act } =
           (decoded.ok && decoded.value.kind === 'request' && decoded.value.request.parts[0]) || {}
         if (act?.kind === 'totals' && act.totals === undefined) {
-          ledger.decryptEnvelopeKey(act, 0, fromHex(hiddenTotals.privateKey)!)
-          ledger.openTotals(uuid, act, fromHex(hiddenTotals.key)!)
+          decryptEnvelopeKey(act, 0, fromHex(hiddenTotals.privateKey)!)
+          openTotals(uuid, act, fromHex(hiddenTotals.key)!)
         }
         return decoded
       },
-      ledger.encodeTransaction,
+      encodeTransaction,
     ),
     ofBytes(
       {
@@ -113,12 +113,12 @@ export function companions(): readonly FuzzTarget[] {
         samples: changes.transactions.map((hex: string) => fromHex(hex)),
       },
       (bytes) => {
-        const decoded = ledger.decodeTransaction(bytes)
+        const decoded = decodeTransaction(bytes)
         if (decoded.ok && decoded.value.kind === 'change')
-          ledger.faultOfChange(changed, decoded.value.request.change, changed.draft.closesAt)
+          faultOfChange(changed, decoded.value.request.change, changed.draft.closesAt)
         return decoded
       },
-      ledger.encodeTransaction,
+      encodeTransaction,
     ),
     ofBytes(
       {
@@ -130,8 +130,8 @@ export function companions(): readonly FuzzTarget[] {
           fromHex(returnKey.record)!,
         ],
       },
-      ledger.decodeRecord,
-      ledger.encodeRecord,
+      decodeRecord,
+      encodeRecord,
     ),
   ]
 }
@@ -139,7 +139,7 @@ export function companions(): readonly FuzzTarget[] {
 function files(): readonly FuzzTarget[] {
   const draft = aCouncilDraft({ ...aCouncil(1), separatesPictures: true })
   const { questions } = draft
-  const { appearance = {} } = ledger.companionOf({ ...draft, draft })
+  const { appearance = {} } = companionOf({ ...draft, draft })
   const booklet = findFile(draft.files!, appearance.booklet)!
   return [
     ofText(

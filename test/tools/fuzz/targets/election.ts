@@ -1,33 +1,68 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
-import { fromHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { archiveHeaderJson, setupJson } from '../../../../core/election/archive/events.ts'
+import { fromHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import {
+  archiveHeaderJson,
+  ownedDecryptionJson,
+  setupJson,
+} from '../../../../core/election/archive/events.ts'
+import { readArchive } from '../../../../core/election/archive/read-archive.ts'
 import {
   parseArchiveHeader,
   parseEvent,
   parseOwned,
   parseSetup,
 } from '../../../../core/election/archive/read-events.ts'
-import { decodeProofsFile } from '../../../../core/election/audit/proofs-file.ts'
+import { decodeProofsFile, encodeProofsFile } from '../../../../core/election/audit/proofs-file.ts'
+import { listProvedLimits } from '../../../../core/election/budgets/limit-statement.ts'
+import { decodeMarks, encodeMarks } from '../../../../core/election/budgets/marks.ts'
+import { toArchivedClaim, verifyLimitProofs } from '../../../../core/election/budgets/verify-limits.ts'
 import {
-  decodeMarks,
-  encodeMarks,
-  listProvedLimits,
-  toArchivedClaim,
-  verifyLimitProofs,
-} from '../../../../core/election/budgets/index.ts'
+  decodeTrusteeCertificate,
+  encodeTrusteeCertificate,
+} from '../../../../core/election/dkg/certificate.ts'
+import { decodeComplaint, encodeComplaint } from '../../../../core/election/dkg/complaint.ts'
+import { decodeMemberKey, encodeMemberKey } from '../../../../core/election/dkg/member-key.ts'
+import { decodePublicPolynomial, encodePublicPolynomial } from '../../../../core/election/dkg/polynomial.ts'
+import { decodeShare, encodeShare } from '../../../../core/election/dkg/share.ts'
+import {
+  decodeTrusteeKey,
+  encodeTrusteeKey,
+  trusteesJson,
+} from '../../../../core/election/dkg/trustee-keys.ts'
+import { parseTrustees } from '../../../../core/election/dkg/verify-trustees.ts'
+import {
+  ballotJson,
+  parseBallot,
+  parseUnsignedBallot,
+  unsignedBallotJson,
+} from '../../../../core/election/formats/ballot-json.ts'
+import { decodeBallot, encodeBallot } from '../../../../core/election/formats/ballot-ssz.ts'
 import { decodeProof, encodeProof } from '../../../../core/election/formats/compact.ts'
-import * as election from '../../../../core/election/index.ts'
-import { ownedDecryptionJson } from '../../../../core/election/index.ts'
-import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import {
+  decodePartialDecryption,
+  encodePartialDecryption,
+} from '../../../../core/election/formats/decryption-ssz.ts'
+import { parseAnyElection } from '../../../../core/election/formats/election-json.ts'
+import type { BudgetRule } from '../../../../core/election/rules/types.ts'
+import { parseElection } from '../../../../core/election/setup/election.ts'
+import { parseQuestions, questionsJson } from '../../../../core/election/setup/questions.ts'
+import {
+  decodeTally,
+  encodeTally,
   parseSizedTally,
   parseTally,
   sizedTallyJson,
   tallyJson,
 } from '../../../../core/election/tally/encrypted-tally.ts'
-import { parsePartialDecryption } from '../../../../core/election/tally/partial-decryption.ts'
+import {
+  parsePartialDecryption,
+  partialDecryptionJson,
+} from '../../../../core/election/tally/partial-decryption.ts'
 import { parseResult, resultJson } from '../../../../core/election/tally/result.ts'
+import { isCredential } from '../../../../core/election/voters/credentials.ts'
+import { parsePublicCredentials, publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 import { SIX_CIPHERTEXTS } from '../../../support/election/builders.ts'
 import LIMITED from '../../../vectors/limit-proof.json' with { type: 'json' }
@@ -38,7 +73,7 @@ import { archiveOf } from './boards.ts'
 
 /** Only the sample is a valid proof of its ballot. */
 function limitProofs(): FuzzTarget {
-  const budget = unwrap(election.parseAnyElection(LIMITED.election))
+  const budget = unwrap(parseAnyElection(LIMITED.election))
   const limits = listProvedLimits(budget.questions, { questions: [LIMITED.rule as BudgetRule] })
   const sample = fromHex(LIMITED.proof)!
   return ofBytes(
@@ -80,7 +115,7 @@ export function boardFiles(): readonly FuzzTarget[] {
   const events = textsOf('event', () => true)
   const setup = setupJson(hash(1), hash(2), hash(3))
   const proofs = [1, 3].map((owner) => ({ owner, proof: new Uint8Array(64).fill(owner) }))
-  const proofsFile = election.encodeProofsFile({ uuid: whole.election.uuid, electionHash: hash(5), proofs })
+  const proofsFile = encodeProofsFile({ uuid: whole.election.uuid, electionHash: hash(5), proofs })
   return [
     ofBytes(
       {
@@ -130,34 +165,34 @@ export function boardFiles(): readonly FuzzTarget[] {
         covers: 'core/election/setup/election.ts parseElection',
         samples: both.map((one) => one.election.json),
       },
-      election.parseElection,
+      parseElection,
       ({ json }) => json,
     ),
     ofJson(
       {
         name: 'questions',
         covers: 'core/election/setup/questions.ts parseQuestions',
-        samples: both.map((one) => JSON.parse(election.questionsJson(one.election.questions))),
+        samples: both.map((one) => JSON.parse(questionsJson(one.election.questions))),
       },
-      election.parseQuestions,
+      parseQuestions,
     ),
     ofText(
       {
         name: 'ballot in JSON',
         covers: 'core/election/formats/ballot-json.ts parseBallot',
-        samples: whole.ballots.map(election.ballotJson),
+        samples: whole.ballots.map(ballotJson),
       },
-      election.parseBallot,
-      election.ballotJson,
+      parseBallot,
+      ballotJson,
     ),
     ofText(
       {
         name: 'ballot without a signature in JSON',
         covers: 'core/election/formats/ballot-json.ts parseUnsignedBallot',
-        samples: whole.ballots.map(election.unsignedBallotJson),
+        samples: whole.ballots.map(unsignedBallotJson),
       },
-      election.parseUnsignedBallot,
-      election.unsignedBallotJson,
+      parseUnsignedBallot,
+      unsignedBallotJson,
     ),
     ofText(
       {
@@ -180,10 +215,10 @@ export function boardFiles(): readonly FuzzTarget[] {
       {
         name: 'partial decryption in JSON',
         covers: 'core/election/tally/partial-decryption.ts parsePartialDecryption',
-        samples: whole.decryptions.map(election.partialDecryptionJson),
+        samples: whole.decryptions.map(partialDecryptionJson),
       },
       parsePartialDecryption,
-      election.partialDecryptionJson,
+      partialDecryptionJson,
     ),
     ofText(
       {
@@ -198,22 +233,19 @@ export function boardFiles(): readonly FuzzTarget[] {
       {
         name: 'roll',
         covers: 'core/election/voters/roll.ts parsePublicCredentials',
-        samples: [
-          election.publicCredentialsJson(whole.roll, false),
-          election.publicCredentialsJson(weighted.roll, true),
-        ],
+        samples: [publicCredentialsJson(whole.roll, false), publicCredentialsJson(weighted.roll, true)],
       },
-      election.parsePublicCredentials,
-      ({ entries, weighted: isWeighted }) => election.publicCredentialsJson(entries, isWeighted),
+      parsePublicCredentials,
+      ({ entries, weighted: isWeighted }) => publicCredentialsJson(entries, isWeighted),
     ),
     ofText(
       {
         name: 'trustees',
         covers: 'core/election/dkg/verify-trustees.ts parseTrustees',
-        samples: [...both.map(({ trustees }) => election.trusteesJson(trustees)), thresholdTrustees()],
+        samples: [...both.map(({ trustees }) => trusteesJson(trustees)), thresholdTrustees()],
       },
-      election.parseTrustees,
-      election.trusteesJson,
+      parseTrustees,
+      trusteesJson,
     ),
     ofText(
       {
@@ -222,14 +254,14 @@ export function boardFiles(): readonly FuzzTarget[] {
         form: 'text',
         samples: whole.voters.map(({ credential }) => credential),
       },
-      (text) => election.isCredential(text) || undefined,
+      (text) => isCredential(text) || undefined,
     ),
   ]
 }
 
 /** Trustees with a threshold, from a board of the official tool. */
 function thresholdTrustees(): string {
-  const read = election.readArchive(archiveOf('threshold-and-mandatory.bel'))
+  const read = readArchive(archiveOf('threshold-and-mandatory.bel'))
   const entry = read.ok
     ? read.value.entries.find(({ kind, json }) => kind === 'data' && json.includes('"Pedersen"'))
     : undefined
@@ -251,37 +283,37 @@ export function compactForms(): readonly FuzzTarget[] {
       {
         name: 'ballot',
         covers: 'core/election/formats/ballot-ssz.ts decodeBallot',
-        samples: whole.ballots.map(election.encodeBallot),
+        samples: whole.ballots.map(encodeBallot),
       },
-      election.decodeBallot,
-      election.encodeBallot,
+      decodeBallot,
+      encodeBallot,
     ),
     ofBytes(
       {
         name: 'tally',
         covers: 'core/election/tally/encrypted-tally.ts decodeTally',
-        samples: [election.encodeTally(whole.tally)],
+        samples: [encodeTally(whole.tally)],
       },
-      (input) => election.decodeTally(ciphertexts, input),
-      election.encodeTally,
+      (input) => decodeTally(ciphertexts, input),
+      encodeTally,
     ),
     ofBytes(
       {
         name: 'partial decryption',
         covers: 'core/election/formats/decryption-ssz.ts decodePartialDecryption',
-        samples: whole.decryptions.map(election.encodePartialDecryption),
+        samples: whole.decryptions.map(encodePartialDecryption),
       },
-      election.decodePartialDecryption,
-      election.encodePartialDecryption,
+      decodePartialDecryption,
+      encodePartialDecryption,
     ),
     ofBytes(
       {
         name: "trustee's key",
         covers: 'core/election/dkg/trustee-keys.ts decodeTrusteeKey',
-        samples: [election.encodeTrusteeKey(single.key)],
+        samples: [encodeTrusteeKey(single.key)],
       },
-      election.decodeTrusteeKey,
-      election.encodeTrusteeKey,
+      decodeTrusteeKey,
+      encodeTrusteeKey,
     ),
     ofBytes(
       {
@@ -300,8 +332,8 @@ export function compactForms(): readonly FuzzTarget[] {
         form: 'bytes',
         samples: pinned('certificate'),
       },
-      election.decodeTrusteeCertificate,
-      election.encodeTrusteeCertificate,
+      decodeTrusteeCertificate,
+      encodeTrusteeCertificate,
     ),
     ofBytes(
       {
@@ -310,8 +342,8 @@ export function compactForms(): readonly FuzzTarget[] {
         form: 'bytes',
         samples: pinned('polynomial'),
       },
-      election.decodePublicPolynomial,
-      election.encodePublicPolynomial,
+      decodePublicPolynomial,
+      encodePublicPolynomial,
     ),
     ofBytes(
       {
@@ -320,8 +352,8 @@ export function compactForms(): readonly FuzzTarget[] {
         form: 'bytes',
         samples: pinned('share'),
       },
-      election.decodeShare,
-      election.encodeShare,
+      decodeShare,
+      encodeShare,
     ),
     ofBytes(
       {
@@ -330,8 +362,8 @@ export function compactForms(): readonly FuzzTarget[] {
         form: 'bytes',
         samples: pinned('complaint'),
       },
-      election.decodeComplaint,
-      election.encodeComplaint,
+      decodeComplaint,
+      encodeComplaint,
     ),
     ofBytes(
       {
@@ -340,8 +372,8 @@ export function compactForms(): readonly FuzzTarget[] {
         form: 'bytes',
         samples: pinned('member key'),
       },
-      election.decodeMemberKey,
-      election.encodeMemberKey,
+      decodeMemberKey,
+      encodeMemberKey,
     ),
   ]
 }

@@ -1,9 +1,52 @@
 /** Decoders of the ledger: transactions, blocks, states, drafts, the genesis file. */
-import { concat, equalBytes, fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
-import { anyQuestionsJson } from '../../../../core/election/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { concat, equalBytes, fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { anyQuestionsJson } from '../../../../core/election/formats/questions-json.ts'
+import { decodeBlock, decodeHeader, encodeBlock, encodeHeader } from '../../../../core/ledger/blocks/block.ts'
+import { decodeReferring, encodeReferring } from '../../../../core/ledger/blocks/compact-block.ts'
+import { cutBlock, matchesCutRoot, proveTransaction } from '../../../../core/ledger/blocks/cut-block.ts'
+import { decodeWholeBlock } from '../../../../core/ledger/blocks/whole-block.ts'
+import { parseDraft } from '../../../../core/ledger/drafts/parse-draft.ts'
+import { genesisFile, networkIdOf, parseGenesis } from '../../../../core/ledger/genesis.ts'
+import { genesisState } from '../../../../core/ledger/kinds/release.ts'
+import {
+  buildStartCache,
+  decodeStartCache,
+  encodeStartCache,
+} from '../../../../core/ledger/loading/start-cache.ts'
+import { proveGovernance, proveValidators } from '../../../../core/ledger/proofs/proofs.ts'
+import {
+  proveBallot,
+  proveBoardGrowth,
+  proveElection,
+  proveSummary,
+  proveVoters,
+} from '../../../../core/ledger/proofs/queries.ts'
+import {
+  decodeBallotProof,
+  decodeBoardGrowthProof,
+  decodeElectionProof,
+  decodeGovernanceProof,
+  decodeRecordRangeProof,
+  decodeSummaryProof,
+  decodeTransactionProof,
+  decodeValidatorsProof,
+  decodeVotersProof,
+  encodeBallotProof,
+  encodeBoardGrowthProof,
+  encodeElectionProof,
+  encodeGovernanceProof,
+  encodeRecordRangeProof,
+  encodeSummaryProof,
+  encodeTransactionProof,
+  encodeValidatorsProof,
+  encodeVotersProof,
+} from '../../../../core/ledger/proofs/queries-ssz.ts'
+import { proveRecordRange } from '../../../../core/ledger/proofs/record-range.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../../core/ledger/record/ceremony-ssz.ts'
+import { decodeRecord, encodeRecord } from '../../../../core/ledger/record/record.ts'
 import { decodeAmendments, encodeAmendments } from '../../../../core/ledger/state/amendments.ts'
+import { evictEndedElectionLists } from '../../../../core/ledger/state/eviction.ts'
 import {
   type Conviction,
   decodeConviction,
@@ -15,8 +58,13 @@ import {
 } from '../../../../core/ledger/state/evidence-ssz.ts'
 import { decodeGovernance, encodeGovernance } from '../../../../core/ledger/state/governance-ssz.ts'
 import { headCodec } from '../../../../core/ledger/state/image.ts'
-import { decodeMeasure, encodeMeasure } from '../../../../core/ledger/state/measure.ts'
+import { type Amending, decodeMeasure, encodeMeasure } from '../../../../core/ledger/state/measure.ts'
+import { beleniosElection, governance } from '../../../../core/ledger/state/state.ts'
 import { decodeNamedTicket, encodeNamedTicket } from '../../../../core/ledger/state/ticket-book.ts'
+import { decodeLazilyWithId, decodeWithId } from '../../../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft, Party } from '../../../../core/ledger/types.ts'
 import { stageCeremony, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 import { aChange, aMotion, anApproval, NEXT_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, aTrustee, extend } from '../../../support/ledger/ledger-builders.ts'
@@ -26,7 +74,7 @@ import { ofBytes, ofJson } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
 
 /** One measure of each kind that amends. */
-const AMENDING: readonly ledger.Amending[] = [
+const AMENDING: readonly Amending[] = [
   {
     kind: 'offices',
     changes: [
@@ -41,7 +89,7 @@ const AMENDING: readonly ledger.Amending[] = [
 ]
 
 /** No recording has this form. */
-const SEALED_SIGNATURE: ledger.Transaction = {
+const SEALED_SIGNATURE: Transaction = {
   kind: 'rollSignature',
   uuid: 'aaaaaaaaaaaaaa',
   registrar: new Uint8Array(32).fill(1),
@@ -64,11 +112,11 @@ export function chainDecoders(): readonly FuzzTarget[] {
   const replacement = { replaced: new Uint8Array(32), signature: new Uint8Array(64) }
   const transactions = [
     ...recorded,
-    ...[SEALED_SIGNATURE, limited, { ...limited, replacement }].map(ledger.encodeTransaction),
+    ...[SEALED_SIGNATURE, limited, { ...limited, replacement }].map(encodeTransaction),
   ]
   // The largest blocks show nothing that smaller ones do not.
   const blocks = [...tallied.chain.blocks]
-    .map((block) => ({ block, bytes: ledger.encodeBlock(block) }))
+    .map((block) => ({ block, bytes: encodeBlock(block) }))
     .sort((a, b) => a.bytes.length - b.bytes.length)
     .slice(0, 6)
   return [
@@ -81,8 +129,8 @@ export function chainDecoders(): readonly FuzzTarget[] {
         ],
         samples: transactions,
       },
-      ledger.decodeTransaction,
-      ledger.encodeTransaction,
+      decodeTransaction,
+      encodeTransaction,
     ),
     ofBytes(
       {
@@ -90,8 +138,8 @@ export function chainDecoders(): readonly FuzzTarget[] {
         covers: 'core/ledger/transactions/decoded.ts decodeWithId',
         samples: transactions,
       },
-      ledger.decodeWithId,
-      ({ transaction }) => ledger.encodeTransaction(transaction),
+      decodeWithId,
+      ({ transaction }) => encodeTransaction(transaction),
     ),
     ofBytes(
       {
@@ -102,9 +150,8 @@ export function chainDecoders(): readonly FuzzTarget[] {
         ],
         samples: transactions,
       },
-      (bytes) =>
-        ledger.decodeLazilyWithId(bytes, (uuid) => ledger.beleniosElection(tallied.chain.state, uuid)),
-      ({ transaction }) => ledger.encodeTransaction(transaction),
+      (bytes) => decodeLazilyWithId(bytes, (uuid) => beleniosElection(tallied.chain.state, uuid)),
+      ({ transaction }) => encodeTransaction(transaction),
     ),
     ofBytes(
       {
@@ -112,8 +159,8 @@ export function chainDecoders(): readonly FuzzTarget[] {
         covers: 'core/ledger/blocks/block.ts decodeBlock',
         samples: blocks.map(({ bytes }) => bytes),
       },
-      ledger.decodeBlock,
-      ledger.encodeBlock,
+      decodeBlock,
+      encodeBlock,
     ),
     ofBytes(
       {
@@ -124,21 +171,21 @@ export function chainDecoders(): readonly FuzzTarget[] {
         ],
         samples: blocks.map(({ bytes }) => bytes),
       },
-      ledger.decodeWholeBlock,
+      decodeWholeBlock,
       ({ header, transactions }) =>
-        ledger.encodeBlock({ header, transactions: transactions.map(({ bytes }) => bytes) }),
+        encodeBlock({ header, transactions: transactions.map(({ bytes }) => bytes) }),
     ),
     ofBytes(
       {
         name: 'block by reference',
         covers: 'core/ledger/blocks/compact-block.ts decodeReferring',
         samples: blocks.map(({ bytes }, index) =>
-          index % 2 === 0 ? bytes : ledger.encodeReferring(unwrap(ledger.decodeWholeBlock(bytes))),
+          index % 2 === 0 ? bytes : encodeReferring(unwrap(decodeWholeBlock(bytes))),
         ),
       },
-      ledger.decodeReferring,
+      decodeReferring,
       ({ header, items }) =>
-        ledger.encodeBlock({
+        encodeBlock({
           header,
           transactions: items.map((item) => (typeof item === 'string' ? unwrapHex(item) : item.bytes)),
         }),
@@ -148,10 +195,10 @@ export function chainDecoders(): readonly FuzzTarget[] {
         name: 'header',
         covers: 'core/ledger/blocks/block.ts decodeHeader',
         form: 'bytes',
-        samples: blocks.map(({ block }) => ledger.encodeHeader(block.header)),
+        samples: blocks.map(({ block }) => encodeHeader(block.header)),
       },
-      ledger.decodeHeader,
-      ledger.encodeHeader,
+      decodeHeader,
+      encodeHeader,
     ),
     ofBytes(
       {
@@ -179,7 +226,7 @@ export function chainDecoders(): readonly FuzzTarget[] {
 function convictionDecoders(): readonly FuzzTarget[] {
   const evidence = recordings()
     .transactionsOf('evidence')
-    .map((transaction) => ledger.encodeTransaction(transaction).slice(1))
+    .map((transaction) => encodeTransaction(transaction).slice(1))
   const conviction = (number: number): Conviction => ({
     validator: new Uint8Array(32).fill(number),
     slot: { kind: 'commit', height: 9, round: number },
@@ -227,7 +274,7 @@ function governanceDecoders(): readonly FuzzTarget[] {
   const states = [[motion], [anApproval(chain, 'validator 2', motion)], [], []].map(
     (transactions) => extend(chain, transactions).state,
   )
-  const block = ledger.encodeBlock(chain.blocks.at(-1)!)
+  const block = encodeBlock(chain.blocks.at(-1)!)
   return [
     ofBytes(
       {
@@ -254,7 +301,7 @@ function governanceDecoders(): readonly FuzzTarget[] {
       {
         name: 'governance',
         covers: 'core/ledger/state/governance-ssz.ts decodeGovernance',
-        samples: states.map((state) => encodeGovernance(ledger.governance(state))),
+        samples: states.map((state) => encodeGovernance(governance(state))),
       },
       decodeGovernance,
       encodeGovernance,
@@ -263,16 +310,12 @@ function governanceDecoders(): readonly FuzzTarget[] {
       {
         name: 'proof of governance',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeGovernanceProof',
-        samples: states.map((state) => ledger.encodeGovernanceProof(ledger.proveGovernance(state))),
+        samples: states.map((state) => encodeGovernanceProof(proveGovernance(state))),
       },
-      ledger.decodeGovernanceProof,
-      ledger.encodeGovernanceProof,
+      decodeGovernanceProof,
+      encodeGovernanceProof,
     ),
-    ofBytes(
-      { name: 'block of a later version', covers: [], samples: [block] },
-      ledger.decodeBlock,
-      ledger.encodeBlock,
-    ),
+    ofBytes({ name: 'block of a later version', covers: [], samples: [block] }, decodeBlock, encodeBlock),
   ]
 }
 
@@ -290,10 +333,10 @@ export function stateDecoders(): readonly FuzzTarget[] {
       {
         name: 'record',
         covers: 'core/ledger/record/record.ts decodeRecord',
-        samples: stages.map((stage) => ledger.encodeRecord(stageRecord(stage))),
+        samples: stages.map((stage) => encodeRecord(stageRecord(stage))),
       },
-      ledger.decodeRecord,
-      ledger.encodeRecord,
+      decodeRecord,
+      encodeRecord,
     ),
     ...answerDecoders(),
     ofBytes(
@@ -349,18 +392,16 @@ export function stateDecoders(): readonly FuzzTarget[] {
         form: 'bytes',
         samples: [aStartCache()],
       },
-      ledger.decodeStartCache,
-      ledger.encodeStartCache,
+      decodeStartCache,
+      encodeStartCache,
     ),
   ]
 }
 
 function aStartCache(): Uint8Array {
   const { genesis, networkId, state } = recordings().tallied.chain
-  return ledger.encodeStartCache(
-    ledger.buildStartCache(
-      ledger.evictEndedElectionLists(ledger.genesisState(genesis, networkId), state).state,
-    ),
+  return encodeStartCache(
+    buildStartCache(evictEndedElectionLists(genesisState(genesis, networkId), state).state),
   )
 }
 
@@ -376,19 +417,19 @@ function answerDecoders(): readonly FuzzTarget[] {
       {
         name: 'proof about an election',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeElectionProof',
-        samples: uuids.map((of) => ledger.encodeElectionProof(ledger.proveElection(state, of))),
+        samples: uuids.map((of) => encodeElectionProof(proveElection(state, of))),
       },
-      ledger.decodeElectionProof,
-      ledger.encodeElectionProof,
+      decodeElectionProof,
+      encodeElectionProof,
     ),
     ofBytes(
       {
         name: 'proof of a summary',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeSummaryProof',
-        samples: uuids.map((of) => ledger.encodeSummaryProof(ledger.proveSummary(state, of))),
+        samples: uuids.map((of) => encodeSummaryProof(proveSummary(state, of))),
       },
-      ledger.decodeSummaryProof,
-      ledger.encodeSummaryProof,
+      decodeSummaryProof,
+      encodeSummaryProof,
     ),
     ofBytes(
       {
@@ -397,70 +438,66 @@ function answerDecoders(): readonly FuzzTarget[] {
         samples: [
           { uuid, ballotId, credential },
           { uuid, ballotId: nobody, credential: nobody },
-        ].map((question) => ledger.encodeBallotProof(ledger.proveBallot(state, question))),
+        ].map((question) => encodeBallotProof(proveBallot(state, question))),
       },
-      ledger.decodeBallotProof,
-      ledger.encodeBallotProof,
+      decodeBallotProof,
+      encodeBallotProof,
     ),
     ofBytes(
       {
         name: 'proof about many voters',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeVotersProof',
-        samples: [ledger.encodeVotersProof(ledger.proveVoters(state, uuid, [credential, nobody]))],
+        samples: [encodeVotersProof(proveVoters(state, uuid, [credential, nobody]))],
       },
-      ledger.decodeVotersProof,
-      ledger.encodeVotersProof,
+      decodeVotersProof,
+      encodeVotersProof,
     ),
     ofBytes(
       {
         name: 'proof of the growth of a board',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeBoardGrowthProof',
-        samples: uuids.map((of) => ledger.encodeBoardGrowthProof(ledger.proveBoardGrowth(state, of, 0))),
+        samples: uuids.map((of) => encodeBoardGrowthProof(proveBoardGrowth(state, of, 0))),
       },
-      ledger.decodeBoardGrowthProof,
-      ledger.encodeBoardGrowthProof,
+      decodeBoardGrowthProof,
+      encodeBoardGrowthProof,
     ),
     ofBytes(
       {
         name: 'proof of changed records',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeRecordRangeProof',
-        samples: [ledger.encodeRecordRangeProof(ledger.proveRecordRange(state, 0, () => 'record')!)],
+        samples: [encodeRecordRangeProof(proveRecordRange(state, 0, () => 'record')!)],
       },
-      ledger.decodeRecordRangeProof,
-      ledger.encodeRecordRangeProof,
+      decodeRecordRangeProof,
+      encodeRecordRangeProof,
     ),
     ofBytes(
       {
         name: 'cut block',
         covers: 'core/ledger/blocks/cut-block.ts cutTransactionsRoot',
-        samples: tallied.chain.blocks.map((block) =>
-          ledger.encodeBlock(ledger.cutBlock(block, (_, index) => index !== 2)),
-        ),
+        samples: tallied.chain.blocks.map((block) => encodeBlock(cutBlock(block, (_, index) => index !== 2))),
       },
       (bytes) => {
-        const block = ledger.decodeBlock(bytes)
-        return block.ok && ledger.matchesCutRoot(block.value)
-          ? ledger.cutBlock(block.value, () => true)
-          : undefined
+        const block = decodeBlock(bytes)
+        return block.ok && matchesCutRoot(block.value) ? cutBlock(block.value, () => true) : undefined
       },
     ),
     ofBytes(
       {
         name: 'proof of a transaction',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeTransactionProof',
-        samples: [ledger.encodeTransactionProof(ledger.proveTransaction([ballotId, credential], 1))],
+        samples: [encodeTransactionProof(proveTransaction([ballotId, credential], 1))],
       },
-      ledger.decodeTransactionProof,
-      ledger.encodeTransactionProof,
+      decodeTransactionProof,
+      encodeTransactionProof,
     ),
     ofBytes(
       {
         name: 'proof of the validators',
         covers: 'core/ledger/proofs/queries-ssz.ts decodeValidatorsProof',
-        samples: [ledger.encodeValidatorsProof(ledger.proveValidators(state))],
+        samples: [encodeValidatorsProof(proveValidators(state))],
       },
-      ledger.decodeValidatorsProof,
-      ledger.encodeValidatorsProof,
+      decodeValidatorsProof,
+      encodeValidatorsProof,
     ),
   ]
 }
@@ -486,31 +523,30 @@ export function paperDecoders(): readonly FuzzTarget[] {
           (name) => `core/ledger/genesis.ts ${name}`,
         ),
         form: 'json',
-        samples: [genesis, withAddresses].map(ledger.genesisFile),
+        samples: [genesis, withAddresses].map(genesisFile),
       },
       (bytes) => {
-        const parsed = ledger.parseGenesis(bytes)
+        const parsed = parseGenesis(bytes)
         // Its form is free, what it says is not: what was read is written, read and written again as the
         // same.
         if (parsed.ok) {
-          const file = ledger.genesisFile(parsed.value)
-          if (!equalBytes(ledger.genesisFile(unwrap(ledger.parseGenesis(file))), file))
-            throw new Error('another genesis')
-          ledger.genesisState(parsed.value, ledger.networkIdOf(concat(bytes)))
+          const file = genesisFile(parsed.value)
+          if (!equalBytes(genesisFile(unwrap(parseGenesis(file))), file)) throw new Error('another genesis')
+          genesisState(parsed.value, networkIdOf(concat(bytes)))
         }
         return parsed
       },
     ),
     ofJson(
       { name: 'draft', covers: 'core/ledger/drafts/parse-draft.ts parseDraft', samples: drafts },
-      ledger.parseDraft,
+      parseDraft,
     ),
   ]
 }
 
 /** A draft as `parseDraft` reads it. */
-function draftJson(draft: ledger.ElectionDraft): unknown {
-  const party = ({ name, publicKey }: ledger.Party): unknown => ({ name, publicKey: toHex(publicKey) })
+function draftJson(draft: ElectionDraft): unknown {
+  const party = ({ name, publicKey }: Party): unknown => ({ name, publicKey: toHex(publicKey) })
   return {
     ...draft,
     questions: JSON.parse(anyQuestionsJson(draft.questions)),

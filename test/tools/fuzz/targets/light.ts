@@ -5,8 +5,13 @@ import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-fi
 import { toSentLightBlock } from '../../../../client/light/light-block.ts'
 import { openLightStore } from '../../../../client/light/trusted-store.ts'
 import { decodeLightTrace } from '../../../../client/light/verify-skipping.ts'
-import { decodeHeaderOf, encodeHeader } from '../../../../core/ledger/index.ts'
-import * as network from '../../../../network/index.ts'
+import { decodeHeaderOf, encodeHeader } from '../../../../core/ledger/blocks/block.ts'
+import {
+  decodeLightBlock,
+  decodeLightRequest,
+  encodeLightBlock,
+  encodeLightRequest,
+} from '../../../../network/messages/blocks.ts'
 import { forkOf } from '../../../support/light/adversaries/two-faced.ts'
 import { aLightChain, validatorNames } from '../../../support/light/chain.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
@@ -21,7 +26,7 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
     { from: 5, names: validatorNames(4, 3) },
   ]
   const chain = aLightChain({ length: 9, sets })
-  const blocks = [4, 9].map((height) => network.encodeLightBlock(toSentLightBlock(chain.light(height))))
+  const blocks = [4, 9].map((height) => encodeLightBlock(toSentLightBlock(chain.light(height))))
   const sample = await databaseOf([])
   const store = await openLightStore(chain.trust, sample)
   if (!store.ok) throw new Error('an empty database is an empty store')
@@ -34,15 +39,15 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
         samples: [
           { from: 0, to: 0 },
           { from: 7, to: 9 },
-        ].map(network.encodeLightRequest),
+        ].map(encodeLightRequest),
       },
-      network.decodeLightRequest,
-      network.encodeLightRequest,
+      decodeLightRequest,
+      encodeLightRequest,
     ),
     ofBytes(
       { name: 'light block', covers: 'network/messages/blocks.ts decodeLightBlock', samples: blocks },
-      network.decodeLightBlock,
-      network.encodeLightBlock,
+      decodeLightBlock,
+      encodeLightBlock,
     ),
     ofBytes({ name: 'answer to a light client', covers: [], samples: blocks }, (bytes) =>
       decodeLightTrace([bytes], { from: 0, to: 0 }),

@@ -10,7 +10,7 @@ import {
   parsePerson,
   parseReceipt,
 } from '../../../../client/enrolment/responses.ts'
-import { ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { aNotice, aReceipt } from '../../../support/enrolment/scripted-server.ts'
 import { ofJson, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'

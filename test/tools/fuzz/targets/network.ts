@@ -10,22 +10,90 @@ import { certifiedPart } from '../../../../client/voting/certified-part.ts'
 import { verifyChallenge } from '../../../../client/voting/challenge.ts'
 import { createChallenge } from '../../../../client/voting/challenge-file.ts'
 import { createReceipt, verifyReceipt } from '../../../../client/voting/receipt.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  encryptBallot,
-  paperCodeText,
-  parseCredential,
-  parsePaperCode,
-  recorded,
-} from '../../../../core/election/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { encryptBallot } from '../../../../core/election/ballots/create-ballot.ts'
+import { recorded } from '../../../../core/election/ballots/opening.ts'
+import { parseCredential } from '../../../../core/election/voters/credentials.ts'
+import { paperCodeText, parsePaperCode } from '../../../../core/election/voters/paper-code.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
 import {
   decodeBallotProof,
   encodeBallotProof,
-  encodeBlock,
   encodeElectionProof,
-  verifyBallot,
-} from '../../../../core/ledger/index.ts'
-import * as network from '../../../../network/index.ts'
+} from '../../../../core/ledger/proofs/queries-ssz.ts'
+import { verifyBallot } from '../../../../core/ledger/proofs/verify-queries.ts'
+import {
+  decodeAroundRequest,
+  decodeBlocksRequest,
+  decodeCertifiedBlock,
+  decodeEnvelope,
+  decodeReached,
+  decodeReachedRequest,
+  decodeRelayed,
+  decodeStatementRequest,
+  decodeStatus,
+  encodeAroundRequest,
+  encodeBlocksRequest,
+  encodeCertifiedBlock,
+  encodeEnvelope,
+  encodeReached,
+  encodeReachedRequest,
+  encodeRelayed,
+  encodeStatementRequest,
+  encodeStatus,
+} from '../../../../network/messages/blocks.ts'
+import { decodeLinksRequest, encodeLinksRequest } from '../../../../network/messages/links.ts'
+import { decodePulse, encodePulse } from '../../../../network/messages/pulse.ts'
+import {
+  decodeActsRequest,
+  decodeArchiveRequest,
+  decodeBallotRequest,
+  decodeCertifiedResponse,
+  decodeElectionsRequest,
+  decodeEnvelopesRequest,
+  decodeGrowthRequest,
+  decodeHeights,
+  decodeIndexedBallot,
+  decodeLeftOutRequest,
+  decodeRecordsRequest,
+  decodeUuid,
+  decodeVotersRequest,
+  encodeActsRequest,
+  encodeArchiveRequest,
+  encodeBallotRequest,
+  encodeCertifiedResponse,
+  encodeElectionsRequest,
+  encodeEnvelopesRequest,
+  encodeGrowthRequest,
+  encodeHeights,
+  encodeIndexedBallot,
+  encodeLeftOutRequest,
+  encodeRecordsRequest,
+  encodeUuid,
+  encodeVotersRequest,
+  formatIdPrefixQuery,
+  parseIdPrefixQuery,
+} from '../../../../network/messages/queries.ts'
+import { decodePiecesRequest, encodePiecesRequest } from '../../../../network/messages/snapshot.ts'
+import {
+  decodeIds,
+  decodeOutcomes,
+  decodeTransactionBatch,
+  encodeIds,
+  encodeOutcomes,
+  encodeTransactionBatch,
+} from '../../../../network/messages/transactions.ts'
+import {
+  decodeCastRequest,
+  decodeChanges,
+  decodeVoterRequest,
+  decodeWatchRequest,
+  encodeCastRequest,
+  encodeChanges,
+  encodeVoterRequest,
+  encodeWatchRequest,
+} from '../../../../network/messages/voting.ts'
 import { NetworkError } from '../../../../network/network-error.ts'
 import { parseAddress } from '../../../../network/peers/addresses.ts'
 import { ballotResponse, certify, electionResponse, sent } from '../../../support/client/certified-peers.ts'
@@ -66,80 +134,78 @@ export function gossip(): readonly FuzzTarget[] {
         name: 'batch of transactions',
         covers: 'network/messages/transactions.ts decodeTransactionBatch',
         samples: [[], batch.map((bytes) => ({ bytes })), [{ bytes: hash(1), accelerator: hash(2) }]].map(
-          network.encodeTransactionBatch,
+          encodeTransactionBatch,
         ),
       },
-      network.decodeTransactionBatch,
-      network.encodeTransactionBatch,
+      decodeTransactionBatch,
+      encodeTransactionBatch,
     ),
     ofBytes(
       {
         name: 'ids',
         covers: 'network/messages/transactions.ts decodeIds',
         form: 'bytes',
-        samples: [[], [hash(1), hash(2)]].map(network.encodeIds),
+        samples: [[], [hash(1), hash(2)]].map(encodeIds),
       },
-      network.decodeIds,
-      network.encodeIds,
+      decodeIds,
+      encodeIds,
     ),
     ofBytes(
       {
         name: 'outcomes',
         covers: 'network/messages/transactions.ts decodeOutcomes',
-        samples: [[], outcomes].map(network.encodeOutcomes),
+        samples: [[], outcomes].map(encodeOutcomes),
       },
-      network.decodeOutcomes,
-      network.encodeOutcomes,
+      decodeOutcomes,
+      encodeOutcomes,
     ),
     ofBytes(
       {
         name: 'consensus envelope',
         covers: 'network/messages/blocks.ts decodeEnvelope',
-        samples: envelopes.map(network.encodeEnvelope),
+        samples: envelopes.map(encodeEnvelope),
       },
-      network.decodeEnvelope,
-      network.encodeEnvelope,
+      decodeEnvelope,
+      encodeEnvelope,
     ),
     ofBytes(
       {
         name: 'certified block',
         covers: 'network/messages/blocks.ts decodeCertifiedBlock',
-        samples: certified.map(network.encodeCertifiedBlock),
+        samples: certified.map(encodeCertifiedBlock),
       },
-      network.decodeCertifiedBlock,
-      network.encodeCertifiedBlock,
+      decodeCertifiedBlock,
+      encodeCertifiedBlock,
     ),
     ofBytes(
       {
         name: 'status',
         covers: 'network/messages/blocks.ts decodeStatus',
         form: 'bytes',
-        samples: [network.encodeStatus(status)],
+        samples: [encodeStatus(status)],
       },
-      network.decodeStatus,
-      network.encodeStatus,
+      decodeStatus,
+      encodeStatus,
     ),
     ofBytes(
       {
         name: 'request for a statement',
         covers: 'network/messages/blocks.ts decodeStatementRequest',
         form: 'bytes',
-        samples: [0, 255].map((byte) =>
-          network.encodeStatementRequest({ validator: new Uint8Array(32).fill(byte) }),
-        ),
+        samples: [0, 255].map((byte) => encodeStatementRequest({ validator: new Uint8Array(32).fill(byte) })),
       },
-      network.decodeStatementRequest,
-      network.encodeStatementRequest,
+      decodeStatementRequest,
+      encodeStatementRequest,
     ),
     ofBytes(
       {
         name: 'request for a height',
         covers: 'network/messages/blocks.ts decodeReachedRequest',
         form: 'bytes',
-        samples: [network.encodeReachedRequest({ nonce: new Uint8Array(32).fill(7) })],
+        samples: [encodeReachedRequest({ nonce: new Uint8Array(32).fill(7) })],
       },
-      network.decodeReachedRequest,
-      network.encodeReachedRequest,
+      decodeReachedRequest,
+      encodeReachedRequest,
     ),
     ofBytes(
       {
@@ -147,35 +213,35 @@ export function gossip(): readonly FuzzTarget[] {
         covers: 'network/messages/blocks.ts decodeAroundRequest',
         form: 'bytes',
         samples: [
-          network.encodeAroundRequest({
+          encodeAroundRequest({
             nonce: new Uint8Array(32).fill(7),
             validator: new Uint8Array(32),
             hops: 2,
           }),
         ],
       },
-      network.decodeAroundRequest,
-      network.encodeAroundRequest,
+      decodeAroundRequest,
+      encodeAroundRequest,
     ),
     ofBytes(
       {
         name: 'request for pieces of a state',
         covers: 'network/messages/snapshot.ts decodePiecesRequest',
         form: 'bytes',
-        samples: [network.encodePiecesRequest({ height: 7, pieces: [Uint8Array.of(1, 2, 3)] })],
+        samples: [encodePiecesRequest({ height: 7, pieces: [Uint8Array.of(1, 2, 3)] })],
       },
-      network.decodePiecesRequest,
-      network.encodePiecesRequest,
+      decodePiecesRequest,
+      encodePiecesRequest,
     ),
     ofBytes(
       {
         name: 'relayed height',
         covers: 'network/messages/blocks.ts decodeRelayed',
         form: 'bytes',
-        samples: [network.encodeRelayed({ reached: Uint8Array.of(1, 2), statement: Uint8Array.of(3) })],
+        samples: [encodeRelayed({ reached: Uint8Array.of(1, 2), statement: Uint8Array.of(3) })],
       },
-      network.decodeRelayed,
-      network.encodeRelayed,
+      decodeRelayed,
+      encodeRelayed,
     ),
     ofBytes(
       {
@@ -183,7 +249,7 @@ export function gossip(): readonly FuzzTarget[] {
         covers: 'network/messages/pulse.ts decodePulse',
         form: 'bytes',
         samples: [
-          network.encodePulse({
+          encodePulse({
             validator: 1,
             height: 9,
             awakeUntil: 69,
@@ -192,8 +258,8 @@ export function gossip(): readonly FuzzTarget[] {
           }),
         ],
       },
-      network.decodePulse,
-      network.encodePulse,
+      decodePulse,
+      encodePulse,
     ),
     ofBytes(
       {
@@ -201,11 +267,11 @@ export function gossip(): readonly FuzzTarget[] {
         covers: 'network/messages/links.ts decodeLinksRequest',
         form: 'bytes',
         samples: [[], [{ peer: 'a', links: ['b', 'c'], isSigning: true, trustee: new Uint8Array(32) }]].map(
-          (rows) => network.encodeLinksRequest({ rows, isAsking: true }),
+          (rows) => encodeLinksRequest({ rows, isAsking: true }),
         ),
       },
-      network.decodeLinksRequest,
-      network.encodeLinksRequest,
+      decodeLinksRequest,
+      encodeLinksRequest,
     ),
     ofBytes(
       {
@@ -213,25 +279,25 @@ export function gossip(): readonly FuzzTarget[] {
         covers: 'network/messages/blocks.ts decodeReached',
         form: 'bytes',
         samples: [0, 100].map((length) =>
-          network.encodeReached({
+          encodeReached({
             validator: 3,
             signature: new Uint8Array(64).fill(7),
             certificate: new Uint8Array(length),
           }),
         ),
       },
-      network.decodeReached,
-      network.encodeReached,
+      decodeReached,
+      encodeReached,
     ),
     ofBytes(
       {
         name: 'request for blocks',
         covers: 'network/messages/blocks.ts decodeBlocksRequest',
         form: 'bytes',
-        samples: [network.encodeBlocksRequest({ from: 5, count: 64 })],
+        samples: [encodeBlocksRequest({ from: 5, count: 64 })],
       },
-      network.decodeBlocksRequest,
-      network.encodeBlocksRequest,
+      decodeBlocksRequest,
+      encodeBlocksRequest,
     ),
   ]
 }
@@ -253,157 +319,153 @@ export function responses(): readonly FuzzTarget[] {
         name: 'uuid',
         covers: 'network/messages/queries.ts decodeUuid',
         form: 'bytes',
-        samples: [network.encodeUuid(uuid)],
+        samples: [encodeUuid(uuid)],
       },
-      network.decodeUuid,
-      network.encodeUuid,
+      decodeUuid,
+      encodeUuid,
     ),
     ofBytes(
       {
         name: 'request of an archive',
         covers: 'network/messages/queries.ts decodeArchiveRequest',
         form: 'bytes',
-        samples: [false, true].map((hasLimitProofs) =>
-          network.encodeArchiveRequest({ uuid, hasLimitProofs }),
-        ),
+        samples: [false, true].map((hasLimitProofs) => encodeArchiveRequest({ uuid, hasLimitProofs })),
       },
-      network.decodeArchiveRequest,
-      network.encodeArchiveRequest,
+      decodeArchiveRequest,
+      encodeArchiveRequest,
     ),
     ofBytes(
       {
         name: 'question about elections',
         covers: 'network/messages/queries.ts decodeElectionsRequest',
         form: 'bytes',
-        samples: [0, 4096].map((from) => network.encodeElectionsRequest({ from })),
+        samples: [0, 4096].map((from) => encodeElectionsRequest({ from })),
       },
-      network.decodeElectionsRequest,
-      network.encodeElectionsRequest,
+      decodeElectionsRequest,
+      encodeElectionsRequest,
     ),
     ofBytes(
       {
         name: 'question about a ballot',
         covers: 'network/messages/queries.ts decodeBallotRequest',
-        samples: [{ uuid }, { uuid, ballotId }, { uuid, ballotId, credential }].map(
-          network.encodeBallotRequest,
-        ),
+        samples: [{ uuid }, { uuid, ballotId }, { uuid, ballotId, credential }].map(encodeBallotRequest),
       },
-      network.decodeBallotRequest,
-      network.encodeBallotRequest,
+      decodeBallotRequest,
+      encodeBallotRequest,
     ),
     ofBytes(
       {
         name: 'question about a voter',
         covers: 'network/messages/voting.ts decodeVoterRequest',
-        samples: [network.encodeVoterRequest({ uuid, credential: nobody, wantsOffices: true })],
+        samples: [encodeVoterRequest({ uuid, credential: nobody, wantsOffices: true })],
       },
-      network.decodeVoterRequest,
-      network.encodeVoterRequest,
+      decodeVoterRequest,
+      encodeVoterRequest,
     ),
     ofBytes(
       {
         name: 'question about many voters',
         covers: 'network/messages/queries.ts decodeVotersRequest',
-        samples: [network.encodeVotersRequest({ uuid, credentials: [nobody, nobody] })],
+        samples: [encodeVotersRequest({ uuid, credentials: [nobody, nobody] })],
       },
-      network.decodeVotersRequest,
-      network.encodeVotersRequest,
+      decodeVotersRequest,
+      encodeVotersRequest,
     ),
     ofBytes(
       {
         name: 'request to cast a ballot',
         covers: 'network/messages/voting.ts decodeCastRequest',
         samples: [{}, { accelerator: hash(2) }].map((beside) =>
-          network.encodeCastRequest({
+          encodeCastRequest({
             ...{ uuid, ballotId: hash(1), credential: nobody, waitMs: 5000, bytes: hash(3) },
             ...beside,
           }),
         ),
       },
-      network.decodeCastRequest,
-      network.encodeCastRequest,
+      decodeCastRequest,
+      encodeCastRequest,
     ),
     ofBytes(
       {
         name: 'request to watch elections',
         covers: 'network/messages/voting.ts decodeWatchRequest',
-        samples: [network.encodeWatchRequest({ subjects: [uuid, ''], since: 7, scope: 'record' })],
+        samples: [encodeWatchRequest({ subjects: [uuid, ''], since: 7, scope: 'record' })],
       },
-      network.decodeWatchRequest,
-      network.encodeWatchRequest,
+      decodeWatchRequest,
+      encodeWatchRequest,
     ),
     ofBytes(
       {
         name: 'list of changes',
         covers: 'network/messages/voting.ts decodeChanges',
-        samples: [network.encodeChanges({ height: 9, changed: [{ uuid, height: 8 }], isComplete: true })],
+        samples: [encodeChanges({ height: 9, changed: [{ uuid, height: 8 }], isComplete: true })],
       },
-      network.decodeChanges,
-      network.encodeChanges,
+      decodeChanges,
+      encodeChanges,
     ),
     ofBytes(
       {
         name: 'request for envelopes',
         covers: 'network/messages/queries.ts decodeEnvelopesRequest',
-        samples: [{ uuid }, { uuid, credential: new Uint8Array(32) }].map(network.encodeEnvelopesRequest),
+        samples: [{ uuid }, { uuid, credential: new Uint8Array(32) }].map(encodeEnvelopesRequest),
       },
-      network.decodeEnvelopesRequest,
-      network.encodeEnvelopesRequest,
+      decodeEnvelopesRequest,
+      encodeEnvelopesRequest,
     ),
     ofBytes(
       {
         name: 'question about the growth of a board',
         covers: 'network/messages/queries.ts decodeGrowthRequest',
-        samples: [network.encodeGrowthRequest({ uuid, ballots: 3 })],
+        samples: [encodeGrowthRequest({ uuid, ballots: 3 })],
       },
-      network.decodeGrowthRequest,
-      network.encodeGrowthRequest,
+      decodeGrowthRequest,
+      encodeGrowthRequest,
     ),
     ofBytes(
       {
         name: 'question about changed records',
         covers: 'network/messages/queries.ts decodeRecordsRequest',
-        samples: [network.encodeRecordsRequest({ from: 3, since: 7 })],
+        samples: [encodeRecordsRequest({ from: 3, since: 7 })],
       },
-      network.decodeRecordsRequest,
-      network.encodeRecordsRequest,
+      decodeRecordsRequest,
+      encodeRecordsRequest,
     ),
     ofBytes(
       {
         name: 'question about the acts of an election',
         covers: 'network/messages/queries.ts decodeActsRequest',
-        samples: [network.encodeActsRequest({ uuid, from: 3 })],
+        samples: [encodeActsRequest({ uuid, from: 3 })],
       },
-      network.decodeActsRequest,
-      network.encodeActsRequest,
+      decodeActsRequest,
+      encodeActsRequest,
     ),
     ofBytes(
       {
         name: 'question about ballots that a board has lost',
         covers: 'network/messages/queries.ts decodeLeftOutRequest',
-        samples: [network.encodeLeftOutRequest({ uuid, from: 3 })],
+        samples: [encodeLeftOutRequest({ uuid, from: 3 })],
       },
-      network.decodeLeftOutRequest,
-      network.encodeLeftOutRequest,
+      decodeLeftOutRequest,
+      encodeLeftOutRequest,
     ),
     ofBytes(
       {
         name: 'ballot that a board has lost',
         covers: 'network/messages/queries.ts decodeIndexedBallot',
-        samples: [network.encodeIndexedBallot({ position: 3, transaction: Uint8Array.of(5, 1, 2) })],
+        samples: [encodeIndexedBallot({ position: 3, transaction: Uint8Array.of(5, 1, 2) })],
       },
-      network.decodeIndexedBallot,
-      network.encodeIndexedBallot,
+      decodeIndexedBallot,
+      encodeIndexedBallot,
     ),
     ofBytes(
       {
         name: 'heights',
         covers: 'network/messages/queries.ts decodeHeights',
         form: 'bytes',
-        samples: [[], [1, 2, 4000]].map(network.encodeHeights),
+        samples: [[], [1, 2, 4000]].map(encodeHeights),
       },
-      network.decodeHeights,
-      network.encodeHeights,
+      decodeHeights,
+      encodeHeights,
     ),
     ofBytes(
       {
@@ -411,8 +473,8 @@ export function responses(): readonly FuzzTarget[] {
         covers: 'network/messages/queries.ts decodeCertifiedResponse',
         samples: [...election, ...ballot],
       },
-      network.decodeCertifiedResponse,
-      network.encodeCertifiedResponse,
+      decodeCertifiedResponse,
+      encodeCertifiedResponse,
     ),
     ofBytes(
       {
@@ -421,7 +483,7 @@ export function responses(): readonly FuzzTarget[] {
         samples: election.slice(0, 1),
       },
       (bytes) => {
-        const answer = network.decodeCertifiedResponse(bytes)
+        const answer = decodeCertifiedResponse(bytes)
         if (!answer.ok) return answer
         const { decode, verify } = electionCheck(uuid)
         const proof = decode(answer.value.proof)
@@ -437,7 +499,7 @@ export function responses(): readonly FuzzTarget[] {
         samples: ballot.slice(0, 1),
       },
       (bytes) => {
-        const answer = network.decodeCertifiedResponse(bytes)
+        const answer = decodeCertifiedResponse(bytes)
         if (!answer.ok) return answer
         const proof = decodeBallotProof(answer.value.proof)
         if (!proof.ok) return proof
@@ -508,9 +570,9 @@ export function responses(): readonly FuzzTarget[] {
         name: 'id as the subject of a request',
         covers: 'network/messages/queries.ts parseIdPrefixQuery',
         form: 'text',
-        samples: [network.formatIdPrefixQuery(hash(1))],
+        samples: [formatIdPrefixQuery(hash(1))],
       },
-      (text) => network.parseIdPrefixQuery(text),
+      (text) => parseIdPrefixQuery(text),
     ),
   ]
 }

@@ -1,40 +1,21 @@
 /** Decoders that know no election: texts of bytes, points, AES-CCM, signatures, consensus. */
 
+import { decodeCertificate, encodeCertificate } from '../../../../consensus/certificate.ts'
+import { decodeEvidence, encodeEvidence } from '../../../../consensus/evidence.ts'
+import { decodeMessage, decodeSigned, encodeMessage, encodeSigned } from '../../../../consensus/message.ts'
+import { decodeStatement, encodeStatement } from '../../../../consensus/statement.ts'
+import { concat, fromBase64, fromHex, fromUtf8, toBase64, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { CCM_NONCE_BYTES, decryptCcm, encryptCcm } from '../../../../core/crypto/ccm/ccm.ts'
 import {
-  decodeCertificate,
-  decodeEvidence,
-  decodeMessage,
-  decodeSigned,
-  decodeStatement,
-  encodeCertificate,
-  encodeEvidence,
-  encodeMessage,
-  encodeSigned,
-  encodeStatement,
-} from '../../../../consensus/index.ts'
-import {
-  concat,
-  fromBase64,
-  fromHex,
-  fromUtf8,
-  toBase64,
-  toHex,
-  unwrap,
-  utf8,
-} from '../../../../core/base/index.ts'
-import { CCM_NONCE_BYTES, decryptCcm, encryptCcm } from '../../../../core/crypto/ccm/index.ts'
-import { decodeCurvePoint } from '../../../../core/crypto/group.ts'
-import {
-  decodePoint,
+  decodeCurvePoint,
   encodePoint,
   GENERATOR,
   multiply,
-  pointFromHex,
   pointToHex,
-  publicKeyOf,
-  sign,
-  verifySignature,
-} from '../../../../core/crypto/index.ts'
+} from '../../../../core/crypto/group.ts'
+import { decodePoint, pointFromHex } from '../../../../core/crypto/points.ts'
+import { publicKeyOf, sign, verifySignature } from '../../../../core/crypto/signatures.ts'
 import { hexBytes, vectors } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'

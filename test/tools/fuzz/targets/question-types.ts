@@ -1,6 +1,7 @@
 /** Decoders of elections with lists, rankings and grades, from an archive of the official tool. */
-import { unwrap } from '../../../../core/base/index.ts'
-import { decodePoints, encodePoints } from '../../../../core/crypto/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { encodePoints } from '../../../../core/crypto/group.ts'
+import { decodePoints } from '../../../../core/crypto/points.ts'
 import { decodeAnyBallot, encodeAnyBallot } from '../../../../core/election/formats/ballot-bytes.ts'
 import {
   anyBallotJson,

@@ -2,14 +2,17 @@
  * What a start and a repair read off a disk whose checksums are right: a WAL's records, a whole chain.
  */
 import { crc32 } from 'node:zlib'
-import { concat, unwrap } from '../../../../core/base/index.ts'
-import { decodeCertifiedBlock } from '../../../../network/index.ts'
+import { concat } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeCertifiedBlock } from '../../../../network/messages/blocks.ts'
 import { openMigratedStore } from '../../../../node/chain/migration.ts'
 import { encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
 import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
 import { deriveLastSigned } from '../../../../node/offline/last-signed.ts'
 import { NodeError } from '../../../../node/system/error.ts'
-import { createMemoryFiles, openChainStore, StorageError } from '../../../../storage/index.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
+import { StorageError } from '../../../../storage/errors.ts'
+import { createMemoryFiles } from '../../../../storage/memory-files.ts'
 import {
   decodeWal,
   encodeWalFrame,

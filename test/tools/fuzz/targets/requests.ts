@@ -1,10 +1,13 @@
 /** Decoders of the registrars' requests, of records with endings and causes, and of a declaration's proof. */
-import { DECLARATION_PROOF, verifyDeclarationProof } from '../../../../client/index.ts'
+import { DECLARATION_PROOF, verifyDeclarationProof } from '../../../../client/archive/declaration.ts'
 import { decodeSignedHead } from '../../../../client/light/light-block.ts'
 import { partWith } from '../../../../client/voting/certified-part.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { decodeJson } from '../../../../core/election/formats/json.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { proveGovernance, proveRecord } from '../../../../core/ledger/proofs/proofs.ts'
+import { encodeElectionProof, encodeGovernanceProof } from '../../../../core/ledger/proofs/queries-ssz.ts'
+import { decodeRecord, encodeRecord } from '../../../../core/ledger/record/record.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { hexBytes, recordings, vectors } from '../recordings.ts'
 import { ofBytes, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
@@ -16,13 +19,13 @@ export function requestDecoders(): readonly FuzzTarget[] {
   return [
     ofBytes(
       { name: 'request of registrars', covers: [], samples: Object.values(transactions).map(hexBytes) },
-      ledger.decodeTransaction,
-      ledger.encodeTransaction,
+      decodeTransaction,
+      encodeTransaction,
     ),
     ofBytes(
       { name: 'record with an ending', covers: [], samples: Object.values(records).map(hexBytes) },
-      ledger.decodeRecord,
-      ledger.encodeRecord,
+      decodeRecord,
+      encodeRecord,
     ),
     declarationProofs(),
   ]
@@ -35,10 +38,8 @@ function declarationProofs(): FuzzTarget {
   const certified = (proof: Uint8Array) =>
     partWith(proof, unwrap(decodeSignedHead(view.head)), { path: [], validators: [] }, trust)
   const sample = DECLARATION_PROOF.write({
-    elections: [
-      certified(ledger.encodeElectionProof({ record: ledger.proveRecord(state, tallied.draft.uuid)! })),
-    ],
-    offices: certified(ledger.encodeGovernanceProof(ledger.proveGovernance(state))),
+    elections: [certified(encodeElectionProof({ record: proveRecord(state, tallied.draft.uuid)! }))],
+    offices: certified(encodeGovernanceProof(proveGovernance(state))),
     votes: [],
   })
   return ofText({ name: 'proof of a declaration', covers: [], samples: [sample] }, (text) => {

@@ -1,7 +1,7 @@
 /** What a device reads for return codes: the answers of members, and its own note of the ballot. */
 import { openingText, parseOpeningText } from '../../../../client/voting/opening-text.ts'
-import { makeEnvelopes, proveShare, verifyEnvelopes } from '../../../../core/election/return-codes/index.ts'
-import { decodeShareProof, encodeShareProof } from '../../../../core/election/return-codes/key.ts'
+import { makeEnvelopes, verifyEnvelopes } from '../../../../core/election/return-codes/envelopes.ts'
+import { decodeShareProof, encodeShareProof, proveShare } from '../../../../core/election/return-codes/key.ts'
 import { anElection, aQuestion, seeded } from '../../../support/election/builders.ts'
 import { aDealtKey, anEnvelopeSubject, NETWORK_ID } from '../../../support/election/envelopes.ts'
 import { ofBytes, ofText } from '../target.ts'

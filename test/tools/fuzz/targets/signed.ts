@@ -1,24 +1,15 @@
 /** What others signed: decoded, and its signatures verified, as nodes and clients do with what peers send. */
 
-import {
-  authenticate,
-  decodeMessage,
-  decodeSigned,
-  encodeMessage,
-  encodeSigned,
-  type Message,
-  type Signed,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-  verifySigned,
-} from '../../../../consensus/index.ts'
-import { ok, refuse } from '../../../../core/base/index.ts'
-import { sign } from '../../../../core/crypto/index.ts'
+import { authenticate, verifySigned } from '../../../../consensus/authenticate.ts'
+import { decodeMessage, decodeSigned, encodeMessage, encodeSigned } from '../../../../consensus/message.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { Message, Signed, StatementKind, StatementOf } from '../../../../consensus/types.ts'
+import { ok, refuse } from '../../../../core/base/result.ts'
+import { sign } from '../../../../core/crypto/signatures.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
 import { verifyEquivocationSignatures } from '../../../../core/ledger/governance/evidence.ts'
-import { encodeBlock } from '../../../../core/ledger/index.ts'
 import { decodeEquivocation, encodeEquivocation } from '../../../../core/ledger/state/evidence-ssz.ts'
-import { decodeCertifiedBlock, encodeCertifiedBlock } from '../../../../network/index.ts'
+import { decodeCertifiedBlock, encodeCertifiedBlock } from '../../../../network/messages/blocks.ts'
 import { verifyCertifiedBlock } from '../../../../node/chain/block-import.ts'
 import { certify } from '../../../support/client/certified-peers.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'

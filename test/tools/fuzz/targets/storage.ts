@@ -3,21 +3,18 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import type { Input } from '../../../../consensus/index.ts'
-import { decodeMessage } from '../../../../consensus/index.ts'
-import { concat, fromUtf8, utf8 } from '../../../../core/base/index.ts'
+import { decodeMessage } from '../../../../consensus/message.ts'
+import type { Input } from '../../../../consensus/types.ts'
+import { concat, fromUtf8, utf8 } from '../../../../core/base/bytes.ts'
 import { decodeWalRecord, encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
 import { decodeUint32, decodeUint64, encodeUint32, encodeUint64 } from '../../../../storage/buckets.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
 import { StorageError } from '../../../../storage/errors.ts'
-import {
-  type ChainDatabase,
-  createMemoryFiles,
-  MAX_KEY_BYTES,
-  openChainStore,
-  openLevelDatabase,
-} from '../../../../storage/index.ts'
+import { openLevelDatabase } from '../../../../storage/level-database.ts'
 import { isDamagedTable } from '../../../../storage/level-tables.ts'
-import { STORE_SIZES } from '../../../../storage/limits.ts'
+import { MAX_KEY_BYTES, STORE_SIZES } from '../../../../storage/limits.ts'
+import { createMemoryFiles } from '../../../../storage/memory-files.ts'
+import type { ChainDatabase } from '../../../../storage/types.ts'
 import { decodeWal, encodeWalFrame, encodeWalHeader } from '../../../../storage/wal-format.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { authentic } from '../../../support/consensus/builders.ts'

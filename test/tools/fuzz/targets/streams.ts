@@ -1,6 +1,6 @@
 /** What arrives on a stream: frames with their prefixes, requests, answers chunk by chunk. */
 import { encode } from 'it-length-prefixed'
-import { concat } from '../../../../core/base/index.ts'
+import { concat } from '../../../../core/base/bytes.ts'
 import { NetworkError } from '../../../../network/network-error.ts'
 import type { ProtocolLimits } from '../../../../network/protocol-limits.ts'
 import { encodeMultistreamProposal } from '../../../../network/rpc/early-streams.ts'

@@ -3,25 +3,26 @@
  * their randomness is consecutive and the proofs share a nonce, so the ballots keep nothing secret.
  */
 import { setImmediate } from 'node:timers/promises'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import {
   encodePoints,
   GENERATOR,
-  hashToScalar,
   modOrder,
-  multiplySecret,
   POINT_BYTES,
   type Point,
   pointToHex,
-  randomScalar,
-} from '../../../../core/crypto/index.ts'
+} from '../../../../core/crypto/group.ts'
+import { hashToScalar } from '../../../../core/crypto/hash.ts'
+import { randomScalar } from '../../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../../core/crypto/secrets.ts'
 import { buildSignaturePrefix } from '../../../../core/election/formats/ballot-json.ts'
 import { buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
-import type { AnyElection, Proof } from '../../../../core/election/index.ts'
 import { encodeNumbers } from '../../../../core/election/numbers/encode-points.ts'
 import { buildNumbersPrefix } from '../../../../core/election/numbers/verify.ts'
-import { encodeTransaction } from '../../../../core/ledger/index.ts'
-import type { OfferedTransaction } from '../../../../network/index.ts'
+import type { AnyElection } from '../../../../core/election/question-types.ts'
+import type { Proof } from '../../../../core/election/types.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { OfferedTransaction } from '../../../../network/messages/transactions.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { type BenchDaemons, cast } from '../../bench/daemons.ts'
 

@@ -1,7 +1,8 @@
 /** Follows a count from the closing to the result, and can kill a trustee's daemon during its shuffle. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startDaemons } from '../../../../apps/cli/daemons.ts'
-import { type ElectionRecord, placeOfOwner } from '../../../../core/ledger/index.ts'
+import { placeOfOwner } from '../../../../core/ledger/record/trustees.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type BenchDaemons, PSEPHOS } from '../../bench/daemons.ts'
 import { say } from '../steps.ts'
 import { type MeteredStep, ProcessMeter } from './meter.ts'

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { ofFile } from '../../../../apps/office/base/error.ts'
 import { prepareKnownBallots } from '../../../../apps/office/counting/ballots/known.ts'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
-import { listPreferences } from '../../../../core/election/counting/index.ts'
+import { listPreferences } from '../../../../core/election/counting/preferences.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { say } from '../steps.ts'
 

@@ -1,7 +1,11 @@
 /** Holds a yes-or-no election in which people vote while the rankings are counted. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createCredential, credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../../core/election/rules/limits.ts'
+import {
+  createCredential,
+  credentialSecret,
+  publicCredential,
+} from '../../../../core/election/voters/credentials.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import type { BenchDaemons } from '../../bench/daemons.ts'
 import { YES_OR_NO } from '../../bench/made-network.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { letterLink } from '../../../../client/index.ts'
+import { letterLink } from '../../../../client/voting/letter-link.ts'
 import { type BrowserClerk, PASSPHRASE } from '../../../support/browser/clerk.ts'
 import { until } from '../../../support/processes/processes.ts'
 import { bringList, makeCodes, printLetters, publish, saved, say, toTasks } from '../steps.ts'

@@ -5,8 +5,8 @@
  * for a while, and the backdater hopes to propose first when that ends. In everything else it does what a
  * correct validator does.
  */
-import type { BlockId } from '../../../../consensus/index.ts'
-import { decodeBlock } from '../../../../core/ledger/index.ts'
+import type { BlockId } from '../../../../consensus/types.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
 import type {
   AdversaryKind,
   CreateAdversary,

@@ -2,14 +2,11 @@
  * Blocks that look whole and are not good: the header is changed, or the transactions and their root, and
  * everything else stays. Each breaks one rule of the ledger that a validator must check before it prepares.
  */
-import { compareBytes } from '../../../../core/base/index.ts'
-import {
-  type Block,
-  decodeTransaction,
-  MAX_BLOCK_TRANSACTIONS,
-  transactionId,
-  transactionsRoot,
-} from '../../../../core/ledger/index.ts'
+import { compareBytes } from '../../../../core/base/bytes.ts'
+import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
+import { MAX_BLOCK_TRANSACTIONS } from '../../../../core/ledger/limits.ts'
+import { decodeTransaction, transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Block } from '../../../../core/ledger/types.ts'
 import type { Dice } from '../types.ts'
 
 /** With a state root that no execution gives. */

@@ -3,7 +3,7 @@
  * are rivals there. One object serves all conspirators of a run, so that both camps hear the same two stories
  * from all of them.
  */
-import type { BlockId } from '../../../../consensus/index.ts'
+import type { BlockId } from '../../../../consensus/types.ts'
 import type { Dice, Hands } from '../types.ts'
 import { setBounded } from './recollection.ts'
 import { idOf } from './speech.ts'

@@ -5,7 +5,8 @@
  * ballot. They hope that a ballot which a correct node accepted never becomes final, or that agreement stands
  * still as long as there are ballots.
  */
-import { decodeBlock, decodeTransaction } from '../../../../core/ledger/index.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { decodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import type { AdversaryKind, Gossiped, Hands } from '../types.ts'
 import { Recollection } from './recollection.ts'
 import { read, readOwn, send } from './speech.ts'

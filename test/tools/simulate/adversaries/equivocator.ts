@@ -6,7 +6,9 @@
  * from all of them of both. It hopes that each camp, with the equivocators' votes, is a quorum: two final
  * blocks.
  */
-import { type BlockId, type Message, quorum } from '../../../../consensus/index.ts'
+
+import { quorum } from '../../../../consensus/quorum.ts'
+import type { BlockId, Message } from '../../../../consensus/types.ts'
 import type { AdversaryKind, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { Camps } from './camps.ts'
 import { Recollection } from './recollection.ts'

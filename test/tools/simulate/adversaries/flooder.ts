@@ -6,9 +6,10 @@
  * queue has no limit, that room taken by it is missing to others, or that somebody is so busy that a round
  * goes by.
  */
-import { MAX_HEIGHT, MAX_ROUND, type Message } from '../../../../consensus/index.ts'
-import { decodeBlock, encodeBlock } from '../../../../core/ledger/index.ts'
-import { encodeTransactionBatch } from '../../../../network/index.ts'
+import { MAX_HEIGHT, MAX_ROUND } from '../../../../consensus/limits.ts'
+import type { Message } from '../../../../consensus/types.ts'
+import { decodeBlock, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { encodeTransactionBatch } from '../../../../network/messages/transactions.ts'
 import type { AdversaryKind, Dice, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { stuffed } from './blocks.ts'
 import { idOf, inventedId, read, send, sign, write } from './speech.ts'

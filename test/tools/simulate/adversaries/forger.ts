@@ -8,8 +8,8 @@
  * Peers that reject cut it off, so it forges seldom, and tells each forgery to few, so as to last for the
  * whole run.
  */
-import { quorum } from '../../../../consensus/index.ts'
-import { encodeTransactionBatch } from '../../../../network/index.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
+import { encodeTransactionBatch } from '../../../../network/messages/transactions.ts'
 import type { AdversaryKind, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { falseCertificate, falseJustification, falseVote, type Material, mutated } from './forgeries.ts'
 import { Recollection, setBounded } from './recollection.ts'

@@ -1,16 +1,10 @@
 /** The forger's works: each looks like a message of the protocol and is none. */
-import {
-  type Certificate,
-  encodeCertificate,
-  type Message,
-  proposerOf,
-  quorum,
-  type Signed,
-  type StatementKind,
-  type StatementOf,
-} from '../../../../consensus/index.ts'
-import { decodeBlock } from '../../../../core/ledger/index.ts'
-import { encodeCertifiedBlock } from '../../../../network/index.ts'
+
+import { encodeCertificate } from '../../../../consensus/certificate.ts'
+import { proposerOf, quorum } from '../../../../consensus/quorum.ts'
+import type { Certificate, Message, Signed, StatementKind, StatementOf } from '../../../../consensus/types.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { encodeCertifiedBlock } from '../../../../network/messages/blocks.ts'
 import type { Dice, Gossiped, Hands } from '../types.ts'
 import type { Recollection } from './recollection.ts'
 import { idOf, indexOf, inventedId, sign, write } from './speech.ts'

@@ -2,7 +2,7 @@
  * What conspirators vote for: blocks that one of them put forward, and that the others support as soon as
  * they hear of them.
  */
-import type { BlockId } from '../../../../consensus/index.ts'
+import type { BlockId } from '../../../../consensus/types.ts'
 import type { Hands } from '../types.ts'
 import { setBounded } from './recollection.ts'
 import { type BlockSlot, type MessageWithBlock, votes } from './speech.ts'

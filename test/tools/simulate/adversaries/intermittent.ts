@@ -3,7 +3,7 @@
  * stays silent. It also replays the pulses and farewells of all validators. It hopes that validators that
  * disagree about its absence never meet in one round, or that an old farewell gets a correct validator skipped.
  */
-import { decodePulse, encodePulse } from '../../../../network/index.ts'
+import { decodePulse, encodePulse } from '../../../../network/messages/pulse.ts'
 import { FAREWELL } from '../../../../node/consensus/idle/pulses.ts'
 import { encodePulseForSigning } from '../../../../node/keys/signing-rules.ts'
 import type { AdversaryKind, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'

@@ -6,8 +6,11 @@
  * broken once. It hopes that validators vote for what they have not executed, or take a friend's prepare for
  * a reason.
  */
-import { type BlockId, type Message, proposerOf } from '../../../../consensus/index.ts'
-import { type Block, decodeBlock, encodeBlock } from '../../../../core/ledger/index.ts'
+
+import { proposerOf } from '../../../../consensus/quorum.ts'
+import type { BlockId, Message } from '../../../../consensus/types.ts'
+import { decodeBlock, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import type { Block } from '../../../../core/ledger/types.ts'
 import type { AdversaryKind, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import {
   hollow,

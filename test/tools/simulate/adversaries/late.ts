@@ -8,7 +8,7 @@
  * How late is decided for each height: at the edge of its round, in the middle, rounds later, or anew for
  * each message, so that they overtake each other.
  */
-import type { Timing } from '../../../../consensus/index.ts'
+import type { Timing } from '../../../../consensus/types.ts'
 import type { AdversaryKind, Dice } from '../types.ts'
 import { readOwn, send } from './speech.ts'
 

@@ -2,7 +2,10 @@
  * Lies about prepared blocks: round changes that claim too much or too little, proposals whose justification
  * does not oblige.
  */
-import { type BlockId, MAX_ROUND, type Message, quorum, type Signed } from '../../../../consensus/index.ts'
+
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
+import type { BlockId, Message, Signed } from '../../../../consensus/types.ts'
 import type { Hands } from '../types.ts'
 import type { Rival } from './camps.ts'
 import type { PreparedClaim, Recollection } from './recollection.ts'

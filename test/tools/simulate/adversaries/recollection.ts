@@ -3,7 +3,7 @@
  * blocks. Bounded: a few heights around the puppet's head, a number of slots and blocks. Signatures are not
  * verified; a forged one that another adversary planted makes its next lie a worse one.
  */
-import type { BlockId, Signed } from '../../../../consensus/index.ts'
+import type { BlockId, Signed } from '../../../../consensus/types.ts'
 import { idOf, type MessageWithBlock } from './speech.ts'
 
 /** Heights below the head, and from it on, that are remembered. */

@@ -5,7 +5,7 @@
  * that a ballot is counted twice, that an old block displaces a new one, or that repetitions crowd out what
  * is new.
  */
-import { decodeEnvelope, encodeEnvelope } from '../../../../network/index.ts'
+import { decodeEnvelope, encodeEnvelope } from '../../../../network/messages/blocks.ts'
 import type { AdversaryKind, Dice, Gossiped, Sending, SimulatedAdversary } from '../types.ts'
 import { send, some } from './speech.ts'
 

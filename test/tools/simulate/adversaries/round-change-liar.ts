@@ -8,7 +8,7 @@
  * hopes that the others decide anew. At times it also proposes for a round that no other validator has asked
  * for, and hopes that the others follow.
  */
-import type { Message } from '../../../../consensus/index.ts'
+import type { Message } from '../../../../consensus/types.ts'
 import type { AdversaryKind, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { Friends } from './friends.ts'
 import { aFalseClaim, anEarlyProposal, aUsurpation } from './lies.ts'

@@ -4,19 +4,12 @@
  * undefined; nothing here throws on what others say.
  */
 
-import {
-  type BlockId,
-  decodeMessage,
-  encodeMessage,
-  type Message,
-  type Signed,
-  type StatementKind,
-  type StatementOf,
-  statementBytes,
-} from '../../../../consensus/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { blockId, decodeBlock } from '../../../../core/ledger/index.ts'
-import { decodeEnvelope, encodeEnvelope } from '../../../../network/index.ts'
+import { decodeMessage, encodeMessage } from '../../../../consensus/message.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { BlockId, Message, Signed, StatementKind, StatementOf } from '../../../../consensus/types.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { blockId, decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { decodeEnvelope, encodeEnvelope } from '../../../../network/messages/blocks.ts'
 import type { Dice, Gossiped, Hands, Sending } from '../types.ts'
 
 /** A consensus message and the block that travels with it. */

@@ -4,8 +4,8 @@
  * quorums form without the victim, too. At the victim's turn it asks for the next round. It hopes that the others
  * take the victim for absent, and skip it.
  */
-import { proposerOf } from '../../../../consensus/index.ts'
-import { decodePulse } from '../../../../network/index.ts'
+import { proposerOf } from '../../../../consensus/quorum.ts'
+import { decodePulse } from '../../../../network/messages/pulse.ts'
 import type { AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
 import { indexOf, read, send, sign, votes, write } from './speech.ts'
 

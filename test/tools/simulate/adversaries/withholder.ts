@@ -14,7 +14,7 @@
  * Withholders of one run have the same favourites. They hope that a final block is forgotten by those who go
  * on, or that somebody waits for ever.
  */
-import type { StatementKind } from '../../../../consensus/index.ts'
+import type { StatementKind } from '../../../../consensus/types.ts'
 import type { AdversaryKind, Dice, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { setBounded } from './recollection.ts'
 import { commit, readOwn, send, write } from './speech.ts'

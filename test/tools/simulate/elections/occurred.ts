@@ -1,12 +1,9 @@
 /** Names what has occurred in a run, for the report. */
-import {
-  agreedTotals,
-  closingOf,
-  type ElectionRecord,
-  isCancelledAfterCount,
-  isDisposed,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { isCancelledAfterCount, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { ElectionRunOutcome, ElectionRunPlan, SimulatedContest } from './types.ts'
 import type { ElectionWorld } from './world/world.ts'
 

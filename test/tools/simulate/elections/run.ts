@@ -2,19 +2,14 @@
  * One run: the parties act, a block becomes final, the checkers judge it, and time passes, until the
  * elections have ended.
  */
-import {
-  awaitedTrustees,
-  awaitsCount,
-  closingOf,
-  hasEnded,
-  hasResult,
-  MAX_BLOCK_BYTES,
-  MAX_BLOCK_TRANSACTIONS,
-  protocolVersionAt,
-  restsUntil,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
-import type { Clock } from '../../../../node/index.ts'
+
+import { restsUntil } from '../../../../core/ledger/blocks/idle.ts'
+import { awaitedTrustees } from '../../../../core/ledger/dkg/ceremony.ts'
+import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../../../../core/ledger/limits.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { awaitsCount, hasEnded, hasResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import { protocolVersionAt } from '../../../../core/ledger/state/state.ts'
+import type { Clock } from '../../../../node/system/time/clock.ts'
 import { withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
 import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
 import { createDice } from '../dice.ts'

@@ -1,15 +1,12 @@
 /** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
-import type { Entry } from '../../../../client/index.ts'
-import type { AnyBallot, RollEntry } from '../../../../core/election/index.ts'
-import type { ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import type {
-  Decoded,
-  ElectionDraft,
-  ElectionWithCeremony,
-  PaperTotals,
-  Transaction,
-} from '../../../../core/ledger/index.ts'
+import type { Entry } from '../../../../client/api/enrolment-messages.ts'
+import type { AnyBallot } from '../../../../core/election/question-types.ts'
+import type { ReturnCodeLine } from '../../../../core/election/return-codes/lines.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import type { RollEntry } from '../../../../core/election/types.ts'
+import type { Decoded } from '../../../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, ElectionWithCeremony, PaperTotals } from '../../../../core/ledger/types.ts'
 import type { SealJob } from '../../../../node/keys/trustee/sealer.ts'
 
 export type SimulatedElectionKind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'

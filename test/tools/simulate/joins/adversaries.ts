@@ -1,13 +1,11 @@
 /** A validator that votes correctly, but answers the requests of joining nodes with lies, silence or other cuts. */
-import { unwrap } from '../../../../core/base/index.ts'
-import { type Block, cutBlock, decodeBlock, encodeBlock } from '../../../../core/ledger/index.ts'
-import {
-  decodeCertifiedBlock,
-  encodeCertifiedBlock,
-  NetworkError,
-  type Protocol,
-  type RequestHandler,
-} from '../../../../network/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeBlock, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { cutBlock } from '../../../../core/ledger/blocks/cut-block.ts'
+import type { Block } from '../../../../core/ledger/types.ts'
+import { decodeCertifiedBlock, encodeCertifiedBlock } from '../../../../network/messages/blocks.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
+import type { Protocol, RequestHandler } from '../../../../network/types.ts'
 import type { Tampering } from '../../../support/node/gaps.ts'
 import type { Dice } from '../types.ts'
 

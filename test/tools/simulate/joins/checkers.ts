@@ -2,12 +2,9 @@
  * Judges a run by the bytes of its blocks, votes and disks. What must go and what must stay follows from the way in
  * which the history was made, not from the ledger's answers. test/tools/simulate/README.md lists the demands.
  */
-import {
-  encodeBlock,
-  encodeTransaction,
-  type Transaction,
-  transactionId,
-} from '../../../../core/ledger/index.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction, transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { transactionsOf } from '../../../support/ledger/disposals.ts'
 import { listTraces, type Traces } from '../../../support/storage/traces.ts'
 import { readBlock } from '../checkers/blocks.ts'

@@ -4,8 +4,9 @@
  */
 import { dataPaths } from '../../../../node/home/home.ts'
 import { BUCKET } from '../../../../storage/buckets.ts'
-import { type ChainDatabase, type DurableFiles, loadLastHeight } from '../../../../storage/index.ts'
+import { loadLastHeight } from '../../../../storage/chain-store.ts'
 import { buildLocationKey } from '../../../../storage/segments.ts'
+import type { ChainDatabase, DurableFiles } from '../../../../storage/types.ts'
 import { openDoubleSignGuards } from '../../../support/storage/guards.ts'
 import type { ChainContent } from '../../../support/storage/memory-chain.ts'
 import type { Dice } from '../types.ts'

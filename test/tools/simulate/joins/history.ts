@@ -5,13 +5,21 @@
  */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { type Election, publicCredential } from '../../../../core/election/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import type { Election } from '../../../../core/election/types.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { decodeWholeBlock } from '../../../../core/ledger/blocks/whole-block.ts'
+import { validatorsAt } from '../../../../core/ledger/state/amendments.ts'
+import type { Measure } from '../../../../core/ledger/state/measure.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction, transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
 import { MIN_LAG, MIN_LAG_OF_EMPTY } from '../../../../node/state-sync/limits.ts'
-import { openChainStore } from '../../../../storage/index.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import { aCouncilDraft } from '../../../support/ledger/appearance.ts'
@@ -58,7 +66,7 @@ export interface History {
   readonly chain: build.TestChain
   readonly election: Election
   /** The transactions that must go, in the order of the chain. */
-  readonly doomed: readonly ledger.Transaction[]
+  readonly doomed: readonly Transaction[]
   readonly dueAt: number
   readonly disks: Readonly<Record<Stop | 'head', ChainContent>>
 }
@@ -68,12 +76,11 @@ export interface Start extends History {
 }
 
 /** Returns a voter's ballot. Its answer is the second one if `attempt` is odd. */
-export const ballotOf: (election: Election, voter: number, attempt: number) => ledger.Transaction =
-  memoizeByKey(
-    (election: Election, voter: number, attempt: number) =>
-      build.cast(build.aBallot(election, voter, [attempt % 2 ? [0, 1] : [1, 0]], `attempt ${attempt}`)),
-    (election, voter, attempt) => `${election.fingerprint} ${voter} ${attempt}`,
-  )
+export const ballotOf: (election: Election, voter: number, attempt: number) => Transaction = memoizeByKey(
+  (election: Election, voter: number, attempt: number) =>
+    build.cast(build.aBallot(election, voter, [attempt % 2 ? [0, 1] : [1, 0]], `attempt ${attempt}`)),
+  (election, voter, attempt) => `${election.fingerprint} ${voter} ${attempt}`,
+)
 
 /** The voters and attempts of the ballots that `live` has in the history. */
 export const EARLY_BALLOTS: readonly (readonly [voter: number, attempt: number])[] = [
@@ -126,13 +133,13 @@ const prepareHistory = memoizeByKey(async (isLong: boolean): Promise<History> =>
 })
 
 /** The first piece of each ended election is its own document. The second is the common one, which `kept` needs. */
-function isDoomed(transaction: ledger.Transaction): boolean {
+function isDoomed(transaction: Transaction): boolean {
   if (transaction.kind === 'ballot') return transaction.ballot.uuid === GONE
   if (transaction.kind === 'rollChunk') return transaction.uuid === GONE
   return transaction.kind === 'filePiece' && transaction.index === 0
 }
 
-function decide(chain: build.TestChain, measure: ledger.Measure): void {
+function decide(chain: build.TestChain, measure: Measure): void {
   const [mover, ...others] = FOUNDERS.map(nameOf)
   const motion = aMotionFor(chain, mover!, measure)
   build.extend(chain, [motion, ...others.map((name) => anApproval(chain, name, motion))])
@@ -146,7 +153,7 @@ function admitNewcomer(chain: build.TestChain): void {
   decide(chain, { kind: 'offices', changes, from: 4 })
   build.extend(chain, [anAcceptance(chain, name, 1)])
   while (chain.state.head.height < 6) build.extend(chain, [])
-  assert.deepEqual(ledger.validatorsAt(chain.state, 6).at(-1), joining.publicKey)
+  assert.deepEqual(validatorsAt(chain.state, 6).at(-1), joining.publicKey)
 }
 
 function aRollOf(voters: readonly number[]) {
@@ -198,7 +205,7 @@ function prepareWithDocuments(chain: build.TestChain, uuid: string, voters: read
 
 async function openLiveElection(
   chain: build.TestChain,
-  terms: Pick<ledger.ElectionDraft, 'trustees' | 'opensAt' | 'closesAt'>,
+  terms: Pick<ElectionDraft, 'trustees' | 'opensAt' | 'closesAt'>,
 ): Promise<void> {
   const draft = build.aDraft({ ...terms, uuid: LIVE, mandatoryTrustees: [], trusteeThreshold: 3 })
   const preparation = build.aPreparation(chain.networkId, draft, aRollOf(LIVE_VOTERS))
@@ -213,7 +220,7 @@ async function openLiveElection(
   for (;;) {
     const acts = await ceremonyActs(ground, LIVE, chain.networkId, NEWCOMER + 1)
     if (acts.length === 0) break
-    for (const act of acts) sent.set(toHex(ledger.transactionId(act)), ledger.encodeTransaction(act))
+    for (const act of acts) sent.set(toHex(transactionId(act)), encodeTransaction(act))
     build.extend(chain, acts)
   }
 
@@ -241,7 +248,7 @@ async function storeUpTo(
     },
   )
   for (const block of made.blocks.slice(store.height(), height)) {
-    const whole = unwrap(ledger.decodeWholeBlock(ledger.encodeBlock(block)))
+    const whole = unwrap(decodeWholeBlock(encodeBlock(block)))
     await chain.commit(unwrap(await chain.executeBlock(whole)), aCertificate(networkId, block, FOUNDERS))
   }
   return readChainContent(database)

@@ -1,8 +1,10 @@
 /** One machine of a run. It starts a whole node as the daemon does, and loses its power at the planned steps. */
-import type { Transport } from '../../../../network/index.ts'
-import type { Logger } from '../../../../node/index.ts'
+import type { Transport } from '../../../../network/types.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
-import { createMemoryLastSigned, createMemoryWal, loadLastHeight } from '../../../../storage/index.ts'
+import type { Logger } from '../../../../node/system/log/logger.ts'
+import { loadLastHeight } from '../../../../storage/chain-store.ts'
+import { createMemoryLastSigned } from '../../../../storage/last-signed.ts'
+import { createMemoryWal } from '../../../../storage/wal.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { withFaults } from '../../../support/network/faulty-transport.ts'
 import type { MemoryHub } from '../../../support/network/memory-hub.ts'

@@ -2,8 +2,9 @@
  * One seed: a validator, and perhaps an observer, join while an election runs, a disposal and a removal take effect, and
  * machines lose their power. test/tools/simulate/README.md describes the profiles and checkers.
  */
-import * as ledger from '../../../../core/ledger/index.ts'
-import { encodeIds } from '../../../../network/index.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
+import { encodeTransaction, transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeIds } from '../../../../network/messages/transactions.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
 import { markHomeRestored } from '../../../../node/home/marks.ts'
 import { withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
@@ -169,7 +170,7 @@ async function finish(world: World, voters: Voters): Promise<void> {
     const minHeight = Math.max(healedHeight + 1, checkers.removalHeight, checkers.disposalHeight ?? Infinity)
     for (const [seat, { name, node, isValidator }] of machines.entries()) {
       if (node === undefined) return `${name} does not run`
-      const { result } = ledger.electionRecord(node.chain.state(), LIVE) ?? {}
+      const { result } = electionRecord(node.chain.state(), LIVE) ?? {}
       if (node.chain.height() < minHeight || result === undefined)
         return `${name} is at height ${node.chain.height()} without a result: ${node.diagnostics().waiting}`
       if (isValidator && (checkers.committed.get(seat) ?? 0) <= healedHeight) return `${name} does not sign`
@@ -196,7 +197,7 @@ async function finish(world: World, voters: Voters): Promise<void> {
   for (const machine of correct) {
     const { chain } = machine.node!
     await checkers.checkDisk(machine, chain.height())
-    voters.checkResult(machine.name, ledger.electionRecord(chain.state(), LIVE)?.result)
+    voters.checkResult(machine.name, electionRecord(chain.state(), LIVE)?.result)
   }
   await askForTransactions(world, correct)
 }
@@ -205,12 +206,12 @@ async function finish(world: World, voters: Voters): Promise<void> {
 function releaseAfterOutage({ machines, start, notes }: World): void {
   const { node } = machines[0]!
   const state = node?.chain.state()
-  if (state === undefined || ledger.electionRecord(state, LIVE)?.ending?.awaits !== 'standstill') return
+  if (state === undefined || electionRecord(state, LIVE)?.ending?.awaits !== 'standstill') return
 
   notes.add('the registrars release the count after an outage')
   for (const name of TWO_REGISTRARS) {
     const release = requestedBy({ ...start.chain, state }, name, LIVE, RELEASE)
-    void node?.mempool.add(ledger.encodeTransaction(release), undefined, true)
+    void node?.mempool.add(encodeTransaction(release), undefined, true)
   }
 }
 
@@ -226,10 +227,10 @@ async function askForTransactions(world: World, machines: readonly JoinMachine[]
   let isOver = false
   const ask = async ({ name, peer }: JoinMachine): Promise<void> => {
     for (const transaction of wanted) {
-      const answer = client.request(peer, 'transactions', encodeIds([ledger.transactionId(transaction)]))
+      const answer = client.request(peer, 'transactions', encodeIds([transactionId(transaction)]))
       checkers.checkAnswer(
         name,
-        ledger.encodeTransaction(transaction),
+        encodeTransaction(transaction),
         await Array.fromAsync(answer).catch(() => []),
       )
     }

@@ -1,6 +1,6 @@
 /** Names the writes of a join and of an erasure by what they change, so that a power cut can aim at each. */
 import { BUCKET } from '../../../../storage/buckets.ts'
-import type { BatchOperation } from '../../../../storage/index.ts'
+import type { BatchOperation } from '../../../../storage/types.ts'
 
 export const JOIN_STEPS = [
   'stage pieces',

@@ -1,5 +1,5 @@
 /** The voters of the live election. Most of their ballots replace one, which a joining node may not have yet. */
-import { encodeTransaction } from '../../../../core/ledger/index.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { named } from '../../../support/ledger/replacements.ts'
 import { hex } from '../checkers/ssz.ts'
 import { ballotOf, EARLY_BALLOTS, LIVE, LIVE_VOTERS } from './history.ts'

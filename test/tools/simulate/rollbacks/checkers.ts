@@ -1,7 +1,7 @@
 /** Judges what the nodes finalise, decrypt and sign. Its memory outlasts their disks. */
-import { toHex } from '../../../../core/base/index.ts'
-import { electionRecord } from '../../../../core/ledger/index.ts'
-import type { RunningNode } from '../../../../node/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
+import type { RunningNode } from '../../../../node/node.ts'
 import {
   aContradictionChecker,
   type ContradictionChecker,

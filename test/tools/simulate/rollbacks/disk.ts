@@ -2,12 +2,8 @@
  * A disk that remembers all its writes in order, so that it can be put back to the moment after any of them.
  */
 
-import {
-  type ChainDatabase,
-  createMemoryFiles,
-  type DurableFiles,
-  type OpenFile,
-} from '../../../../storage/index.ts'
+import { createMemoryFiles } from '../../../../storage/memory-files.ts'
+import type { ChainDatabase, DurableFiles, OpenFile } from '../../../../storage/types.ts'
 import { aChainDatabase } from '../../../support/storage/memory-chain.ts'
 
 interface Content {

@@ -1,11 +1,13 @@
 /** Operators who do only what their nodes print, by the functions behind the commands. */
-import { releaseFigures, statusOf } from '../../../../core/ledger/index.ts'
+
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
 import { OperatorConsent } from '../../../../node/home/consent.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
 import { markHomeRestored } from '../../../../node/home/marks.ts'
-import { NodeError } from '../../../../node/index.ts'
 import { listOperatorTasks, type OperatorTask } from '../../../../node/monitoring/health/operator-tasks.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
+import { NodeError } from '../../../../node/system/error.ts'
 import { anAct } from '../../../support/ledger/ledger-builders.ts'
 import { HOME, type RollbackMachine, type RollbackWorld } from './world.ts'
 

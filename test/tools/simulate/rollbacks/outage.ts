@@ -2,7 +2,7 @@
  * The profile `any`: in a network of 1 to 7 validators, any of the machines get an old disk or a wrong clock. This file
  * also finds out, from the plan and the disks alone, whether an assumption of the recovery is broken.
  */
-import { quorum } from '../../../../consensus/index.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
 import { markHomeRestored } from '../../../../node/home/marks.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'

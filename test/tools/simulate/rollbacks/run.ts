@@ -2,8 +2,8 @@
  * One seed: during or after an election, machines die, and start again with their disks of an earlier moment.
  * test/tools/simulate/README.md describes the profiles and checkers.
  */
-import { MAX_ROUND } from '../../../../consensus/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { BLOCK_PATIENCE_MS } from '../../../../node/safety/limits.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { memoizeByKey, withMemoized } from '../../../support/basics/memoized-arithmetic.ts'

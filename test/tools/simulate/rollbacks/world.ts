@@ -1,30 +1,25 @@
 /** Whole nodes with their trustees on virtual time. They open their homes as the daemon does. */
 
 import { strict as assert } from 'node:assert'
-import { quorum } from '../../../../consensus/index.ts'
-import { present } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import {
-  type ElectionRecord,
-  electionRecord,
-  encodeTransaction,
-  type Genesis,
-  genesisFile,
-  networkIdOf,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
-import { derivePeerName, type Transport } from '../../../../network/index.ts'
-import type { Logger } from '../../../../node/index.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
+import { present } from '../../../../core/base/present.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { genesisFile, networkIdOf } from '../../../../core/ledger/genesis.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord, Genesis } from '../../../../core/ledger/types.ts'
+import { derivePeerName } from '../../../../network/peers/peer-id.ts'
+import type { Transport } from '../../../../network/types.ts'
 import type { KeySet } from '../../../../node/keys/key-set.ts'
 import type { HomeGuards } from '../../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
-import type { NtpState } from '../../../../node/system/index.ts'
-import {
-  createMemoryLastSigned,
-  createMemoryWal,
-  type DurableFiles,
-  loadLastHeight,
-} from '../../../../storage/index.ts'
+import type { Logger } from '../../../../node/system/log/logger.ts'
+import type { NtpState } from '../../../../node/system/time/machine-time.ts'
+import { loadLastHeight } from '../../../../storage/chain-store.ts'
+import { createMemoryLastSigned } from '../../../../storage/last-signed.ts'
+import type { DurableFiles } from '../../../../storage/types.ts'
+import { createMemoryWal } from '../../../../storage/wal.ts'
 import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import { memoizeSignatures } from '../../../support/consensus/memoized-signatures.ts'
 import {

@@ -3,9 +3,12 @@
  * stopped nodes. It remembers what it has done, so that the test need not ask the nodes.
  */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { governance, type OfficeChange, releaseFigures, type State } from '../../../../core/ledger/index.ts'
-import { derivePeerName, type Transport } from '../../../../network/index.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
+import type { OfficeChange } from '../../../../core/ledger/state/measure.ts'
+import { governance, type State } from '../../../../core/ledger/state/state.ts'
+import { derivePeerName } from '../../../../network/peers/peer-id.ts'
+import type { Transport } from '../../../../network/types.ts'
 import { aChange, aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { anAct, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import {

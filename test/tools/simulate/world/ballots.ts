@@ -4,19 +4,14 @@
  * process has one election for each number of validators, so that the answer of another node, or of another
  * run, is the same answer.
  */
-import { assert, toHex } from '../../../../core/base/index.ts'
-import {
-  type AnyBallot,
-  type AnyElection,
-  type Ballot,
-  type BallotOutcome,
-  ballotId,
-  type Election,
-  isHomomorphic,
-  verifyAnyBallots,
-  verifyBallot,
-} from '../../../../core/election/index.ts'
-import { encodeTransaction } from '../../../../core/ledger/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { verifyAnyBallots, verifyBallot } from '../../../../core/election/ballots/verify-ballot.ts'
+import type { BallotOutcome } from '../../../../core/election/batch-verification/verify-accelerated.ts'
+import { type AnyBallot, type AnyElection, isHomomorphic } from '../../../../core/election/question-types.ts'
+import type { Ballot, Election } from '../../../../core/election/types.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { aBallot, cast } from '../../../support/ledger/ledger-builders.ts'
 import type { Dice, SimulatedBallot } from '../types.ts'
 

@@ -7,8 +7,8 @@
  * turns is guessed. A pause is a turn that somebody gives to the others; pauses end one after the other, in
  * order.
  */
-import { assert } from '../../../../core/base/index.ts'
-import type { Clock, Timer } from '../../../../node/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import type { Clock, Timer } from '../../../../node/system/time/clock.ts'
 
 /** Tells the clock that a timer set nothing in motion that would have to come to rest: `false`. */
 export type Callback = () => unknown

@@ -3,15 +3,13 @@
  * chain, each through the own node: one moves, the others approve what they see. What got lost they say
  * again. Nothing else is in their power: who joins has to accept, which its node does by itself.
  */
-import {
-  encodeTransaction,
-  type Genesis,
-  genesisAt,
-  governance,
-  noticeBlocks,
-  type State,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+
+import { noticeBlocks } from '../../../../core/ledger/governance/measure-rules.ts'
+import { genesisAt } from '../../../../core/ledger/state/amendments.ts'
+import { governance, type State } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Genesis } from '../../../../core/ledger/types.ts'
 import { aChange, aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { afterChange, isBearable, type Wish } from '../changes.ts'
 import type { SimulatedMachine } from './machine.ts'

@@ -4,20 +4,15 @@
  * absent. Everything can end before and after each effect, fail, or find no room.
  */
 
-import { assert } from '../../../../core/base/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
 import { decompressBlock } from '../../../../storage/block-compression.ts'
+import { StorageError } from '../../../../storage/errors.ts'
 import { toStorageError, withStorageErrors } from '../../../../storage/files.ts'
-import {
-  type ChainDatabase,
-  type LastSigned,
-  openLastSigned,
-  openWal,
-  type SegmentFiles,
-  StorageError,
-  type WriteAheadLog,
-} from '../../../../storage/index.ts'
+import { openLastSigned } from '../../../../storage/last-signed.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { Segments } from '../../../../storage/segments.ts'
+import type { ChainDatabase, LastSigned, SegmentFiles, WriteAheadLog } from '../../../../storage/types.ts'
+import { openWal } from '../../../../storage/wal.ts'
 import {
   type ChainContent,
   createMemorySegments,

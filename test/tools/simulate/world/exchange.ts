@@ -4,21 +4,18 @@
  * without.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import { publicCredential } from '../../../../core/election/index.ts'
-import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  electionCeremony,
-  electionOf,
-  electionRecord,
-  flatRows,
-  mix,
-  rowsToShuffle,
-  signTransaction,
-  splitMixing,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { createExchangeBallot } from '../../../../core/election/exchange/ballot.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { mix } from '../../../../core/ledger/mixing/mix.ts'
+import { rowsToShuffle, splitMixing } from '../../../../core/ledger/mixing/mixing-work.ts'
+import { flatRows } from '../../../../core/ledger/mixing/mixnet.ts'
+import { electionOf } from '../../../../core/ledger/record/belenios-election.ts'
+import { electionCeremony, electionRecord } from '../../../../core/ledger/state/state.ts'
+import { signTransaction } from '../../../../core/ledger/transactions/sign.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { findDueTrusteeDuty } from '../../../../node/keys/trustee/duty.ts'
 import { createMixJob } from '../../../../node/keys/trustee/publications.ts'
 import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'

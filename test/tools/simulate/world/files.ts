@@ -4,8 +4,8 @@
  * any part of it: some writes and not others, a beginning of one, zeros where the length grew and the bytes
  * did not come (POSIX promises no more).
  */
-import { assert } from '../../../../core/base/index.ts'
-import type { DurableFiles, OpenFile } from '../../../../storage/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import type { DurableFiles, OpenFile } from '../../../../storage/types.ts'
 import type { Dice } from '../types.ts'
 
 /** What comes before and after each effect on a disk: the moments at which everything may end. */

@@ -3,22 +3,19 @@
  * their elections.
  */
 import { strict as assert } from 'node:assert'
-import {
-  decodeTransaction,
-  electionCeremony,
-  electionRecord,
-  encodeTransaction,
-  type Genesis,
-  RELEASE,
-  type Release,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { RELEASE } from '../../../../core/ledger/kinds/release.ts'
+import type { Release } from '../../../../core/ledger/protocol-version.ts'
+import { electionCeremony, electionRecord } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Genesis } from '../../../../core/ledger/types.ts'
 import { type BallotArchive, createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
 import { findDueTrusteeDuty } from '../../../../node/keys/trustee/duty.ts'
 import { createDutyTransaction, type TrusteeIdentity } from '../../../../node/keys/trustee/transactions.ts'
 import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { type ChainDatabase, openChainStore } from '../../../../storage/index.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
+import type { ChainDatabase } from '../../../../storage/types.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { GENESIS_TIME, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'

@@ -1,6 +1,7 @@
 /** Where a node stands at the end: its head, and what its state says of the election. */
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { electionRecord, governance, proveCounting } from '../../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { proveCounting } from '../../../../core/ledger/proofs/proofs.ts'
+import { electionRecord, governance } from '../../../../core/ledger/state/state.ts'
 import type { Happening } from '../types.ts'
 import type { SimulatedMachine } from './machine.ts'
 

@@ -1,5 +1,5 @@
 /** Validators' keys, by name. */
-import { createSigner, type Signer } from '../../../../core/crypto/index.ts'
+import { createSigner, type Signer } from '../../../../core/crypto/signatures.ts'
 import { privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const signers = new Map<string, Signer>()

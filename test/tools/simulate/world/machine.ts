@@ -3,10 +3,13 @@
  * Each process is a whole node, started by the product's own `startNode`.
  */
 
-import { assert, fromHex, toHex } from '../../../../core/base/index.ts'
-import { type Release, stateRoot } from '../../../../core/ledger/index.ts'
-import type { Transport } from '../../../../network/index.ts'
-import { type Clock, type Logger, sleep } from '../../../../node/index.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import type { Release } from '../../../../core/ledger/protocol-version.ts'
+import { stateRoot } from '../../../../core/ledger/state/state.ts'
+import type { Transport } from '../../../../network/types.ts'
+import type { Logger } from '../../../../node/system/log/logger.ts'
+import { type Clock, sleep } from '../../../../node/system/time/clock.ts'
 import { OLD_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import { privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import type { MemoryHub } from '../../../support/network/memory-hub.ts'

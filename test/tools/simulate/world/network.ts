@@ -5,8 +5,9 @@
  * arrives, within HEALED_DELAY_MS.
  */
 
-import { decodeMessage, type StatementKind } from '../../../../consensus/index.ts'
-import { decodeEnvelope } from '../../../../network/index.ts'
+import { decodeMessage } from '../../../../consensus/message.ts'
+import type { StatementKind } from '../../../../consensus/types.ts'
+import { decodeEnvelope } from '../../../../network/messages/blocks.ts'
 import type { GossipInFlight } from '../../../support/network/memory-transport.ts'
 import type { NetworkPlan } from '../plan.ts'
 import type { Dice, Reaches } from '../types.ts'

@@ -8,21 +8,14 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { maxFaulty, quorum } from '../../../../consensus/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import type { Election } from '../../../../core/election/index.ts'
-import {
-  type ElectionDraft,
-  electionRecord,
-  type Genesis,
-  genesisFile,
-  governance,
-  networkIdOf,
-  noticeBlocks,
-  type Parameters,
-  type State,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { maxFaulty, quorum } from '../../../../consensus/quorum.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { Election } from '../../../../core/election/types.ts'
+import { genesisFile, networkIdOf } from '../../../../core/ledger/genesis.ts'
+import { noticeBlocks } from '../../../../core/ledger/governance/measure-rules.ts'
+import { electionRecord, governance, type State } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, Genesis, Parameters } from '../../../../core/ledger/types.ts'
 import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
 import {
   aDraft,

@@ -4,20 +4,19 @@
  * from others, so that it says whatever a correct node in its place would say.
  */
 
-import { decodeMessage } from '../../../../consensus/index.ts'
-import { assert, equalBytes, toHex } from '../../../../core/base/index.ts'
-import type { Ballot } from '../../../../core/election/index.ts'
-import {
-  decodeBlock,
-  decodeTransaction,
-  encodeBlock,
-  neededBallots,
-  type Transaction,
-  validatorKeysOf,
-  validatorsAt,
-} from '../../../../core/ledger/index.ts'
-import { decodeEnvelope, type Topic } from '../../../../network/index.ts'
-import type { Clock, RunningNode } from '../../../../node/index.ts'
+import { decodeMessage } from '../../../../consensus/message.ts'
+import { assert } from '../../../../core/base/assert.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import type { Ballot } from '../../../../core/election/types.ts'
+import { decodeBlock, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { neededBallots } from '../../../../core/ledger/blocks/execute.ts'
+import { validatorKeysOf, validatorsAt } from '../../../../core/ledger/state/amendments.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { decodeEnvelope } from '../../../../network/messages/blocks.ts'
+import type { Topic } from '../../../../network/types.ts'
+import type { RunningNode } from '../../../../node/node.ts'
+import type { Clock } from '../../../../node/system/time/clock.ts'
 import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { validatorKey } from '../../../support/node/node-network.ts'
 import { ACTIVE_VOTERS, seatName, VOTERS } from '../plan.ts'

@@ -3,7 +3,7 @@
  * runs with one hash went the same way. On request it is written down as lines to read.
  */
 import { createHash } from 'node:crypto'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import type { Happening } from '../types.ts'
 
 /** Where lines go, if anybody reads them. */

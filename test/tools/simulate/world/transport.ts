@@ -1,12 +1,7 @@
 /** The transport of one process over the run's network: slow, unreliable, and dead with its process. */
-import {
-  NetworkError,
-  type PeerName,
-  type Protocol,
-  type Topic,
-  type Transport,
-} from '../../../../network/index.ts'
-import { type Clock, sleep } from '../../../../node/index.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
+import type { PeerName, Protocol, Topic, Transport } from '../../../../network/types.ts'
+import { type Clock, sleep } from '../../../../node/system/time/clock.ts'
 import type { ProcessLife } from './life.ts'
 import type { SimulatedNetwork } from './network.ts'
 import type { SimulationTrace } from './trace.ts'

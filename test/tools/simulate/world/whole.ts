@@ -2,15 +2,15 @@
  * Blocks travel by reference; an adversary that wants to change one, or to hide one, has to look into it. So
  * a puppet hears and says whole blocks, as far as its own node knows their transactions.
  */
-import { decodeReferring, missingFrom, resolve } from '../../../../core/ledger/index.ts'
+import { decodeReferring, missingFrom, resolve } from '../../../../core/ledger/blocks/compact-block.ts'
 import {
   decodeCertifiedBlock,
   decodeEnvelope,
   encodeCertifiedBlock,
   encodeEnvelope,
-  type Topic,
-} from '../../../../network/index.ts'
-import type { RunningNode } from '../../../../node/index.ts'
+} from '../../../../network/messages/blocks.ts'
+import type { Topic } from '../../../../network/types.ts'
+import type { RunningNode } from '../../../../node/node.ts'
 
 /** The payload with its block whole; as it is where there is none, or something of it is not known. */
 export function withWholeBlock(topic: Topic, payload: Uint8Array, node: RunningNode | undefined): Uint8Array {

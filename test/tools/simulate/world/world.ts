@@ -3,7 +3,7 @@
  * the events of the plan and tells what happens; it judges nothing.
  */
 
-import { encodeTransaction } from '../../../../core/ledger/index.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { NEXT_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import { createMemoryHub, type MemoryHub } from '../../../support/network/memory-hub.ts'
 import { peerIdOf } from '../../../support/node/node-network.ts'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { layOut } from '../../../../apps/cli/layout/layout.ts'
 import { indent, table } from '../../../../apps/office/base/format/text.ts'
-import { shell } from '../../../../core/base/index.ts'
+import { shell } from '../../../../core/base/shell.ts'
 
 const at = (columns: number, ...texts: readonly string[]): readonly string[] => layOut(texts, { columns })
 

@@ -3,19 +3,17 @@
 import { strict as assert } from 'node:assert'
 import { archiveBounds } from '../../../../client/archive/download-limits.ts'
 import { ARCHIVE_PART_BYTES } from '../../../../client/limits.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import {
-  type AnyQuestion,
-  createPartialDecryption,
-  decodeTally,
-  encodePartialDecryption,
-  isNumbers,
-  proveFactors,
-} from '../../../../core/election/index.ts'
-import type { PlainAnswer } from '../../../../core/election/internal.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import type { PlainAnswer } from '../../../../core/election/ballots/create-ballot.ts'
+import { encodePartialDecryption } from '../../../../core/election/formats/decryption-ssz.ts'
 import { MAX_TRUSTEES_JSON } from '../../../../core/election/limits.ts'
-import { electionCeremony, type Transaction } from '../../../../core/ledger/index.ts'
+import { proveFactors } from '../../../../core/election/proofs/factor-proof.ts'
+import { type AnyQuestion, isNumbers } from '../../../../core/election/question-types.ts'
+import { decodeTally } from '../../../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../../../core/election/tally/partial-decryption.ts'
 import { MAX_DRAFT_BYTES, MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { archiveOf, viewOf } from '../../../support/client/certified-peers.ts'
 import { shareOf } from '../../../support/ledger/ceremony-builders.ts'
 import {

@@ -2,29 +2,27 @@
 
 import { strict as assert } from 'node:assert'
 import { exportArchive } from '../../../../client/archive/export.ts'
+import { createRecount } from '../../../../client/archive/recount.ts'
+import type { Client } from '../../../../client/connection/client.ts'
 import { createReader } from '../../../../client/connection/connect.ts'
-import { PsephosError } from '../../../../client/error.ts'
-import { asResult, type Client, createRecount } from '../../../../client/index.ts'
-import { equalBytes, ok, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
+import { asResult, PsephosError } from '../../../../client/error.ts'
+import { equalBytes, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { ok, unwrap } from '../../../../core/base/result.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { writeArchive } from '../../../../core/election/archive/archive.ts'
+import { nextEvent } from '../../../../core/election/archive/events.ts'
 import {
   type ArchivePart,
-  anyBallotJson,
   arrivingParts,
-  type Ballot,
-  ballotId,
-  nextEvent,
   readArchive,
-  writeArchive,
-} from '../../../../core/election/index.ts'
-import {
-  BoardCounter,
-  electionCeremony,
-  electionRecord,
-  encodeTransaction,
-  type TallyCheck,
-} from '../../../../core/ledger/index.ts'
-import { decodeIds } from '../../../../network/index.ts'
+} from '../../../../core/election/archive/read-archive.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { anyBallotJson } from '../../../../core/election/formats/ballot-json.ts'
+import type { Ballot } from '../../../../core/election/types.ts'
+import { electionCeremony, electionRecord } from '../../../../core/ledger/state/state.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { BoardCounter, type TallyCheck } from '../../../../core/ledger/trustee/board-counter.ts'
+import { decodeIds } from '../../../../network/messages/transactions.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aHub,

@@ -5,11 +5,12 @@ import {
   buildParameterChange,
   type MeasureIntent,
   scheduleMeasure,
-} from '../../../../client/index.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import type { Genesis } from '../../../../core/ledger/index.ts'
+} from '../../../../client/governance/intent.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { APPROVAL_NOTICES, MAX_AHEAD_BLOCKS, MAX_NOTICE_BLOCKS } from '../../../../core/ledger/limits.ts'
-import { derivePeerName } from '../../../../network/index.ts'
+import type { Genesis } from '../../../../core/ledger/types.ts'
+import { derivePeerName } from '../../../../network/peers/peer-id.ts'
 import { aGenesis, aTrustee, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import { anInstitution, anOffice } from '../../../support/node/founders.ts'
 

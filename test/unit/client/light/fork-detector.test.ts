@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { createForkDetector, type ForkDetector } from '../../../../client/light/fork-detector.ts'
 import { type LightStore, memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import { createPeerSet } from '../../../../client/rpc/peer-set.ts'
-import { ok } from '../../../../core/base/index.ts'
+import { ok } from '../../../../core/base/result.ts'
 import { aLightChain, validatorNames } from '../../../support/light/chain.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 

@@ -9,9 +9,9 @@ import { resumeBallot, type VotingReader } from '../../../../client/voting/cast.
 import { pendingBallots } from '../../../../client/voting/pending-ballots.ts'
 import { prepareBallot } from '../../../../client/voting/prepare.ts'
 import { verifyReceipt } from '../../../../client/voting/receipt.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { ballotId, tracker } from '../../../../core/election/index.ts'
-import { validatorsAt } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { ballotId, tracker } from '../../../../core/election/ballots/tracker.ts'
+import { validatorsAt } from '../../../../core/ledger/state/amendments.ts'
 import { aHub, aPeer, certify, startPeer, viewOf } from '../../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../../support/ledger/governance-builders.ts'
 import {

@@ -7,9 +7,10 @@ import {
   openLightStore,
 } from '../../../../client/light/trusted-store.ts'
 import { STORED_HEADS_MAX } from '../../../../client/limits.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { openLevelDatabase } from '../../../../storage/level-database.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
+import type { Database } from '../../../../storage/types.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 

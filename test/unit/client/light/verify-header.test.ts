@@ -11,8 +11,8 @@ import {
   type TrustTiming,
   verifyHeader,
 } from '../../../../client/light/verify-header.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { validatorsRoot } from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { validatorsRoot } from '../../../../core/ledger/state/state.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 

@@ -10,8 +10,9 @@ import {
 } from '../../../../client/light/verify-sequential.ts'
 import type { PeerSet } from '../../../../client/rpc/peer-set.ts'
 import type { LightBlock } from '../../../../client/types.ts'
-import { decodeCertificate, quorum } from '../../../../consensus/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { decodeCertificate } from '../../../../consensus/certificate.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 
 const NAMES = validatorNames(9)

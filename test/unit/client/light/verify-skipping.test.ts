@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { genesisToTrustedHead, toSentLightBlock } from '../../../../client/light/light-block.ts'
 import { decodeLightTrace, verifySkipping } from '../../../../client/light/verify-skipping.ts'
 import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
-import { encodeLightBlock, type LightRequest } from '../../../../network/index.ts'
+import { encodeLightBlock, type LightRequest } from '../../../../network/messages/blocks.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 
 /**

@@ -1,10 +1,11 @@
 /** What records, `verify` and `audit` say about changes of plans, and the forged records that they refuse. */
 import { strict as assert } from 'node:assert'
-import { asResult, type Client } from '../../../../client/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { asResult } from '../../../../client/error.ts'
 import { findMissingActs } from '../../../../client/records/missing-acts.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import type { Changes, ElectionRecord, MadeChange, PlanChange } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import type { Changes, ElectionRecord, MadeChange, PlanChange } from '../../../../core/ledger/types.ts'
 import { viewOf } from '../../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import {

@@ -2,12 +2,9 @@
 
 import { strict as assert } from 'node:assert'
 import type { RecordedAct } from '../../../../client/records/types.ts'
-import {
-  electionCeremony,
-  missingNames,
-  splitProvedDecryption,
-  waitingText,
-} from '../../../../core/ledger/index.ts'
+import { splitProvedDecryption } from '../../../../core/ledger/mixing/mixing-work.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
+import { missingNames, waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
 import { listElectionsAwaitingTrustees } from '../../../../node/monitoring/health/diagnostics.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'

@@ -1,7 +1,7 @@
 /** The ballots of an election by days: enough of them in a row, whoever asks and however quiet it was. */
 import { strict as assert } from 'node:assert'
-import type { BallotDays } from '../../../../client/index.ts'
 import { DAY_BALLOTS_MIN } from '../../../../client/limits.ts'
+import type { BallotDays } from '../../../../client/records/types.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import {

@@ -1,10 +1,12 @@
 /** What records and the check of an archive say about requests, and about the end of an election. */
 import { strict as assert } from 'node:assert'
-import { asResult, differenceOf } from '../../../../client/index.ts'
+import { asResult } from '../../../../client/error.ts'
+import { differenceOf } from '../../../../client/records/compare-audit.ts'
 import { findMissingActs } from '../../../../client/records/missing-acts.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { auditArchive } from '../../../../core/election/index.ts'
-import { type ElectionRecord, type Ending, statusOf } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { auditArchive } from '../../../../core/election/audit/audit.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, Ending } from '../../../../core/ledger/types.ts'
 import {
   aClientOn,
   agree,

@@ -1,16 +1,14 @@
 /** What reports and pages say of a result, and of an archive beside the certified record. */
 import { strict as assert } from 'node:assert'
-import {
-  addFigures,
-  differenceOf,
-  type ElectionFigures,
-  inChoiceOrder,
-  recordFigures,
-  resultModel,
-} from '../../../../client/index.ts'
-import { decide, decisionJson } from '../../../../client/verdict/index.ts'
-import { auditArchive } from '../../../../core/election/index.ts'
-import type { ElectionRecord, Paper } from '../../../../core/ledger/index.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { differenceOf } from '../../../../client/records/compare-audit.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { resultModel } from '../../../../client/result/model.ts'
+import { inChoiceOrder } from '../../../../client/result/rows.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../../client/verdict/json.ts'
+import { auditArchive } from '../../../../core/election/audit/audit.ts'
+import type { ElectionRecord, Paper } from '../../../../core/ledger/types.ts'
 import { archiveOf, aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 
 /**

@@ -5,21 +5,20 @@ import { strict as assert } from 'node:assert'
 import { resultText } from '../../../../apps/office/base/terminal/result-text.ts'
 import { electionText } from '../../../../apps/office/documents/text/election-text.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
-import { countNumbers } from '../../../../client/counting/index.ts'
-import {
-  addFigures,
-  type CertifiedElection,
-  differenceOf,
-  type ElectionRecords,
-  partText,
-  recordFigures,
-  trusteeViews,
-} from '../../../../client/index.ts'
-import { resultHeading, resultRows } from '../../../../client/records/index.ts'
-import { decide } from '../../../../client/verdict/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../core/election/index.ts'
-import { electionCeremony, missingNames, waitingText } from '../../../../core/ledger/index.ts'
+import { countNumbers } from '../../../../client/counting/count-numbers.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { differenceOf } from '../../../../client/records/compare-audit.ts'
+import { resultHeading, resultRows } from '../../../../client/records/result-rows.ts'
+import { partText, trusteeViews } from '../../../../client/records/trustees.ts'
+import type { ElectionRecords } from '../../../../client/records/types.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { type ArchiveEntry, writeArchive } from '../../../../core/election/archive/archive.ts'
+import { auditArchive } from '../../../../core/election/audit/audit.ts'
+import { isNumbers } from '../../../../core/election/question-types.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
+import { missingNames, waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import {

@@ -1,9 +1,12 @@
 /** What clients and trustees verify about sealed ballots, reversed strikes and voided results. */
 
 import { strict as assert } from 'node:assert'
-import { asResult, createRecount, differenceOf, proofsFileOf } from '../../../../client/index.ts'
-import { auditArchive } from '../../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { proofsFileOf } from '../../../../client/archive/proofs.ts'
+import { createRecount } from '../../../../client/archive/recount.ts'
+import { asResult } from '../../../../client/error.ts'
+import { differenceOf } from '../../../../client/records/compare-audit.ts'
+import { auditArchive } from '../../../../core/election/audit/audit.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { aHub, aPeer, viewOf } from '../../../support/client/certified-peers.ts'
 import { aClientOn } from '../../../support/client/ending-scenes.ts'

@@ -6,21 +6,17 @@ import {
 } from '../../../../apps/office/documents/text/election-text.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import {
-  type CertifiedElection,
   ceremonyView,
   partText,
   roleText,
   thresholdText,
   trusteeViews,
-} from '../../../../client/index.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import {
-  ceremonyText,
-  type ElectionDraft,
-  electionCeremony,
-  missingNames,
-  waitingText,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../client/records/trustees.ts'
+import type { CertifiedElection } from '../../../../client/types.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
+import { ceremonyText, missingNames, waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { listElectionsAwaitingTrustees } from '../../../../node/monitoring/health/diagnostics.ts'
 import { MAX_WAITING_ELECTIONS } from '../../../../node/monitoring/health/limits.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'

@@ -1,10 +1,13 @@
 /** The verdict on each kind of budget. Projects cost 600, 400.01, 300, 200 and 100 of 1,000 EUR. */
 import assert from 'node:assert/strict'
 import { resultFields, resultText } from '../../../../apps/office/base/terminal/result-text.ts'
-import { addFigures, type ElectionFigures } from '../../../../client/index.ts'
-import { shownCounts } from '../../../../client/result/index.ts'
-import { decide, decisionJson, openTies } from '../../../../client/verdict/index.ts'
-import { encodeMarks } from '../../../../core/election/budgets/index.ts'
+import { addFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { shownCounts } from '../../../../client/result/projects.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../../client/verdict/json.ts'
+import { openTies } from '../../../../client/verdict/lots.ts'
+import { encodeMarks } from '../../../../core/election/budgets/marks.ts'
 import { aBudgetResult, BUDGETS } from '../../../support/client/sample-results.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 

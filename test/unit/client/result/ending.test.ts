@@ -1,24 +1,23 @@
 /** The reconciliation and the verdict of an election that is closed, counted and declared. */
 import { strict as assert } from 'node:assert'
-import { courseLines, ENGLISH_CHANGES, reconciliationView } from '../../../../client/changes/index.ts'
-import { pollFigures, reconciliationOf, recordFigures } from '../../../../client/index.ts'
-import {
-  type DecidedElection,
-  decide,
-  decisionJson,
-  ENGLISH_VERDICTS,
-  openTies,
-  resultView,
-} from '../../../../client/verdict/index.ts'
-import { isoTime } from '../../../../core/base/index.ts'
-import type { Companion } from '../../../../core/election/rules/index.ts'
-import {
-  type Act,
-  checkTransaction,
-  pollDrafts,
-  resultFigures,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { reconciliationView } from '../../../../client/changes/count.ts'
+import { courseLines } from '../../../../client/changes/lines.ts'
+import { ENGLISH_CHANGES } from '../../../../client/changes/texts.ts'
+import { pollFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../../client/verdict/json.ts'
+import { openTies } from '../../../../client/verdict/lots.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import type { Companion } from '../../../../core/election/rules/companion.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import { pollDrafts } from '../../../../core/ledger/record/verify-poll.ts'
+import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
+import type { Act } from '../../../../core/ledger/types.ts'
 import {
   aClientOn,
   agree,

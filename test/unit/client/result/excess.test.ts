@@ -1,9 +1,11 @@
 /** More ballots than voters give no verdict. */
 import assert from 'node:assert/strict'
 import { addFigures } from '../../../../client/queries/record-figures.ts'
-import type { ElectionFigures } from '../../../../client/result/index.ts'
-import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
 import { decisionField } from '../../../../client/verdict/json.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
 import { aDraft } from '../../../support/ledger/ledger-builders.ts'
 
 const HALF = { comparison: 'more-than', numerator: 1, denominator: 2, base: 'valid' } as const

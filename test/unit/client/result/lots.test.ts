@@ -1,8 +1,10 @@
 /** What a lot decides, and what it must leave as it is. */
 import { strict as assert } from 'node:assert'
-import type { ElectionFigures } from '../../../../client/index.ts'
-import { decide, decisionJson, openTies, withLot } from '../../../../client/verdict/index.ts'
-import type { QuestionRule } from '../../../../core/election/rules/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../../client/verdict/json.ts'
+import { openTies, withLot } from '../../../../client/verdict/lots.ts'
+import type { QuestionRule } from '../../../../core/election/rules/types.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'
 
 /** Returns the figures of one question with the answers A, B, C and so on. */

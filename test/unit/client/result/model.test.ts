@@ -1,6 +1,8 @@
 /** The model of a result. */
 import { strict as assert } from 'node:assert'
-import { type ElectionFigures, resultModel, voteRows } from '../../../../client/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { resultModel } from '../../../../client/result/model.ts'
+import { voteRows } from '../../../../client/result/rows.ts'
 
 const MOTION = { question: 'Build it?', answers: ['Yes', 'No'], blank: true, min: 1, max: 1 }
 const RANKING = { type: 'NonHomomorphic', question: 'Who?', answers: ['Ada', 'Ben'] } as const

@@ -1,21 +1,19 @@
 /** Everything that screens and programs get for each outcome of each kind of rule. */
 import { strict as assert } from 'node:assert'
 import type { QuestionDecision } from '../../../../client/api/decision.ts'
-import type { ElectionFigures } from '../../../../client/result/index.ts'
-import {
-  decide,
-  decisionJson,
-  ENGLISH_VERDICTS,
-  resultView,
-  type VotesRow,
-} from '../../../../client/verdict/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../../client/verdict/json.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import type { VotesRow } from '../../../../client/verdict/view-types.ts'
 import type {
   BudgetRule,
   ElectionRules,
   ListsRule,
   Majority,
   QuestionRule,
-} from '../../../../core/election/rules/index.ts'
+} from '../../../../core/election/rules/types.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'
 
 const [A, B, C] = [

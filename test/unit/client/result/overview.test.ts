@@ -3,14 +3,12 @@ import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/results.ts'
 import { layoutLocale } from '../../../../apps/office/documents/report/layout-1/locale.ts'
 import { figuresOf } from '../../../../apps/office/documents/report/layout-2/figures.ts'
-import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
-import {
-  decide,
-  ENGLISH_VERDICTS,
-  type OverviewRow,
-  overviewRows,
-  resultView,
-} from '../../../../client/verdict/index.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { type OverviewRow, overviewRows } from '../../../../client/verdict/overview.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
 import { aRunoff, figuresWith, SAMPLES } from '../../../support/client/sample-results.ts'
 import { aTiedRanking } from '../../../support/client/uncertain-scenes.ts'
 import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'

@@ -4,9 +4,9 @@ import { resultSections } from '../../../../apps/office/documents/report/result.
 import { electionText } from '../../../../apps/office/documents/text/election-text.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { drawGroup } from '../../../../apps/pages/results/group.ts'
-import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
 import { countGroup } from '../../../../client/queries/results.ts'
-import { electionCeremony } from '../../../../core/ledger/index.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../../client/types.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
 import { drawnText } from '../../../support/client/drawn-text.ts'
 import { SAMPLES } from '../../../support/client/sample-results.ts'
 import {

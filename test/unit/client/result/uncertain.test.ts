@@ -1,8 +1,12 @@
 /** Uncertain ballots with weights, a quorum, or several electorates. */
 import { strict as assert } from 'node:assert'
-import { addFigures, type ElectionFigures, turnoutOf } from '../../../../client/index.ts'
-import { decide, ENGLISH_VERDICTS, overviewRows } from '../../../../client/verdict/index.ts'
-import type { UncertainBallots } from '../../../../core/ledger/index.ts'
+import { addFigures } from '../../../../client/queries/record-figures.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { turnoutOf } from '../../../../client/result/model.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { overviewRows } from '../../../../client/verdict/overview.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import type { UncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
 import { MOTION } from '../../../support/client/ending-scenes.ts'
 
 /** Five voters give `yes` to 10 votes online, and four give 10 to 10 on paper. */

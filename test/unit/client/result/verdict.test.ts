@@ -1,15 +1,17 @@
 import { strict as assert } from 'node:assert'
 import { addFigures } from '../../../../client/queries/record-figures.ts'
-import type { ElectionFigures } from '../../../../client/result/index.ts'
-import { decide, ENGLISH_VERDICTS, resultView, turnoutShare } from '../../../../client/verdict/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import { resultView, turnoutShare } from '../../../../client/verdict/view.ts'
 import type {
   BudgetRule,
   ListsRule,
   Majority,
   QuestionRule,
   TurnoutQuorum,
-} from '../../../../core/election/rules/index.ts'
-import type { PaperTotals } from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/rules/types.ts'
+import type { PaperTotals } from '../../../../core/ledger/types.ts'
 
 const NAMES = ['Ada', 'Ben', 'Cy', 'Di', 'Eve']
 const HALF: Majority = { comparison: 'more-than', numerator: 1, denominator: 2, base: 'valid' }

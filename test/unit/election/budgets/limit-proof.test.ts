@@ -1,20 +1,16 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { bigEndian, concat, toBigEndian, unwrap } from '../../../../core/base/index.ts'
-import { ORDER } from '../../../../core/crypto/index.ts'
+import { bigEndian, concat, toBigEndian } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { ORDER } from '../../../../core/crypto/group.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
 import { accelerateBallot } from '../../../../core/election/batch-verification/accelerate.ts'
-import {
-  type BudgetQuestion,
-  encodeMarks,
-  limitProofBytes,
-  listMarksFaults,
-  listProvedLimits,
-  type OpenedBallot,
-  proveLimits,
-  toLimitClaim,
-  verifyLimitProofs,
-} from '../../../../core/election/budgets/index.ts'
-import { type Ballot, ballotId, type Question } from '../../../../core/election/index.ts'
+import { limitProofBytes, listProvedLimits } from '../../../../core/election/budgets/limit-statement.ts'
+import { encodeMarks, listMarksFaults } from '../../../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
+import { type OpenedBallot, proveLimits } from '../../../../core/election/budgets/prove-limits.ts'
+import { toLimitClaim, verifyLimitProofs } from '../../../../core/election/budgets/verify-limits.ts'
+import type { Ballot, Question } from '../../../../core/election/types.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 import { anElection, seeded, TORSION_POINTS, withTorsion } from '../../../support/election/builders.ts'
 import {

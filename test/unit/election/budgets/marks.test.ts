@@ -1,15 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { sumBigInts, tabulate } from '../../../../core/base/index.ts'
-import {
-  decodeMarks,
-  encodeMarks,
-  listChoiceLimits,
-  listMarksFaults,
-  spreadProjectVotes,
-  sumProjectVotes,
-} from '../../../../core/election/budgets/index.ts'
-import type { Question } from '../../../../core/election/index.ts'
-import { parseRules } from '../../../../core/election/rules/index.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
+import { listChoiceLimits } from '../../../../core/election/budgets/limits.ts'
+import { decodeMarks, encodeMarks, listMarksFaults } from '../../../../core/election/budgets/marks.ts'
+import { spreadProjectVotes, sumProjectVotes } from '../../../../core/election/budgets/project-votes.ts'
+import { parseRules } from '../../../../core/election/rules/parse.ts'
+import type { Question } from '../../../../core/election/types.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 
 const SPENDING = aBudget({ spending: { min: 200, max: 1000 } })

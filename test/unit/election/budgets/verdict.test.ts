@@ -1,10 +1,7 @@
 import { strict as assert } from 'node:assert'
-import type { BudgetRule } from '../../../../core/election/rules/index.ts'
-import {
-  type BudgetVerdict,
-  decideBudget,
-  type ProjectOutcome,
-} from '../../../../core/election/verdict/index.ts'
+import type { BudgetRule } from '../../../../core/election/rules/types.ts'
+import { decideBudget } from '../../../../core/election/verdict/budget.ts'
+import type { BudgetVerdict, ProjectOutcome } from '../../../../core/election/verdict/budget-types.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 
 type More = Partial<Omit<BudgetRule, 'ballot'>>

@@ -1,10 +1,6 @@
 import { strict as assert } from 'node:assert'
-import {
-  type ApprovalBallot,
-  countEqualShares,
-  groupApprovals,
-  type SharesOutcome,
-} from '../../../../core/election/counting/index.ts'
+import { countEqualShares, type SharesOutcome } from '../../../../core/election/counting/equal-shares.ts'
+import { type ApprovalBallot, groupApprovals } from '../../../../core/election/counting/share-bounds.ts'
 import { drawing, shuffled } from '../../../support/counting/random-ballots.ts'
 
 interface Settings {

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { countBallots, decimalText, METHODS } from '../../../../core/election/counting/index.ts'
+import { countBallots, METHODS } from '../../../../core/election/counting/count.ts'
+import { decimalText } from '../../../../core/election/counting/fraction.ts'
 import { countMajorityJudgment } from '../../../../core/election/counting/majority-judgment.ts'
 import { countBorda, countScore } from '../../../../core/election/counting/points.ts'
 import { countSchulze } from '../../../../core/election/counting/schulze.ts'

@@ -1,11 +1,9 @@
 import { strict as assert } from 'node:assert'
-import {
-  decimalText,
-  type NumbersBallot,
-  type RoundsOutcome,
-} from '../../../../core/election/counting/index.ts'
+import { decimalText } from '../../../../core/election/counting/fraction.ts'
 import { countScottishStv } from '../../../../core/election/counting/scottish-stv.ts'
 import { countStv } from '../../../../core/election/counting/stv.ts'
+import type { RoundsOutcome } from '../../../../core/election/counting/transfers.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 
 /** Ballots from lines such as `28 ABC`: 28 ballots that rank A, B, C of the answers A to E. */
 function ballots(answers: number, ...lines: readonly string[]): readonly NumbersBallot[] {

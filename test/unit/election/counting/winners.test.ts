@@ -1,12 +1,7 @@
 import { strict as assert } from 'node:assert'
-import {
-  type CountingMethod,
-  countBallots,
-  listPreferences,
-  METHODS,
-  MISTAKES,
-  type NumbersBallot,
-} from '../../../../core/election/counting/index.ts'
+import { type CountingMethod, countBallots, METHODS } from '../../../../core/election/counting/count.ts'
+import { listPreferences, MISTAKES } from '../../../../core/election/counting/preferences.ts'
+import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { drawing, randomGrades, randomRankings, shuffled } from '../../../support/counting/random-ballots.ts'
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => `winners ${i}`)

@@ -3,29 +3,33 @@
  * unnoticed.
  */
 import { strict as assert } from 'node:assert'
-import { concat, type Result, toBigEndian, toHex, unwrap } from '../../../../core/base/index.ts'
-import { modOrder, ORDER } from '../../../../core/crypto/index.ts'
+import { concat, toBigEndian, toHex } from '../../../../core/base/bytes.ts'
+import { type Result, unwrap } from '../../../../core/base/result.ts'
+import { modOrder, ORDER } from '../../../../core/crypto/group.ts'
 import {
-  combinedCoefficients,
-  createComplaint,
-  createMemberKey,
-  decodeComplaint,
-  decodeMemberKey,
-  decodePublicPolynomial,
-  decodeShare,
   decodeTrusteeCertificate,
-  encodeComplaint,
-  encodeMemberKey,
-  encodePublicPolynomial,
-  encodeShare,
   encodeTrusteeCertificate,
-  judgeComplaint,
-  openShare,
-  polynomialAt,
   verifyCertificate,
+} from '../../../../core/election/dkg/certificate.ts'
+import { combinedCoefficients, polynomialAt } from '../../../../core/election/dkg/coefficients.ts'
+import {
+  createComplaint,
+  decodeComplaint,
+  encodeComplaint,
+  judgeComplaint,
+} from '../../../../core/election/dkg/complaint.ts'
+import {
+  createMemberKey,
+  decodeMemberKey,
+  encodeMemberKey,
   verifyMemberKey,
+} from '../../../../core/election/dkg/member-key.ts'
+import {
+  decodePublicPolynomial,
+  encodePublicPolynomial,
   verifyPublicPolynomial,
-} from '../../../../core/election/index.ts'
+} from '../../../../core/election/dkg/polynomial.ts'
+import { decodeShare, encodeShare, openShare } from '../../../../core/election/dkg/share.ts'
 import { MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../../core/election/limits.ts'
 import { seeded, TORSION_POINTS, withTorsion } from '../../../support/election/builders.ts'
 import { ceremonyMembers, honestShare, shareContext } from '../../../support/election/ceremony.ts'

@@ -1,7 +1,7 @@
 /** What members of a ceremony publish: keys, certificates, polynomials, and what becomes of them. */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
-import { concat, toBigEndian } from '../../../../core/base/index.ts'
+import { concat, toBigEndian } from '../../../../core/base/bytes.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -10,30 +10,32 @@ import {
   multiply,
   ORDER,
   type Point,
-} from '../../../../core/crypto/index.ts'
-import { evaluateCommitments } from '../../../../core/election/dkg/coefficients.ts'
-import { writeCertificate, writeCoefficients } from '../../../../core/election/dkg/messages.ts'
+} from '../../../../core/crypto/group.ts'
 import {
   ceremonyKeys,
+  createCertificate,
+  trusteeSeedOf,
+  verifyCertificate,
+} from '../../../../core/election/dkg/certificate.ts'
+import {
   coefficientBytes,
   coefficientPoints,
   combinedCoefficients,
-  createCertificate,
-  createMemberKey,
-  createPublicPolynomial,
-  type PublicPolynomial,
+  evaluateCommitments,
   polynomialAt,
-  type TrusteeCertificate,
-  type TrusteePublicKey,
+} from '../../../../core/election/dkg/coefficients.ts'
+import { createMemberKey, verifyMemberKey } from '../../../../core/election/dkg/member-key.ts'
+import {
   thresholdParameters,
-  trusteeSeedOf,
-  verifyCertificate,
-  verifyMemberKey,
-  verifyPublicPolynomial,
-  verifyTrustees,
-} from '../../../../core/election/index.ts'
+  writeCertificate,
+  writeCoefficients,
+} from '../../../../core/election/dkg/messages.ts'
+import { createPublicPolynomial, verifyPublicPolynomial } from '../../../../core/election/dkg/polynomial.ts'
+import type { PublicPolynomial, TrusteeCertificate } from '../../../../core/election/dkg/types.ts'
+import { verifyTrustees } from '../../../../core/election/dkg/verify-trustees.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../../../../core/election/limits.ts'
 import { signMessage } from '../../../../core/election/proofs/schnorr.ts'
+import type { TrusteePublicKey } from '../../../../core/election/types.ts'
 import { replaced, seeded } from '../../../support/election/builders.ts'
 import { ceremonyMembers } from '../../../support/election/ceremony.ts'
 

@@ -1,33 +1,31 @@
 /** Shares that dealers send, right and wrong, and complaints about them, true and false. */
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { concat, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import {
   GENERATOR,
-  hashToScalar,
   IDENTITY,
   modOrder,
   multiply,
-  multiplySecret,
   ORDER,
   type Point,
   pointToHex,
-  type Random,
-  randomScalar,
-  sha256,
-} from '../../../../core/crypto/index.ts'
+} from '../../../../core/crypto/group.ts'
+import { hashToScalar, sha256 } from '../../../../core/crypto/hash.ts'
+import { type Random, randomScalar } from '../../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../../core/crypto/secrets.ts'
+import { coefficientPoints, polynomialAt } from '../../../../core/election/dkg/coefficients.ts'
+import { createComplaint, judgeComplaint } from '../../../../core/election/dkg/complaint.ts'
 import { writeCoefficients } from '../../../../core/election/dkg/messages.ts'
-import { decryptShare, openMessage, sendMessage } from '../../../../core/election/dkg/share.ts'
 import {
-  type Complaint,
-  coefficientPoints,
-  createComplaint,
   createShare,
   decodeShare,
-  type EncryptedShare,
-  judgeComplaint,
+  decryptShare,
+  openMessage,
   openShare,
-  polynomialAt,
-} from '../../../../core/election/index.ts'
+  sendMessage,
+} from '../../../../core/election/dkg/share.ts'
+import type { Complaint, EncryptedShare } from '../../../../core/election/dkg/types.ts'
 import { seeded } from '../../../support/election/builders.ts'
 import { ceremonyMembers, honestShare, shareContext } from '../../../support/election/ceremony.ts'
 import { channelText, sealedTo, secretText, signedText } from '../../../support/election/cheating-dealer.ts'

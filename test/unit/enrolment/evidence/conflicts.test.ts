@@ -9,9 +9,10 @@ import { readEntries, writeEvidence } from '../../../../apps/enrolment/evidence/
 import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import { withFewKeyNotes } from '../../../../apps/enrolment/rolls/roll.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
-import type { Entry, HandedTicket } from '../../../../client/index.ts'
-import { fromHex, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { logInNonce } from '../../../../core/election/index.ts'
+import type { Entry, HandedTicket } from '../../../../client/api/enrolment-messages.ts'
+import { fromHex, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { logInNonce } from '../../../../core/election/voters/log-in.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import {
   anEnrolmentServer,

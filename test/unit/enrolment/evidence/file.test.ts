@@ -11,8 +11,9 @@ import {
   STRANGERS_MAX,
 } from '../../../../apps/enrolment/limits.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
-import type { Entry } from '../../../../client/index.ts'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import type { Entry } from '../../../../client/api/enrolment-messages.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import {

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { REFERENCE_MS, REFERENCES_MAX } from '../../../../apps/enrolment/limits.ts'
 import { createTokenReferences } from '../../../../apps/enrolment/log-in/references.ts'
-import { fetchToken } from '../../../../client/index.ts'
+import { fetchToken } from '../../../../client/enrolment/requests.ts'
 import { anEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../../support/enrolment/log-in-entries.ts'

@@ -1,19 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { openRequests } from '../../../../core/ledger/changes/allowed.ts'
 import {
-  cancellationOf,
-  decodeTransaction,
-  encodeTransaction,
   MAX_CHANGE_ACTS,
+  MAX_ENDING_ACTS,
   MAX_OTHER_REQUESTS,
   MAX_PENDING_REQUESTS,
   MAX_REQUEST_MS,
-  openRequests,
-  type Transaction,
-  withdrawalsOf,
-} from '../../../../core/ledger/index.ts'
-import { MAX_ENDING_ACTS } from '../../../../core/ledger/limits.ts'
+} from '../../../../core/ledger/limits.ts'
+import { cancellationOf, withdrawalsOf } from '../../../../core/ledger/record/course.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   agreed,
   aRequest,

@@ -1,7 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { encodeCompanion, MAX_SPARES } from '../../../../core/election/rules/index.ts'
-import { eligibleOf, faultOfChange, madeChanges, type PlanChange } from '../../../../core/ledger/index.ts'
+import { encodeCompanion } from '../../../../core/election/rules/companion.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
+import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
 import { MAX_REMOVALS } from '../../../../core/ledger/limits.ts'
+import { eligibleOf, madeChanges } from '../../../../core/ledger/record/course.ts'
+import type { PlanChange } from '../../../../core/ledger/types.ts'
 import {
   agreed,
   atSecond,

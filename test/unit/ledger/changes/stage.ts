@@ -1,5 +1,5 @@
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import type { PlanChange } from '../../../../core/ledger/index.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import type { PlanChange } from '../../../../core/ledger/types.ts'
 import { aRequest, aSignature, atSecond, frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aChain, aChainOfVersion, extend, type TestChain } from '../../../support/ledger/ledger-builders.ts'

@@ -1,18 +1,12 @@
 import { strict as assert } from 'node:assert'
-import type { ElectionSeries } from '../../../../core/election/rules/index.ts'
-import {
-  CLOSING_NOTICE_MS,
-  closingOf,
-  MAX_MOVES,
-  MAX_STANDSTILLS,
-  memberUuid,
-  memberUuids,
-  type PlanChange,
-  pollDrafts,
-  restsUntil,
-  seriesId,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import type { ElectionSeries } from '../../../../core/election/rules/provisions.ts'
+import { restsUntil } from '../../../../core/ledger/blocks/idle.ts'
+import { CLOSING_NOTICE_MS, MAX_MOVES, MAX_STANDSTILLS } from '../../../../core/ledger/limits.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { memberUuid, memberUuids, seriesId } from '../../../../core/ledger/record/series.ts'
+import { pollDrafts } from '../../../../core/ledger/record/verify-poll.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { PlanChange } from '../../../../core/ledger/types.ts'
 import {
   agreed,
   atSecond,

@@ -1,10 +1,18 @@
 /** The act `dispose`, its notice and its effect: rules D1 to D6, D8 and D9 of core/ledger/disposal/disposal.ts. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { exchangeUuid } from '../../../../core/election/internal.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
+import { type DisposalError, findDisposalError } from '../../../../core/ledger/disposal/allowed.ts'
+import { listDisposedElections } from '../../../../core/ledger/disposal/subjects.ts'
 import { MAX_BLOCK_DISPOSALS } from '../../../../core/ledger/limits.ts'
+import { disposalDueAt } from '../../../../core/ledger/record/disposal.ts'
+import { disposalFigures } from '../../../../core/ledger/requests/figures.ts'
+import { waitingRequestsOf } from '../../../../core/ledger/requests/waiting.ts'
+import { areElectionListsEvicted, evictEndedElectionLists } from '../../../../core/ledger/state/eviction.ts'
+import { electionRecord, liveElections } from '../../../../core/ledger/state/state.ts'
+import { transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {
@@ -55,30 +63,20 @@ function aDeclaredChain(version = 7): TestChain {
 }
 
 /** Asserts the code that clients get, and that the ledger refuses a signature with the same words. */
-function assertBlocked(
-  chain: TestChain,
-  subject: string,
-  code: ledger.DisposalError['code'],
-  by = subject,
-): void {
+function assertBlocked(chain: TestChain, subject: string, code: DisposalError['code'], by = subject): void {
   const { state } = chain
-  const find = (other: string) => ledger.electionRecord(state, other)
-  const error = ledger.findDisposalError(
-    find(subject)!,
-    find,
-    state.head.time + 1,
-    ledger.liveElections(state),
-  )
+  const find = (other: string) => electionRecord(state, other)
+  const error = findDisposalError(find(subject)!, find, state.head.time + 1, liveElections(state))
   assert.deepEqual([error?.code, error?.uuid], [code, by])
   assertRefused(chain, aDisposalSignature(chain, subject, 'registrar 1'), 'change-invalid', 'check')
 }
 
-function laterTimes({ state }: TestChain): Pick<ledger.ElectionDraft, 'opensAt' | 'closesAt'> {
+function laterTimes({ state }: TestChain): Pick<ElectionDraft, 'opensAt' | 'closesAt'> {
   return { opensAt: state.head.time + 5000, closesAt: state.head.time + 10_000 }
 }
 
 const aCopyDraft = (chain: TestChain) => aDraftWith({ corrects: uuid }, { uuid: COPY, ...laterTimes(chain) })
-const disposedUuids = ({ state }: TestChain) => ledger.listDisposedElections(state).map((place) => place.uuid)
+const disposedUuids = ({ state }: TestChain) => listDisposedElections(state).map((place) => place.uuid)
 
 function aCancelledChain(): TestChain {
   const chain = aChainOfVersion(7)
@@ -93,9 +91,9 @@ describe('a disposal', () => {
     const chain = aDeclaredChain()
     const dossier = sha256('dossier')
     extend(chain, [aDisposalSignature(chain, uuid, 'registrar 3', dossier)])
-    const [waiting] = ledger.waitingRequestsOf(recordOf(chain, uuid), chain.state.head.time)
+    const [waiting] = waitingRequestsOf(recordOf(chain, uuid), chain.state.head.time)
     assert.deepEqual(Object.keys(waiting!.act), ['kind', 'figures'])
-    assert.equal(ledger.disposalDueAt(recordOf(chain, uuid)), undefined)
+    assert.equal(disposalDueAt(recordOf(chain, uuid)), undefined)
 
     const firstAt = chain.state.head.time
     extend(chain, [aDisposalSignature(chain, uuid, 'registrar 1')])
@@ -133,7 +131,7 @@ describe('a disposal', () => {
     const chain = aDeclaredChain()
     scheduleDisposal(chain, uuid)
     const before = recordOf(chain, uuid)
-    passDaysUntil(chain, ledger.disposalDueAt(before)! - 1)
+    passDaysUntil(chain, disposalDueAt(before)! - 1)
     extend(chain, [], chain.state.head.time + 1)
     assert.deepEqual([disposedUuids(chain), listDisposedKinds(chain)], [[], []])
 
@@ -150,10 +148,10 @@ describe('a disposal', () => {
   it('does not count an outage, and takes the hold that has waited through a short one', () => {
     const chain = aDeclaredChain()
     scheduleDisposal(chain, uuid)
-    const dueAt = ledger.disposalDueAt(recordOf(chain, uuid))!
+    const dueAt = disposalDueAt(recordOf(chain, uuid))!
     extend(chain, [], chain.state.head.time + DAY + 1)
     extend(chain, [], chain.state.head.time + 40 * DAY)
-    assert.equal(ledger.disposalDueAt(recordOf(chain, uuid)), dueAt + 41 * DAY + 1)
+    assert.equal(disposalDueAt(recordOf(chain, uuid)), dueAt + 41 * DAY + 1)
 
     passDaysUntil(chain, dueAt + 41 * DAY)
     extend(chain, [aHold(chain, uuid, 'registrar 3')], chain.state.head.time + DAY)
@@ -277,7 +275,7 @@ describe('the group of a disposal', () => {
     end.agreeOn(chain, uuids[1]!, end.CANCEL)
     const alone = end.requestedBy(chain, 'registrar 1', uuids[0]!, (record) => ({
       kind: 'dispose',
-      figures: ledger.disposalFigures(record),
+      figures: disposalFigures(record),
       evidence: 'none',
     }))
     assertRefused(chain, alone, 'change-invalid', 'check', /exactly the 2 members/)
@@ -356,7 +354,7 @@ describe('the group of a disposal', () => {
     const chain = tickets.aTicketChain()
     tickets.holdExchange(chain, { voters: 2 })
     disposeOf(chain, exchangeUuid(uuid, 0))
-    assert.ok(ledger.areElectionListsEvicted(chain.state, exchangeUuid(uuid, 0)))
+    assert.ok(areElectionListsEvicted(chain.state, exchangeUuid(uuid, 0)))
     const draft = aDraft({ ...tickets.TWO_OF_THREE, ...laterTimes(chain) })
     assertRefused(chain, draftBy(chain, draft), 'draft-invalid', 'check', /was disposed of/)
   })
@@ -366,8 +364,8 @@ describe('a disposed election', () => {
   it('loses a tally that was never decrypted, whether or not a node had evicted its lists', () => {
     const chain = aCancelledChain()
     const evicted = aCopy(chain)
-    evicted.state = ledger.evictEndedElectionLists(aChainOfVersion(7).state, chain.state).state
-    assert.ok(recordOf(chain, uuid).tally && ledger.areElectionListsEvicted(evicted.state, uuid))
+    evicted.state = evictEndedElectionLists(aChainOfVersion(7).state, chain.state).state
+    assert.ok(recordOf(chain, uuid).tally && areElectionListsEvicted(evicted.state, uuid))
     for (const one of [chain, evicted]) disposeOf(one, uuid)
     assert.equal(recordOf(chain, uuid).tally, undefined)
     assert.equal(toHex(chain.state.head.id), toHex(evicted.state.head.id))
@@ -398,10 +396,7 @@ describe('a disposed election', () => {
     end.agreeOn(chain, uuid, end.declaring())
     disposeOf(chain, uuid)
     const kept = transactionsOf(chain).filter((one) => one.kind === 'mixingPiece' && !isGone(chain, one))
-    assert.deepEqual(
-      kept.map(ledger.transactionId),
-      recordOf(chain, uuid).review!.accepted.at(-1)!.outcome!.pieces,
-    )
+    assert.deepEqual(kept.map(transactionId), recordOf(chain, uuid).review!.accepted.at(-1)!.outcome!.pieces)
     assert.deepEqual(listDisposedKinds(chain), ['ballot', 'mixingPiece', 'rollChunk'])
   })
 })

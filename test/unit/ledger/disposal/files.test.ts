@@ -1,7 +1,15 @@
 /** Rules D10 and D11 of core/ledger/disposal/disposal.ts. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import {
+  countDisposals,
+  listDisposedPieces,
+  listRemovedFiles,
+} from '../../../../core/ledger/disposal/subjects.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import { REMOVED_PIECE } from '../../../../core/ledger/record/removals.ts'
+import { transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { aCouncilDraft, aDocument } from '../../../support/ledger/appearance.ts'
 import { draftBy } from '../../../support/ledger/companions.ts'
 import { aFileRemoval, disposeOf, enact, listDisposedKinds } from '../../../support/ledger/disposals.ts'
@@ -27,17 +35,14 @@ const OTHER = 'Second1Bridge2'
 const LATER = { uuid: OTHER, opensAt: opensAt + 90 * 86_400_000, closesAt: opensAt + 91 * 86_400_000 }
 
 /** Returns a draft whose only file has two pieces. */
-function aDraftWithPieces(
-  changes: Partial<ledger.ElectionDraft> = {},
-  bytes = 66_000,
-): ledger.AccompaniedDraft {
+function aDraftWithPieces(changes: Partial<ElectionDraft> = {}, bytes = 66_000): AccompaniedDraft {
   const fields = { questions: [{ ...QUESTIONS[0], document: 'Notice.pdf' }] }
   return aCouncilDraft({ fields, files: new Map([['document Notice.pdf', aDocument(bytes)]]) }, changes)
 }
 
 const idsOf = (chain: TestChain, election: string) =>
   recordOf(chain, election).pieces!.ids.map((id) => id && toHex(id))
-const goneIds = ({ state }: TestChain) => [...ledger.listDisposedPieces(state)]
+const goneIds = ({ state }: TestChain) => [...listDisposedPieces(state)]
 
 describe('the removal of a file', () => {
   it('takes the named pieces from its height on, in all elections, and voters go on voting', () => {
@@ -47,11 +52,11 @@ describe('the removal of a file', () => {
     const motion = aMotionFor(chain, 'validator 1', aFileRemoval(chain, OTHER, 0, [1]))
     extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
     extend(chain, [])
-    assert.deepEqual([goneIds(chain), ledger.countDisposals(chain.state)], [[], 0])
+    assert.deepEqual([goneIds(chain), countDisposals(chain.state)], [[], 0])
 
     castVotes(chain, uuid, 0)
     restart(chain)
-    assert.deepEqual(ledger.listRemovedFiles(chain.state), [motion.measure])
+    assert.deepEqual(listRemovedFiles(chain.state), [motion.measure])
     assert.deepEqual([goneIds(chain), listDisposedKinds(chain)], [[idsOf(chain, uuid)[1]], ['filePiece']])
   })
 
@@ -68,10 +73,10 @@ describe('the removal of a file', () => {
     enact(chain, aFileRemoval(chain, uuid, 0, [0]))
     extend(chain, [draftBy(chain, aDraftWithPieces(LATER))])
     assert.deepEqual(recordOf(chain, OTHER).pieces, {
-      ids: [ledger.REMOVED_PIECE, ledger.REMOVED_PIECE],
+      ids: [REMOVED_PIECE, REMOVED_PIECE],
       own: 0,
     })
-    assert.deepEqual(goneIds(chain), [toHex(ledger.transactionId(first!))])
+    assert.deepEqual(goneIds(chain), [toHex(transactionId(first!))])
   })
 
   it('also takes a piece out of another file that has it', () => {

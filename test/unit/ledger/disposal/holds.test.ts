@@ -1,7 +1,7 @@
 /** Rule D7 of core/ledger/disposal/disposal.ts. */
 import { strict as assert } from 'node:assert'
-import { disposalDueAt, isDisposed, standingHoldsOf } from '../../../../core/ledger/index.ts'
 import { MAX_HOLDS_PER_HOLDER } from '../../../../core/ledger/limits.ts'
+import { disposalDueAt, isDisposed, standingHoldsOf } from '../../../../core/ledger/record/disposal.ts'
 import { draftBy } from '../../../support/ledger/companions.ts'
 import {
   aDeclaredElection,

@@ -7,28 +7,18 @@
  * and then looks for a polynomial of its own that gives such a key.
  */
 import { strict as assert } from 'node:assert'
-import { concat, equalBytes } from '../../../../core/base/index.ts'
+import { concat, equalBytes } from '../../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR, IDENTITY, type Point } from '../../../../core/crypto/group.ts'
+import { type Random, randomScalar } from '../../../../core/crypto/random.ts'
+import { coefficientBytes, coefficientPoints } from '../../../../core/election/dkg/coefficients.ts'
 import {
-  encodePoint,
-  GENERATOR,
-  IDENTITY,
-  type Point,
-  type Random,
-  randomScalar,
-} from '../../../../core/crypto/index.ts'
-import { coefficientBytes, coefficientPoints } from '../../../../core/election/index.ts'
-import {
+  commitmentTo,
   enforceStepDeadline,
   newCeremony,
   recordCeremonyContribution,
 } from '../../../../core/ledger/dkg/ceremony.ts'
-import {
-  allTrustees,
-  type Ceremony,
-  type CeremonyMember,
-  commitmentTo,
-  type ElectionDraft,
-} from '../../../../core/ledger/index.ts'
+import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
+import type { Ceremony, CeremonyMember, ElectionDraft } from '../../../../core/ledger/types.ts'
 import { byDepth } from '../../../support/basics/depth.ts'
 import {
   aDraft,

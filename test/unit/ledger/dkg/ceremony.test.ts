@@ -1,6 +1,7 @@
 /** The key ceremony when all goes well, in blocks of any size, after any restart. */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import {
   encodePoint,
   GENERATOR,
@@ -8,17 +9,16 @@ import {
   modOrder,
   multiply,
   pointToHex,
-} from '../../../../core/crypto/index.ts'
-import { trusteesJson, verifyTrustees } from '../../../../core/election/index.ts'
-import {
-  type Ceremony,
-  executeBlock,
-  proveCeremony,
-  stateRoot,
-  type Transaction,
-  verifyCeremony,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/crypto/group.ts'
+import { trusteesJson } from '../../../../core/election/dkg/trustee-keys.ts'
+import { verifyTrustees } from '../../../../core/election/dkg/verify-trustees.ts'
+import { executeBlock } from '../../../../core/ledger/blocks/execute.ts'
+import { proveCeremony } from '../../../../core/ledger/proofs/proofs.ts'
+import { verifyCeremony } from '../../../../core/ledger/proofs/verify-proofs.ts'
 import { buildBeleniosTrustees, polynomialOf } from '../../../../core/ledger/record/trustees.ts'
+import { stateRoot } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Ceremony } from '../../../../core/ledger/types.ts'
 import { aCeremonyRun, memberPolynomial } from '../../../support/ledger/ceremony-builders.ts'
 import {
   aCopyOf,

@@ -3,15 +3,14 @@
  * accuser (T18).
  */
 import { strict as assert } from 'node:assert'
-import { concat, toHex, unwrap } from '../../../../core/base/index.ts'
-import { encodePoint, GENERATOR, multiply } from '../../../../core/crypto/index.ts'
-import { createComplaint, decodeShare, encodeComplaint } from '../../../../core/election/index.ts'
-import {
-  proveShare,
-  type Transaction,
-  type TransactionOf,
-  type Unsigned,
-} from '../../../../core/ledger/index.ts'
+import { concat, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { encodePoint, GENERATOR, multiply } from '../../../../core/crypto/group.ts'
+import { createComplaint, encodeComplaint } from '../../../../core/election/dkg/complaint.ts'
+import { decodeShare } from '../../../../core/election/dkg/share.ts'
+import { proveShare } from '../../../../core/ledger/dkg/ceremony.ts'
+import type { Transaction, TransactionOf } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { memberKeys } from '../../../support/ledger/ceremony-builders.ts'
 import { stepBy } from '../../../support/ledger/ceremony-forgeries.ts'
 import {

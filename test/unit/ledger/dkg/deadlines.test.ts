@@ -3,10 +3,12 @@
  * without it.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { findCeremonyWaitCause } from '../../../../core/ledger/dkg/ceremony.ts'
-import { formatCauseInEnglish, stateRoot } from '../../../../core/ledger/index.ts'
 import { MAX_CEREMONY_STEP_MS, MAX_REASON_BYTES, MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
+import { formatCauseInEnglish } from '../../../../core/ledger/reasons.ts'
+import { stateRoot } from '../../../../core/ledger/state/state.ts'
 import {
   aCopyOf,
   aStage,

@@ -12,9 +12,10 @@ import {
   ListCompositeType,
   UintNumberType,
 } from '@chainsafe/ssz'
-import { concat, toHex, unwrap } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { type Ceremony, commitmentTo, proveShare, sharesRoot } from '../../../../core/ledger/index.ts'
+import { concat, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { commitmentTo, proveShare, sharesRoot } from '../../../../core/ledger/dkg/ceremony.ts'
 import {
   MAX_BLOCK_POINTS,
   MAX_CEREMONY_BYTES,
@@ -24,6 +25,7 @@ import {
 } from '../../../../core/ledger/limits.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../../core/ledger/record/ceremony-ssz.ts'
 import { isProvedInList } from '../../../../core/ledger/trees/merkle.ts'
+import type { Ceremony } from '../../../../core/ledger/types.ts'
 import { stepBy } from '../../../support/ledger/ceremony-forgeries.ts'
 import {
   aCopyOf,

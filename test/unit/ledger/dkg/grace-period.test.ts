@@ -1,8 +1,10 @@
 /** How long the key ceremony of an exchange waits for a late trustee, while voters wait to enrol. */
 import { strict as assert } from 'node:assert'
-import { exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
 import { outageThresholdMs } from '../../../../core/ledger/dkg/deadlines.ts'
-import { type ElectionDraft, electionCeremony, type Transaction } from '../../../../core/ledger/index.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import {
   aChain,

@@ -3,8 +3,10 @@
  * another's key, and they are waited for.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import type { CeremonyStep, Transaction, Unsigned } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { CeremonyStep } from '../../../../core/ledger/types.ts'
 import {
   aCopyOf,
   aStage,

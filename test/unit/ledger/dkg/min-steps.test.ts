@@ -11,8 +11,9 @@ import {
   recordCeremonyContribution,
 } from '../../../../core/ledger/dkg/ceremony.ts'
 import { leastStepMs } from '../../../../core/ledger/dkg/deadlines.ts'
-import type { Ceremony, CeremonyMember, Transaction } from '../../../../core/ledger/index.ts'
 import { MAX_TRUSTEES, POLYNOMIAL_OVERHEAD_BYTES } from '../../../../core/ledger/limits.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Ceremony, CeremonyMember } from '../../../../core/ledger/types.ts'
 import {
   aStage,
   assertOpens,

@@ -1,23 +1,20 @@
 /** Everything that the ledger refuses of a ceremony's steps, each with its code, whoever is asked first. */
 import { strict as assert } from 'node:assert'
-import { concat, toHex } from '../../../../core/base/index.ts'
-import { encodePoint, GENERATOR, IDENTITY, type Point } from '../../../../core/crypto/index.ts'
+import { concat, toHex } from '../../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR, IDENTITY, type Point } from '../../../../core/crypto/group.ts'
+import { encodeTrusteeCertificate } from '../../../../core/election/dkg/certificate.ts'
+import { coefficientPoints } from '../../../../core/election/dkg/coefficients.ts'
+import { createMemberKey, encodeMemberKey } from '../../../../core/election/dkg/member-key.ts'
+import { executeBlock } from '../../../../core/ledger/blocks/execute.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import { MAX_POLYNOMIAL_BYTES, MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import {
-  coefficientPoints,
-  createMemberKey,
-  encodeMemberKey,
-  encodeTrusteeCertificate,
-} from '../../../../core/election/index.ts'
-import {
-  type CeremonyStep,
-  checkTransaction,
   decodeTransaction,
   encodeTransaction,
-  executeBlock,
-  type Transaction,
   type Unsigned,
-} from '../../../../core/ledger/index.ts'
-import { MAX_POLYNOMIAL_BYTES, MAX_SHARE_BYTES, MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
+} from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { CeremonyStep } from '../../../../core/ledger/types.ts'
 import { TORSION_POINTS, withTorsion } from '../../../support/election/builders.ts'
 import {
   certificateBy,

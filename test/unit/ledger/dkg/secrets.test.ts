@@ -1,9 +1,10 @@
 /** Nobody's secret is anywhere in what a network sends, stores and exports: searched as bytes and as text. */
 import { strict as assert } from 'node:assert'
-import { toBigEndian, toHex, utf8 } from '../../../../core/base/index.ts'
-import { modOrder } from '../../../../core/crypto/index.ts'
-import { polynomialAt } from '../../../../core/election/index.ts'
-import { encodeBlock, proveCeremony, proveRecord } from '../../../../core/ledger/index.ts'
+import { toBigEndian, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { modOrder } from '../../../../core/crypto/group.ts'
+import { polynomialAt } from '../../../../core/election/dkg/coefficients.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { proveCeremony, proveRecord } from '../../../../core/ledger/proofs/proofs.ts'
 import {
   type CeremonyAttempt,
   memberKeys,

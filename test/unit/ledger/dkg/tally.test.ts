@@ -1,22 +1,17 @@
 /** Decrypting with shares of a ceremony: any threshold, never more, never early, and a wrong one is named. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import { modOrder, ORDER } from '../../../../core/crypto/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { modOrder, ORDER } from '../../../../core/crypto/group.ts'
 import {
-  createPartialDecryption,
   decodePartialDecryption,
-  decodeTally,
   encodePartialDecryption,
-} from '../../../../core/election/index.ts'
-import {
-  allTrustees,
-  type ElectionDraft,
-  neededOwners,
-  ownerOf,
-  placeOfOwner,
-  type Transaction,
-  verifyTransaction,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/formats/decryption-ssz.ts'
+import { decodeTally } from '../../../../core/election/tally/encrypted-tally.ts'
+import { createPartialDecryption } from '../../../../core/election/tally/partial-decryption.ts'
+import { verifyTransaction } from '../../../../core/ledger/kinds/check.ts'
+import { allTrustees, neededOwners, ownerOf, placeOfOwner } from '../../../../core/ledger/record/trustees.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { commitmentBy, dealingBy, keyBy, memberShare } from '../../../support/ledger/ceremony-builders.ts'
 import {
   aCopyOf,

@@ -1,8 +1,13 @@
 /** One number says how many trustees decrypt: the draft's. Everything else has it from there (T21). */
 import { strict as assert } from 'node:assert'
-import { canCombine, type TrusteeKind } from '../../../../core/election/index.ts'
-import { contextOf, missingDecryptions } from '../../../../core/ledger/index.ts'
-import { areDecryptionsComplete, buildBeleniosTrustees } from '../../../../core/ledger/record/trustees.ts'
+import { canCombine } from '../../../../core/election/tally/result.ts'
+import type { TrusteeKind } from '../../../../core/election/types.ts'
+import { contextOf } from '../../../../core/ledger/dkg/ceremony.ts'
+import {
+  areDecryptionsComplete,
+  buildBeleniosTrustees,
+  missingDecryptions,
+} from '../../../../core/ledger/record/trustees.ts'
 import {
   aStage,
   type CeremonyStage,

@@ -10,7 +10,7 @@ import {
   recordCeremonyContribution,
 } from '../../../../core/ledger/dkg/ceremony.ts'
 import { outageThresholdMs } from '../../../../core/ledger/dkg/deadlines.ts'
-import type { Ceremony, CeremonyMember, CeremonyStep, ElectionDraft } from '../../../../core/ledger/index.ts'
+import type { Ceremony, CeremonyMember, CeremonyStep, ElectionDraft } from '../../../../core/ledger/types.ts'
 import {
   aStage,
   type CeremonyStage,

@@ -1,13 +1,10 @@
 /** Offers every act of registrars in every status. The table takes nothing from the ledger's own lists. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import {
-  type Act,
-  checkTransaction,
-  type ElectionStatus,
-  statusOf,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import { type ElectionStatus, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Act } from '../../../../core/ledger/types.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
 import {
   aRequest,

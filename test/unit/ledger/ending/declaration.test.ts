@@ -1,8 +1,9 @@
 /** The act that makes a result final. */
 import { strict as assert } from 'node:assert'
-import { exchangeUuid } from '../../../../core/election/internal.ts'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import { type Act, agreedTotals, type Lot } from '../../../../core/ledger/index.ts'
+import { exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import type { Act, Lot } from '../../../../core/ledger/types.ts'
 import { atSecond } from '../../../support/ledger/changes.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../../../support/ledger/governance-builders.ts'

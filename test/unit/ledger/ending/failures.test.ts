@@ -1,16 +1,12 @@
 /** Counts that fail, and the causes that a record stores. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import {
-  type Cause,
-  decodeRecord,
-  type ElectionRecord,
-  earliestGiveUpTime,
-  encodeRecord,
-  restsUntil,
-} from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { restsUntil } from '../../../../core/ledger/blocks/idle.ts'
+import { earliestGiveUpTime } from '../../../../core/ledger/changes/allowed.ts'
 import { MAX_CAUSE_PARTS, MAX_NAME_BYTES } from '../../../../core/ledger/limits.ts'
-import { createFailureCause, truncateCause } from '../../../../core/ledger/reasons.ts'
+import { type Cause, createFailureCause, truncateCause } from '../../../../core/ledger/reasons.ts'
+import { decodeRecord, encodeRecord } from '../../../../core/ledger/record/record.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { atSecond, frozenWith, published } from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'

@@ -1,16 +1,14 @@
 /** Polls and series, which are one election for people: rules R1, R2, C3 and C4. */
 import { strict as assert } from 'node:assert'
-import type { Companion, Provisions } from '../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type Act,
-  type ElectionDraft,
-  requestId,
-  restsUntil,
-  wholeRequest,
-  withdrawalsOf,
-} from '../../../../core/ledger/index.ts'
+import type { Companion } from '../../../../core/election/rules/companion.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { restsUntil } from '../../../../core/ledger/blocks/idle.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import { withdrawalsOf } from '../../../../core/ledger/record/course.ts'
 import { listOriginals } from '../../../../core/ledger/record/group.ts'
+import { requestId } from '../../../../core/ledger/record/requests-ssz.ts'
+import { wholeRequest } from '../../../../core/ledger/requests/waiting.ts'
+import type { Act, ElectionDraft } from '../../../../core/ledger/types.ts'
 import {
   atSecond,
   credentialOf,

@@ -1,9 +1,21 @@
 /** Rule R6: paper totals are public only with the signature that makes them agreed. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { tabulate, toHex, unwrap } from '../../../../core/base/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
-import { MAX_PAPER_PILE_BYTES, MAX_REGISTRARS } from '../../../../core/ledger/limits.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import {
+  MAX_CHANGE_REASON_BYTES,
+  MAX_PAPER_PILE_BYTES,
+  MAX_REGISTRARS,
+} from '../../../../core/ledger/limits.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { decryptEnvelopeKey, hideTotals, openTotals } from '../../../../core/ledger/paper/totals-envelope.ts'
+import { requestId } from '../../../../core/ledger/record/requests-ssz.ts'
+import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Act, PaperTotals, Request } from '../../../../core/ledger/types.ts'
 import { privateKeyOf, seededRandom } from '../../../support/basics/parties.ts'
 import { atSecond } from '../../../support/ledger/changes.ts'
 import { ENVELOPE_KEY } from '../../../support/ledger/hidden-totals.ts'
@@ -18,8 +30,8 @@ import { assertLastRefused } from '../../../support/ledger/rejections.ts'
 import { assertSurvivesRestart, opened, reach, UUID } from './stage.ts'
 
 const FILE = new URL('../../../vectors/ledger/hidden-totals.json', import.meta.url)
-const TOTALS: ledger.PaperTotals = { ballots: 5, counts: [[2n, 3n]] }
-const SEALED: ledger.PaperTotals = { ...TOTALS, sealed: { ballots: 1, weight: 1n } }
+const TOTALS: PaperTotals = { ballots: 5, counts: [[2n, 3n]] }
+const SEALED: PaperTotals = { ...TOTALS, sealed: { ballots: 1, weight: 1n } }
 const SEATS = [1, 2, 3].map((number) => keyOf(`registrar ${number}`))
 
 function closed(registrarThreshold = 2, version?: number): TestChain {
@@ -29,28 +41,28 @@ function closed(registrarThreshold = 2, version?: number): TestChain {
 }
 
 function formsOf(totals = TOTALS, uuid = UUID, seats = SEATS) {
-  const hidden = ledger.hideTotals(uuid, totals, ENVELOPE_KEY, seats, seededRandom('envelope'))
-  return { hidden, open: ledger.openTotals(uuid, hidden, ENVELOPE_KEY)! }
+  const hidden = hideTotals(uuid, totals, ENVELOPE_KEY, seats, seededRandom('envelope'))
+  return { hidden, open: openTotals(uuid, hidden, ENVELOPE_KEY)! }
 }
 
-const requestOf = (act: ledger.Act): ledger.Request => ({
+const requestOf = (act: Act): Request => ({
   parts: [{ uuid: UUID, act }],
   reason: '',
   expiresAt: atSecond(900),
 })
 
 /** Signs exactly this form. */
-const sign = ({ networkId }: TestChain, registrar: number, act: ledger.Act, isRetraction = false) =>
+const sign = ({ networkId }: TestChain, registrar: number, act: Act, isRetraction = false) =>
   aRequestSignature({ networkId }, `registrar ${registrar}`, requestOf(act), isRetraction)
 
-const agreedIn = (chain: TestChain) => ledger.agreedTotals(recordOf(chain, UUID))
+const agreedIn = (chain: TestChain) => agreedTotals(recordOf(chain, UUID))
 
 describe('paper totals in protocol version 7', () => {
   const { hidden, open } = formsOf()
 
   it('are shown by the signature that makes the act, and by no other', async () => {
     const chain = closed(3)
-    const refused = (before: readonly ledger.Transaction[], last: ledger.Transaction, why: RegExp): void =>
+    const refused = (before: readonly Transaction[], last: Transaction, why: RegExp): void =>
       assertLastRefused(chain, [...before, last], 'totals-invalid', why)
     refused([], sign(chain, 1, { kind: 'totals', totals: TOTALS }), /must stay hidden/)
     extend(chain, [sign(chain, 1, hidden)])
@@ -77,7 +89,7 @@ describe('paper totals in protocol version 7', () => {
       assertLastRefused(chain, [sign(chain, 2, act)], 'totals-invalid', /must stay hidden/)
 
     const foreign = formsOf(TOTALS, `${UUID}2`)
-    assert.equal(ledger.openTotals(UUID, foreign.hidden, ENVELOPE_KEY), undefined)
+    assert.equal(openTotals(UUID, foreign.hidden, ENVELOPE_KEY), undefined)
     assertLastRefused(
       chain,
       [sign(chain, 1, foreign.hidden), sign(chain, 2, foreign.open)],
@@ -107,10 +119,10 @@ describe('paper totals in protocol version 7', () => {
       /must show/,
     )
     extend(chain, [sign(chain, 1, open)])
-    const before = ledger.resultFigures(recordOf(chain, UUID))
+    const before = resultFigures(recordOf(chain, UUID))
     extend(chain, [sign(chain, 1, formsOf(SEALED).open)])
     assert.deepEqual(agreedIn(chain), SEALED)
-    assert.notDeepEqual(ledger.resultFigures(recordOf(chain, UUID)), before)
+    assert.notDeepEqual(resultFigures(recordOf(chain, UUID)), before)
     assertLastRefused(chain, [sign(chain, 2, open)], 'change-invalid', /has been made/)
   })
 
@@ -124,15 +136,14 @@ describe('paper totals in protocol version 7', () => {
     const chain = closed()
     const forms = formsOf(SEALED)
     const transactions = [sign(chain, 1, forms.hidden), sign(chain, 2, forms.open)]
-    for (const one of transactions)
-      assert.deepEqual(unwrap(ledger.decodeTransaction(ledger.encodeTransaction(one))), one)
+    for (const one of transactions) assert.deepEqual(unwrap(decodeTransaction(encodeTransaction(one))), one)
     const vectors = {
       privateKey: toHex(privateKeyOf('registrar 1')),
       key: toHex(ENVELOPE_KEY),
       salt: toHex(forms.open.opening.salt),
       hash: toHex(forms.hidden.hash),
-      id: toHex(ledger.requestId(requestOf(forms.hidden))),
-      transactions: transactions.map((one) => toHex(ledger.encodeTransaction(one))),
+      id: toHex(requestId(requestOf(forms.hidden))),
+      transactions: transactions.map((one) => toHex(encodeTransaction(one))),
     }
     if (process.env.PSEPHOS_WRITE_VECTORS === '1')
       writeFileSync(FILE, `${JSON.stringify(vectors, null, 2)}\n`)
@@ -144,18 +155,18 @@ describe('the envelope of paper totals', () => {
   it('opens for each seat with its own key, and only as it was written', () => {
     const { hidden, open } = formsOf()
     const keyFor = (seat: number, registrar: number, act = hidden) =>
-      ledger.decryptEnvelopeKey(act, seat, privateKeyOf(`registrar ${registrar}`))
+      decryptEnvelopeKey(act, seat, privateKeyOf(`registrar ${registrar}`))
     assert.deepEqual(
       [keyFor(0, 1), keyFor(2, 3), keyFor(0, 4), keyFor(-1, 4)],
       [ENVELOPE_KEY, ENVELOPE_KEY, undefined, undefined],
     )
-    assert.equal(ledger.openTotals(UUID, hidden, open.opening.salt), undefined)
+    assert.equal(openTotals(UUID, hidden, open.opening.salt), undefined)
 
     const other = formsOf(SEALED)
     assert.notDeepEqual(other.open.opening.salt, open.opening.salt)
     assert.equal(other.hidden.envelope.length, hidden.envelope.length)
     for (const envelope of [other.hidden.envelope, hidden.envelope.slice(0, -1), new Uint8Array(0)])
-      assert.equal(ledger.openTotals(UUID, { ...hidden, envelope }, ENVELOPE_KEY), undefined)
+      assert.equal(openTotals(UUID, { ...hidden, envelope }, ENVELOPE_KEY), undefined)
     assert.equal(keyFor(0, 1, { ...hidden, envelope: Uint8Array.of(1) }), undefined)
   })
 
@@ -176,9 +187,9 @@ describe('the envelope of paper totals', () => {
 
     const chain = closed()
     for (const act of [hidden, open]) {
-      const request = { ...requestOf(act), reason: 'x'.repeat(ledger.MAX_CHANGE_REASON_BYTES) }
+      const request = { ...requestOf(act), reason: 'x'.repeat(MAX_CHANGE_REASON_BYTES) }
       const signature = aRequestSignature({ networkId: chain.networkId }, 'registrar 1', request)
-      assert.ok(ledger.decodeTransaction(ledger.encodeTransaction(signature)).ok)
+      assert.ok(decodeTransaction(encodeTransaction(signature)).ok)
     }
   })
 })

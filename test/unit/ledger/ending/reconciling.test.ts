@@ -1,6 +1,13 @@
 import { strict as assert } from 'node:assert'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { restsUntil } from '../../../../core/ledger/blocks/idle.ts'
+import { countUncertainBallots, hasUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
+import { latestCountStartOf } from '../../../../core/ledger/record/course.ts'
+import { isCancelledAfterCount, statusOf } from '../../../../core/ledger/record/status.ts'
+import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { resolveUnstrikeAct } from '../../../../core/ledger/requests/unstrike.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Act } from '../../../../core/ledger/types.ts'
 import {
   atSecond,
   aVote,
@@ -55,16 +62,16 @@ function assertNeedsReason(chain: TestChain, act: end.RequestedAct): void {
   assertRefused(chain, silent, 'change-invalid', 'check', /reason/)
 }
 
-const byTwo = (chain: TestChain, act: end.RequestedAct): readonly ledger.Transaction[] =>
+const byTwo = (chain: TestChain, act: end.RequestedAct): readonly Transaction[] =>
   end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, act))
-const strikeOf = (voter: number): ledger.Act => ({ kind: 'strike', voters: [credentialOf(voter)], step: 0 })
+const strikeOf = (voter: number): Act => ({ kind: 'strike', voters: [credentialOf(voter)], step: 0 })
 
 describe('an election that reconciles its paper', () => {
   it('takes no release before the totals, which show that a list is missing', () => {
     const chain = closed([0, 1, 2, 3])
     assertImpossible(chain, UUID, end.RELEASE, /first agree on the paper totals/)
     end.agreeOn(chain, UUID, end.noOnPaper(2))
-    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).surplus, 2)
+    assert.equal(countUncertainBallots(recordOf(chain, UUID)).surplus, 2)
   })
 
   it('waits for a late list beyond any deadline, and lets the network rest meanwhile', () => {
@@ -72,19 +79,19 @@ describe('an election that reconciles its paper', () => {
     end.agreeOn(chain, UUID, end.noOnPaper(2))
     runUntil(chain, atSecond(3600))
     assert.equal(end.statusTextOf(chain, UUID), 'closed: release')
-    assert.equal(ledger.latestCountStartOf(recordOf(chain, UUID)), undefined)
-    assert.equal(ledger.restsUntil(chain.state), atSecond(4200))
+    assert.equal(latestCountStartOf(recordOf(chain, UUID)), undefined)
+    assert.equal(restsUntil(chain.state), atSecond(4200))
     end.strikeOff(chain, UUID, 0, 1)
     end.releaseAndCount(chain, UUID)
     assert.deepEqual(recordOf(chain, UUID).result, [[2n, 0n]])
-    assert.ok(!ledger.hasUncertainBallots(recordOf(chain, UUID)))
+    assert.ok(!hasUncertainBallots(recordOf(chain, UUID)))
   })
 
   it('is released although one registrar keeps signing lists and totals alone', () => {
     const chain = closed([0, 1, 2])
     end.agreeOn(chain, UUID, end.noOnPaper(0))
     const [first, second] = byTwo(chain, end.RELEASE)
-    const alone = (act: ledger.Act) => end.requestedBy(chain, 'registrar 3', UUID, act)
+    const alone = (act: Act) => end.requestedBy(chain, 'registrar 3', UUID, act)
     extend(chain, [first!, alone(strikeOf(0)), second!, alone(strikeOf(1)), alone(end.noOnPaper(1))])
     extend(chain, [])
     assert.equal(end.statusTextOf(chain, UUID), 'decrypting')
@@ -107,9 +114,9 @@ describe('an election that reconciles its paper', () => {
     end.strikeOff(chain, UUID, 0)
     reach(chain, 20)
     end.agreeOn(chain, UUID, end.noOnPaper(1, 5n))
-    const { surplus, missing, weightDifference } = ledger.countUncertainBallots(recordOf(chain, UUID))
+    const { surplus, missing, weightDifference } = countUncertainBallots(recordOf(chain, UUID))
     assert.deepEqual([surplus, missing, weightDifference], [0, 0, 3n])
-    assert.ok(ledger.hasUncertainBallots(recordOf(chain, UUID)))
+    assert.ok(hasUncertainBallots(recordOf(chain, UUID)))
   })
 })
 
@@ -124,12 +131,12 @@ describe('taking back a strike', () => {
     assertNeedsReason(chain, end.unstriking(0, 3))
     end.agreeOn(chain, UUID, end.noOnPaper(0))
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 1'])
-    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).missing, 2)
+    assert.equal(countUncertainBallots(recordOf(chain, UUID)).missing, 2)
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 3'])
     restart(chain)
     end.releaseAndCount(chain, UUID)
     assert.deepEqual(recordOf(chain, UUID).result, [[2n, 1n]])
-    assert.ok(!ledger.hasUncertainBallots(recordOf(chain, UUID)))
+    assert.ok(!hasUncertainBallots(recordOf(chain, UUID)))
   })
 
   it('lets the voter vote again, even in the block of the strike', () => {
@@ -151,12 +158,7 @@ describe('taking back a strike', () => {
     assertImpossible(chain, UUID, end.unstriking(0, 0), /twice/)
     for (const other of [1, 2, 3, 99])
       assertImpossible(chain, UUID, end.unstriking(0, other), /not struck off/)
-    assertImpossible(
-      chain,
-      UUID,
-      (one) => ledger.resolveUnstrikeAct(one, [], [credentialOf(0)]),
-      /not struck off/,
-    )
+    assertImpossible(chain, UUID, (one) => resolveUnstrikeAct(one, [], [credentialOf(0)]), /not struck off/)
   })
 
   it('has a limit on its voters, and on its repetitions', () => {
@@ -167,11 +169,7 @@ describe('taking back a strike', () => {
         unstrikes: Array(length).fill({ id: credentialOf(0), time: 0, signers: [] }),
       }
       const keys = Array.from({ length: voters }, (_, i) => new Uint8Array(32).fill(i))
-      return ledger.findRegistrarActError(
-        later,
-        ledger.resolveUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)),
-        0,
-      )
+      return findRegistrarActError(later, resolveUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
     }
     assert.equal(faultWith(128, 1023), undefined)
     assert.match(faultWith(129, 0)!, /129 voters/)
@@ -206,7 +204,7 @@ describe('taking back a strike', () => {
     tickets.nameTickets(chain, all)
     extend(chain, [])
     const [ticket] = tickets.openBatches(chain)[0]!.tickets
-    assertImpossible(chain, UUID, (one) => ledger.resolveUnstrikeAct(one, [], [ticket!]), /strike is final/)
+    assertImpossible(chain, UUID, (one) => resolveUnstrikeAct(one, [], [ticket!]), /strike is final/)
     const voter = tickets.credentialNumber(
       all.find((one) => tickets.ticketOf(one).join() === ticket!.join())!,
     )
@@ -296,7 +294,7 @@ describe('a result with uncertain ballots', () => {
     frozenWith(chain, aDraftWith({ corrects: UUID }, copy))
     const record = recordOf(chain, UUID)
     assert.deepEqual(
-      [ledger.isCancelledAfterCount(record), record.result, record.course?.successor],
+      [isCancelledAfterCount(record), record.result, record.course?.successor],
       [true, [[3n, 0n]], copy.uuid],
     )
     await assertSurvivesRestart(chain)
@@ -329,7 +327,7 @@ describe('a result with uncertain ballots', () => {
     })
     assertImpossible(chain, both, inOne, /same in all electorates/)
     end.agreeOn(chain, both, end.CANCEL)
-    assert.ok(both.every((uuid) => ledger.isCancelledAfterCount(recordOf(chain, uuid))))
+    assert.ok(both.every((uuid) => isCancelledAfterCount(recordOf(chain, uuid))))
   })
 })
 
@@ -370,11 +368,11 @@ describe('a corrected copy that waits for its release', () => {
         uuid = frozenWith(chain, aDraftWith({ corrects: uuid, provisions }, fields))
       }
       runUntil(chain, atSecond(100))
-      assert.equal(ledger.statusOf(recordOf(chain, uuid)), status)
+      assert.equal(statusOf(recordOf(chain, uuid)), status)
       if (status !== 'closed') return
 
       end.agreeOn(chain, uuid, end.RELEASE)
       extend(chain, [])
-      assert.equal(ledger.statusOf(recordOf(chain, uuid)), 'decrypting')
+      assert.equal(statusOf(recordOf(chain, uuid)), 'decrypting')
     })
 })

@@ -2,18 +2,12 @@
  * What only the transaction `request` does: rules R4 and R5. ../changes/ has what it shares with `change`.
  */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import {
-  type Act,
-  agreedTotals,
-  checkTransaction,
-  decodeTransaction,
-  encodeTransaction,
-  MAX_CHANGE_ACTS,
-  MAX_OTHER_REQUESTS,
-  type Request,
-} from '../../../../core/ledger/index.ts'
-import { MAX_REQUEST_PARTS } from '../../../../core/ledger/limits.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import { MAX_CHANGE_ACTS, MAX_OTHER_REQUESTS, MAX_REQUEST_PARTS } from '../../../../core/ledger/limits.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Act, Request } from '../../../../core/ledger/types.ts'
 import { atSecond, published, RANGE } from '../../../support/ledger/changes.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import {

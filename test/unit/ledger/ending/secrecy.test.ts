@@ -1,7 +1,10 @@
 import { strict as assert } from 'node:assert'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
 import { MAX_TOTALS_MS } from '../../../../core/ledger/limits.ts'
+import { countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
+import { resultOf } from '../../../../core/ledger/record/result.ts'
+import { evictEndedElectionLists } from '../../../../core/ledger/state/eviction.ts'
+import type { State } from '../../../../core/ledger/state/state.ts'
 import { atSecond, credentialOf, RANGE } from '../../../support/ledger/changes.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import {
@@ -106,7 +109,7 @@ describe('sealed online ballots', () => {
     it(`count as they were cast: ${name}`, async () => {
       const chain = aNetwork()
       play(chain)
-      const [counted] = ledger.resultOf(recordOf(chain, UUID))!
+      const [counted] = resultOf(recordOf(chain, UUID))!
       const plain = counted!.map((item) => (typeof item === 'bigint' ? Number(item) : [...item]))
       assert.deepEqual(Array.isArray(plain[0]) ? plain.sort() : plain, result)
       assert.equal(sealedIn(chain), 0)
@@ -130,8 +133,8 @@ describe('sealed online ballots', () => {
 
   it('stay in memory until the declaration', () => {
     const chain = aNetwork()
-    const isEvicted = (before: ledger.State): boolean =>
-      ledger.evictEndedElectionLists(before, chain.state).evicted.length > 0
+    const isEvicted = (before: State): boolean =>
+      evictEndedElectionLists(before, chain.state).evicted.length > 0
     const first = chain.state
     sealWeighted(chain)
     const provisional = chain.state
@@ -166,7 +169,7 @@ describe('a sealed letter without a strike', () => {
     const details = { weight: 0n, invalid: [0n], numbers: [[]] }
     const totals = { ballots: 0, counts: [[0n, 0n]], details, sealed: { ballots: 1, weight: 50n } }
     end.agreeOn(chain, UUID, { kind: 'totals', totals })
-    const { sealedPaper } = ledger.countUncertainBallots(recordOf(chain, UUID))
+    const { sealedPaper } = countUncertainBallots(recordOf(chain, UUID))
     assert.equal(sealedPaper?.unstruck.weight, 50n)
   })
 })

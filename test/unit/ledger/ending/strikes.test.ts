@@ -1,9 +1,11 @@
 /** Strikes that lack signatures: they can be retracted, and they lapse. */
 import { strict as assert } from 'node:assert'
-import { type ElectionDraft, undecidedStrikes, votersOnPaper } from '../../../../core/ledger/index.ts'
 import { MAX_STRIKE_RETRACTIONS } from '../../../../core/ledger/limits.ts'
+import { votersOnPaper } from '../../../../core/ledger/record/course.ts'
 import { requireElectionLists, withElection } from '../../../../core/ledger/state/state.ts'
 import { withRegistrarRequests } from '../../../../core/ledger/state/update.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
 import { atSecond, aVote, credentialOf, frozenWith, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'

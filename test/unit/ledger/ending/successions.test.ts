@@ -1,15 +1,11 @@
 /** Keys that the validators remove, and their successors. */
 import { strict as assert } from 'node:assert'
-import {
-  type AccompaniedDraft,
-  type Act,
-  draftBody,
-  type ElectionDraft,
-  findRegistrarActError,
-  registrarsOf,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
 import { MAX_SUCCESSIONS } from '../../../../core/ledger/limits.ts'
+import { type AccompaniedDraft, draftBody } from '../../../../core/ledger/record/companion.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { Act, ElectionDraft } from '../../../../core/ledger/types.ts'
 import { atSecond, frozenPoll, frozenWith, published } from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'

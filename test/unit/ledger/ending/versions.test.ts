@@ -1,7 +1,10 @@
 /** What protocol version 5 changes for older elections, and which provisions need it. */
 import { strict as assert } from 'node:assert'
-import { encodeCompanion, type Provisions } from '../../../../core/election/rules/index.ts'
-import { agreedTotals, electionCeremony, registrarsOf } from '../../../../core/ledger/index.ts'
+import { encodeCompanion } from '../../../../core/election/rules/companion.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import { agreed, atSecond, frozenWith, RANGE } from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'

@@ -1,7 +1,10 @@
 /** When the count of a single election begins: rules C1 and C2. */
 import { strict as assert } from 'node:assert'
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import { type CountAwaits, closingOf, restsUntil, type Transaction } from '../../../../core/ledger/index.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { restsUntil } from '../../../../core/ledger/blocks/idle.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { CountAwaits } from '../../../../core/ledger/types.ts'
 import { atSecond, aVote, credentialOf, frozenWith, RANGE } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'

@@ -1,19 +1,14 @@
 /** The state root of protocol version 7 covers all that later blocks read. That of version 6 does not. */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  checkTransaction,
-  electionRecord,
-  elections,
-  encodeSnapshotRequest,
-  formatSnapshotRequest,
-  planSnapshot,
-  type State,
-  stateRoot,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
 import { FREE_BALLOTS, SLOW_PERIOD_MS } from '../../../../core/ledger/limits.ts'
+import { planSnapshot } from '../../../../core/ledger/snapshot/plan.ts'
+import { encodeSnapshotRequest, formatSnapshotRequest } from '../../../../core/ledger/snapshot/request.ts'
 import { BOARD_ENTRY_BYTES, encodeBoardDbKey } from '../../../../core/ledger/state/image.ts'
+import { electionRecord, elections, type State, stateRoot } from '../../../../core/ledger/state/state.ts'
 import { runsByDepth } from '../../../support/basics/depth.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import { upgradeTo } from '../../../support/ledger/governance-builders.ts'

@@ -1,17 +1,35 @@
 /** Snapshots of lists that need several pieces, and the lists of ended elections. */
 import { strict as assert } from 'node:assert'
-import { batchesOf, countFrom, tabulate, toBigEndian, toHex, unwrap } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { toBigEndian, toHex } from '../../../../core/base/bytes.ts'
+import { batchesOf } from '../../../../core/base/collections.ts'
+import { countFrom, tabulate } from '../../../../core/base/lists.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
 import { BOARD_PIECE_DEPTH, CHUNK_ENTRIES, PIECE_DEPTH, ROLL_DEPTH } from '../../../../core/ledger/limits.ts'
+import { loadElectionLists } from '../../../../core/ledger/loading/load.ts'
 import { paperVotingCountersOf } from '../../../../core/ledger/paper/paper.ts'
-import { appendToBoard, updateRoots } from '../../../../core/ledger/state/election-state.ts'
+import { planElectionLists, planSnapshot, type SnapshotPlan } from '../../../../core/ledger/snapshot/plan.ts'
+import { proveSnapshotPiece } from '../../../../core/ledger/snapshot/prove.ts'
+import { encodeSnapshotRequest } from '../../../../core/ledger/snapshot/request.ts'
+import { iterateUnprovedVoters } from '../../../../core/ledger/snapshot/unproved-voters.ts'
+import {
+  appendToBoard,
+  type ElectionState,
+  updateRoots,
+} from '../../../../core/ledger/state/election-state.ts'
+import { withElectionListsRestored } from '../../../../core/ledger/state/eviction.ts'
 import { encodeBoardDbKey } from '../../../../core/ledger/state/image.ts'
 import { buildChunkTree, buildRollFromChunks, packRollEntries } from '../../../../core/ledger/state/roll.ts'
-import { withElection } from '../../../../core/ledger/state/state.ts'
+import {
+  requireElectionLists,
+  type State,
+  stateRoot,
+  withElection,
+} from '../../../../core/ledger/state/state.ts'
 import { NO_VOTERS, withVoterIndexesAppended } from '../../../../core/ledger/state/voter-indexes.ts'
 import { createZeroMerkleList, withListValue } from '../../../../core/ledger/trees/list-tree.ts'
+import type { BlockHeader } from '../../../../core/ledger/types.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import {
   aChain,
@@ -43,13 +61,13 @@ function tallied(version: number): TestChain {
   return chain
 }
 
-function headerOf({ blocks }: TestChain, state: ledger.State): ledger.BlockHeader {
-  return { ...blocks.at(-1)!.header, stateRoot: ledger.stateRoot(state) }
+function headerOf({ blocks }: TestChain, state: State): BlockHeader {
+  return { ...blocks.at(-1)!.header, stateRoot: stateRoot(state) }
 }
 
 /** Fetches and loads a state, which checks its root. Returns the names of the pieces. */
-async function fetchAndLoad(chain: TestChain, state: ledger.State): Promise<readonly string[]> {
-  const { pieces, image } = completePlan(ledger.planSnapshot(headerOf(chain, state)), state)
+async function fetchAndLoad(chain: TestChain, state: State): Promise<readonly string[]> {
+  const { pieces, image } = completePlan(planSnapshot(headerOf(chain, state)), state)
   unwrap(await loadImage(state, image))
   return pieces.map(({ request }) => `${request.kind} ${request.number}`)
 }
@@ -58,8 +76,8 @@ describe('the pieces of a snapshot', () => {
   const chain = opened()
 
   /** Gives the election a made-up roll and board. One registrar has named the last voter. */
-  function enlarged(voters: number, ballots: number): ledger.State {
-    const election = ledger.requireElectionLists(chain.state, uuid)!
+  function enlarged(voters: number, ballots: number): State {
+    const election = requireElectionLists(chain.state, uuid)!
     const entries = tabulate(voters, (i) => ({
       credential: toBigEndian(BigInt(i), 32).toReversed(),
       weight: 1n,
@@ -95,11 +113,11 @@ describe('the pieces of a snapshot', () => {
 
   it('of an earlier height are accepted if they have not changed', () => {
     const [earlier, later] = [enlarged(PIECE, BOARD_PIECE + 1), enlarged(PIECE, BOARD_PIECE + 2)]
-    const plan = ledger.planSnapshot(headerOf(chain, later))
+    const plan = planSnapshot(headerOf(chain, later))
     const fetchedAgain: string[] = []
     for (const request of plan.missing()) {
-      if (plan.accept(request, ledger.proveSnapshotPiece(earlier, request)!).ok) continue
-      unwrap(plan.accept(request, ledger.proveSnapshotPiece(later, request)!))
+      if (plan.accept(request, proveSnapshotPiece(earlier, request)!).ok) continue
+      unwrap(plan.accept(request, proveSnapshotPiece(later, request)!))
       fetchedAgain.push(`${request.kind} ${request.number}`)
     }
     assert.deepEqual(fetchedAgain, ['summary 0', 'roots 0', 'election 0', 'contents 0', 'board 1'])
@@ -108,7 +126,7 @@ describe('the pieces of a snapshot', () => {
 
   it('have no list of an ended election, even if the peer has it in memory', async () => {
     const ended = tallied(7)
-    const { record, ceremony } = ledger.requireElectionLists(ended.state, uuid)!
+    const { record, ceremony } = requireElectionLists(ended.state, uuid)!
     let { state } = ended
     for (const index of countFrom(1, PIECE)) {
       const draft = { ...record.draft, uuid: createUuid(seededRandom(`${index}`)) }
@@ -127,8 +145,8 @@ describe('the pieces of a snapshot', () => {
   })
 
   it('are refused if they are not missing, and absent if the state has none', () => {
-    const plan = ledger.planSnapshot(chain.blocks.at(-1)!.header)
-    const summary = ledger.proveSnapshotPiece(chain.state, SUMMARY)!
+    const plan = planSnapshot(chain.blocks.at(-1)!.header)
+    const summary = proveSnapshotPiece(chain.state, SUMMARY)!
     unwrap(plan.accept(SUMMARY, summary))
     const again = plan.accept(SUMMARY, summary)
     assert.equal(again.ok || again.error.code, 'not-missing')
@@ -140,31 +158,31 @@ describe('the pieces of a snapshot', () => {
       { kind: 'roll', owner: 1 },
       { kind: 'board' },
     ] as const)
-      assert.equal(ledger.proveSnapshotPiece(chain.state, { ...SUMMARY, ...request }), undefined)
+      assert.equal(proveSnapshotPiece(chain.state, { ...SUMMARY, ...request }), undefined)
   })
 
   it('have the bytes that the specification gives', () => {
     const request = { kind: 'parts', election: 1, owner: 2, number: 3 } as const
-    assert.equal(toHex(ledger.encodeSnapshotRequest(request)), '0b01000000020003000000')
-    const { pieces } = completePlan(ledger.planSnapshot(headerOf(chain, enlarged(3, 9))), enlarged(3, 9))
+    assert.equal(toHex(encodeSnapshotRequest(request)), '0b01000000020003000000')
+    const { pieces } = completePlan(planSnapshot(headerOf(chain, enlarged(3, 9))), enlarged(3, 9))
     assert.equal(toHex(pieces.at(-1)!.bytes), '0c0000000c0000000c00000001000000')
   })
 })
 
 describe('the lists of an ended election', () => {
   /** Returns the plan of a node that lacks the lists, and the state of a peer that moves the replaced ballot. */
-  function lyingAbout(chain: TestChain): { plan: ledger.SnapshotPlan; liar: ledger.State } {
-    const lists = ledger.requireElectionLists(chain.state, uuid)!
+  function lyingAbout(chain: TestChain): { plan: SnapshotPlan; liar: State } {
+    const lists = requireElectionLists(chain.state, uuid)!
     const entryAt = (position: number) => chain.image.get(toHex(encodeBoardDbKey(0, position)))![1]
     const rollIndexes = [2, 1, 2].map((position) => entryAt(position).at(-1)!)
     const voters = withVoterIndexesAppended(NO_VOTERS, 0, rollIndexes)
-    const liar = ledger.withElectionListsRestored(chain.state, { ...lists, voters })
-    return { plan: ledger.planElectionLists(listScenes(chain).at(-1)!.state, uuid), liar }
+    const liar = withElectionListsRestored(chain.state, { ...lists, voters })
+    return { plan: planElectionLists(listScenes(chain).at(-1)!.state, uuid), liar }
   }
 
   /** Says for each unproved voter whether the ballot has that credential. */
-  function compareVoters(chain: TestChain, lists: ledger.ElectionState): readonly boolean[] {
-    return Array.from(ledger.iterateUnprovedVoters(lists), ({ id, credential }) => {
+  function compareVoters(chain: TestChain, lists: ElectionState): readonly boolean[] {
+    return Array.from(iterateUnprovedVoters(lists), ({ id, credential }) => {
       const ballot = chain.ballots.get(toHex(id))!
       return toHex(ballot.credential) === toHex(credential)
     })
@@ -174,16 +192,14 @@ describe('the lists of an ended election', () => {
     const chain = tallied(7)
     const { plan, liar } = lyingAbout(chain)
     assert.throws(() => completePlan(plan, liar), /bad-piece: the piece contents/)
-    assert.deepEqual(compareVoters(chain, ledger.requireElectionLists(chain.state, uuid)!), [])
+    assert.deepEqual(compareVoters(chain, requireElectionLists(chain.state, uuid)!), [])
   })
 
   it('of version 6 load with a false voter, which the replaced ballot then shows', async () => {
     const chain = tallied(6)
     const { plan, liar } = lyingAbout(chain)
     const read = readerOf(completePlan(plan, liar).image)
-    assert.deepEqual(compareVoters(chain, unwrap(await ledger.loadElectionLists(chain.state, uuid, read))), [
-      false,
-    ])
-    assert.deepEqual(compareVoters(chain, ledger.requireElectionLists(chain.state, uuid)!), [true])
+    assert.deepEqual(compareVoters(chain, unwrap(await loadElectionLists(chain.state, uuid, read))), [false])
+    assert.deepEqual(compareVoters(chain, requireElectionLists(chain.state, uuid)!), [true])
   })
 })

@@ -1,14 +1,11 @@
 /** Chains that together store each kind of entry, and whose later blocks read them. */
 import { strict as assert } from 'node:assert'
-import {
-  type Block,
-  type BlockHeader,
-  evictEndedElectionLists,
-  executeBlock,
-  genesisState,
-  type State,
-} from '../../../../core/ledger/index.ts'
+import { executeBlock } from '../../../../core/ledger/blocks/execute.ts'
+import { genesisState } from '../../../../core/ledger/kinds/release.ts'
 import { splitMixing } from '../../../../core/ledger/mixing/mixing-work.ts'
+import { evictEndedElectionLists } from '../../../../core/ledger/state/eviction.ts'
+import type { State } from '../../../../core/ledger/state/state.ts'
+import type { Block, BlockHeader } from '../../../../core/ledger/types.ts'
 import { atSecond, frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aDeclaredElection, disposeOf } from '../../../support/ledger/disposals.ts'

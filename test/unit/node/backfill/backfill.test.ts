@@ -1,32 +1,33 @@
 /** Whole nodes in memory that have joined with a state, and fetch the history below it. */
 import { strict as assert } from 'node:assert'
-import { hasErrorCode, toHex, unwrap } from '../../../../core/base/index.ts'
-import { ballotId, createUuid } from '../../../../core/election/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { hasErrorCode } from '../../../../core/base/unknown.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { decodeBlock, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { cutBlock } from '../../../../core/ledger/blocks/cut-block.ts'
+import type { State } from '../../../../core/ledger/state/state.ts'
 import {
-  cutBlock,
-  decodeBlock,
   decodeTransaction,
-  encodeBlock,
   encodeTransaction,
   isEncodedBallot,
-  type State,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   type CertifiedBlock,
   decodeBlocksRequest,
   decodeCertifiedBlock,
-  encodeActsRequest,
-  encodeArchiveRequest,
   encodeBlocksRequest,
   encodeCertifiedBlock,
-  encodeIds,
   encodeLightRequest,
-  encodeUuid,
-  NetworkError,
-  type RequestHandler,
-} from '../../../../network/index.ts'
+} from '../../../../network/messages/blocks.ts'
+import { encodeActsRequest, encodeArchiveRequest, encodeUuid } from '../../../../network/messages/queries.ts'
+import { encodeIds } from '../../../../network/messages/transactions.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
+import type { RequestHandler } from '../../../../network/types.ts'
 import { MAX_BACKFILL_RETRY_MS, RECOMPARE_CUTS_MS } from '../../../../node/backfill/limits.ts'
-import { type ChainDatabase, openChainStore } from '../../../../storage/index.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
+import type { ChainDatabase } from '../../../../storage/types.ts'
 import { memoize } from '../../../support/basics/memoize.ts'
 import { aDeclaredElection, disposeOf } from '../../../support/ledger/disposals.ts'
 import { agreeOn, castVotes, declaring, decryptBy } from '../../../support/ledger/endings.ts'

@@ -1,22 +1,20 @@
 /** Homes on disk whose chains have a gap or cut blocks. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { unwrap } from '../../../../core/base/index.ts'
-import { decodeBlock, genesisFile, isEncodedBallot } from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { genesisFile } from '../../../../core/ledger/genesis.ts'
+import { isEncodedBallot } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { dataPaths, readHome } from '../../../../node/home/home.ts'
-import { createHome } from '../../../../node/keys/index.ts'
-import {
-  backupHome,
-  checkHome,
-  loadDatabaseStats,
-  restoreBlocksFromBackup,
-} from '../../../../node/offline/index.ts'
-import {
-  type ChainDatabase,
-  openChainDatabase,
-  openChainStore,
-  systemFiles,
-} from '../../../../storage/index.ts'
+import { createHome } from '../../../../node/keys/files/home-keys.ts'
+import { backupHome } from '../../../../node/offline/backup.ts'
+import { checkHome } from '../../../../node/offline/check-home.ts'
+import { loadDatabaseStats } from '../../../../node/offline/database-maintenance.ts'
+import { restoreBlocksFromBackup } from '../../../../node/offline/lost-blocks.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
+import { systemFiles } from '../../../../storage/files.ts'
+import { openChainDatabase } from '../../../../storage/level-database.ts'
+import type { ChainDatabase } from '../../../../storage/types.ts'
 import { memoize } from '../../../support/basics/memoize.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aDeclaredElection, disposeOf } from '../../../support/ledger/disposals.ts'

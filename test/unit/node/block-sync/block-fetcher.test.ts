@@ -1,17 +1,22 @@
 /** A validator goes on voting although a faulty one leaves its requests for blocks open. */
 import { strict as assert } from 'node:assert'
-import { decodeMessage, encodeCertificate, type Signed, type Statement } from '../../../../consensus/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { buildWholeBlock, encodeReferring, type WholeBlock } from '../../../../core/ledger/index.ts'
+import { encodeCertificate } from '../../../../consensus/certificate.ts'
+import { decodeMessage } from '../../../../consensus/message.ts'
+import type { Signed, Statement } from '../../../../consensus/types.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { buildWholeBlock } from '../../../../core/ledger/blocks/build.ts'
+import { encodeReferring } from '../../../../core/ledger/blocks/compact-block.ts'
+import type { WholeBlock } from '../../../../core/ledger/blocks/whole-block.ts'
 import {
   decodeBlocksRequest,
   decodeEnvelope,
   encodeCertifiedBlock,
   encodeEnvelope,
   encodeStatus,
-} from '../../../../network/index.ts'
+} from '../../../../network/messages/blocks.ts'
 import { BLOCKS_TIMEOUT_MS, START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
-import { SILENT, sleep } from '../../../../node/index.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
+import { sleep } from '../../../../node/system/time/clock.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import type { MemoryTransport } from '../../../support/network/memory-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../../support/node/node-network.ts'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { encodeCertificate } from '../../../../consensus/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { encodeBlock } from '../../../../core/ledger/index.ts'
+import { encodeCertificate } from '../../../../consensus/certificate.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
 import {
   commitNextBlocks,
   type ProvenBlock,

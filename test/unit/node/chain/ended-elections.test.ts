@@ -1,9 +1,26 @@
 import { strict as assert } from 'node:assert'
-import { concat, equalBytes, unwrap } from '../../../../core/base/index.ts'
-import { ballotId } from '../../../../core/election/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { concat, equalBytes } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { loadLiveState } from '../../../../core/ledger/loading/load.ts'
+import { buildStartCache } from '../../../../core/ledger/loading/start-cache.ts'
+import { proveBallot } from '../../../../core/ledger/proofs/queries.ts'
+import { verifyBallot } from '../../../../core/ledger/proofs/verify-queries.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
+import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
+import type { ElectionState } from '../../../../core/ledger/state/election-state.ts'
+import { estimateElectionListsMemory } from '../../../../core/ledger/state/eviction.ts'
 import { encodeBoardDbKey, encodeRollChunkDbKey } from '../../../../core/ledger/state/image.ts'
-import * as network from '../../../../network/index.ts'
+import { beleniosElection, electionRecord } from '../../../../core/ledger/state/state.ts'
+import {
+  encodeBallotRequest,
+  encodeGrowthRequest,
+  encodeUuid,
+  encodeVotersRequest,
+} from '../../../../network/messages/queries.ts'
+import { decodeOutcomes } from '../../../../network/messages/transactions.ts'
+import { encodeCastRequest, encodeVoterRequest } from '../../../../network/messages/voting.ts'
+import type { Protocol, RequestHandler } from '../../../../network/types.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
 import * as limits from '../../../../node/chain/limits.ts'
 import { ListCache } from '../../../../node/chain/list-cache.ts'
@@ -12,7 +29,7 @@ import { Mempool } from '../../../../node/mempool/mempool.ts'
 import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
 import { type RpcDependencies, registerRpcHandlers } from '../../../../node/rpc/handlers.ts'
 import { NO_METER } from '../../../../node/system/meter.ts'
-import type { ChainStore } from '../../../../storage/index.ts'
+import type { ChainStore } from '../../../../storage/types.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { aCertificate } from '../../../support/ledger/certificates.ts'
@@ -65,7 +82,7 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
       name === 'stateEntries' ? stateEntries : real[name].bind(real),
   })
   const startCache = {
-    load: async () => ledger.buildStartCache(on.chain.state()),
+    load: async () => buildStartCache(on.chain.state()),
     update: async () => undefined,
   }
   const chain = await Chain.open(on, { ...on, store, startCache, onDamage: (damage) => damages.push(damage) })
@@ -81,8 +98,8 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
   return { chain, store, loads, damages, stall, request: requester({ ...on, chain, mempool }) }
 }
 
-function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array) => Promise<Uint8Array[]> {
-  const handlers = new Map<string, network.RequestHandler>()
+function requester(on: NodeChain): (protocol: Protocol, body: Uint8Array) => Promise<Uint8Array[]> {
+  const handlers = new Map<string, RequestHandler>()
   registerRpcHandlers({
     ...on,
     consensus: { pacer: { computeHarmlessDelayMs: () => 0 } },
@@ -96,13 +113,13 @@ function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array
   }
 }
 
-function requestsAbout(cast: ReturnType<typeof castOf>): readonly [network.Protocol, Uint8Array][] {
+function requestsAbout(cast: ReturnType<typeof castOf>): readonly [Protocol, Uint8Array][] {
   return [
-    ['ballot', network.encodeBallotRequest(cast)],
-    ['voter', network.encodeVoterRequest({ ...cast, wantsOffices: false })],
-    ['voters', network.encodeVotersRequest({ uuid: cast.uuid, credentials: [cast.credential] })],
-    ['growth', network.encodeGrowthRequest({ uuid: cast.uuid, ballots: 1 })],
-    ['archive', network.encodeUuid(cast.uuid)],
+    ['ballot', encodeBallotRequest(cast)],
+    ['voter', encodeVoterRequest({ ...cast, wantsOffices: false })],
+    ['voters', encodeVotersRequest({ uuid: cast.uuid, credentials: [cast.credential] })],
+    ['growth', encodeGrowthRequest({ uuid: cast.uuid, ballots: 1 })],
+    ['archive', encodeUuid(cast.uuid)],
   ]
 }
 
@@ -110,9 +127,8 @@ describe('a node with ended elections', () => {
   it('starts without their lists, loads them once, and answers as it did before its restart', async () => {
     const { on, uuid, cast } = await anOldChain(2)
     const node = await restarted(on)
-    for (const protocol of ['election', 'summary'] as const)
-      await node.request(protocol, network.encodeUuid(uuid))
-    assert.ok(ledger.beleniosElection(node.chain.state(), uuid))
+    for (const protocol of ['election', 'summary'] as const) await node.request(protocol, encodeUuid(uuid))
+    assert.ok(beleniosElection(node.chain.state(), uuid))
     assert.deepEqual(node.loads, [])
     const answers = (request: typeof node.request) =>
       Promise.all(requestsAbout(cast).map((one) => request(...one)))
@@ -122,7 +138,7 @@ describe('a node with ended elections', () => {
 
   it('never takes missing lists for empty ones', async () => {
     const { on, cast } = await anOldChain()
-    assert.throws(() => ledger.proveBallot(on.chain.state(), cast), /loaded before they are read/)
+    assert.throws(() => proveBallot(on.chain.state(), cast), /loaded before they are read/)
   })
 
   it('declares a result while its lists load, and proves the ballot against the new block', async () => {
@@ -130,7 +146,7 @@ describe('a node with ended elections', () => {
     const { chain, stall } = await restarted(on)
     const resume = stall()
     const loading = chain.loadStateWithElection(uuid)
-    const figures = ledger.resultFigures(ledger.electionRecord(chain.state(), uuid)!)
+    const figures = resultFigures(electionRecord(chain.state(), uuid)!)
     const acts = ['registrar 1', 'registrar 2'].map((name) =>
       anAct(chainViewOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
     )
@@ -139,17 +155,17 @@ describe('a node with ended elections', () => {
     resume()
     const snapshot = await loading
     assert.equal(snapshot.head()?.header, block.header)
-    assert.equal(ledger.statusOf(ledger.electionRecord(snapshot.state(), uuid)!), 'declared')
-    const proof = ledger.proveBallot(snapshot.state(), cast)
-    assert.ok(unwrap(ledger.verifyBallot(block.header.stateRoot, cast, proof))?.onBoard)
+    assert.equal(statusOf(electionRecord(snapshot.state(), uuid)!), 'declared')
+    const proof = proveBallot(snapshot.state(), cast)
+    assert.ok(unwrap(verifyBallot(block.header.stateRoot, cast, proof))?.onBoard)
   })
 
   it('refuses a late ballot without a load, and gives a ballot that is sent again its proof', async () => {
     const { on, uuid, cast } = await anOldChain()
     const { request, loads } = await restarted(on)
     const send = async (one: typeof cast) => {
-      const [outcomes, ...proofs] = await request('cast', network.encodeCastRequest(one))
-      return [unwrap(network.decodeOutcomes(outcomes!))[0]?.code, proofs.length, loads.length]
+      const [outcomes, ...proofs] = await request('cast', encodeCastRequest(one))
+      return [unwrap(decodeOutcomes(outcomes!))[0]?.code, proofs.length, loads.length]
     }
     assert.deepEqual(await send(castOf(ballotOn(on, uuid, 2))), ['not-open', 0, 0])
     assert.deepEqual(await send(cast), ['known', 1, 1])
@@ -177,7 +193,7 @@ describe('a node with ended elections', () => {
       Uint8Array.of(0),
       concat(Uint8Array.of(255), keyOf('x')),
     ]) {
-      const loaded = await ledger.loadLiveState(on.genesis, on.networkId, async function* (range) {
+      const loaded = await loadLiveState(on.genesis, on.networkId, async function* (range) {
         yield* on.store.stateEntries(range)
         if (Buffer.compare(range.from, stray) <= 0 && (!range.to || Buffer.compare(stray, range.to) < 0))
           yield [stray, new Uint8Array(36)]
@@ -221,8 +237,8 @@ describe('the cache of lists', () => {
   const sized = (uuid: string, closesAt: number, voters: number) =>
     ({
       record: { draft: { uuid, closesAt, questions: [] }, roll: { voters }, ballots: 0 },
-    }) as unknown as ledger.ElectionState
-  const bytesOf = (voters: number): number => ledger.estimateElectionListsMemory(sized('', 0, voters).record)
+    }) as unknown as ElectionState
+  const bytesOf = (voters: number): number => estimateElectionListsMemory(sized('', 0, voters).record)
   /** The voters of an election that fills half of the cache. */
   const half = (limits.MAX_CACHED_LIST_BYTES / 2 - bytesOf(0)) / (bytesOf(1) - bytesOf(0))
   const among = (cache: ListCache, uuids: string): string =>

@@ -1,13 +1,13 @@
 /** The checked reads of stored blocks, at their limits. */
 import { strict as assert } from 'node:assert'
-import { encodeBlock } from '../../../../core/ledger/index.ts'
-import type { CertifiedBlock } from '../../../../network/index.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import type { CertifiedBlock } from '../../../../network/messages/blocks.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import type { Chain } from '../../../../node/chain/chain.ts'
 import { MAX_DAMAGED_BLOCKS } from '../../../../node/chain/limits.ts'
 import { StoredBlocks } from '../../../../node/chain/stored-blocks.ts'
-import { SILENT } from '../../../../node/index.ts'
-import { systemClock } from '../../../../node/system/index.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
+import { systemClock } from '../../../../node/system/time/clock.ts'
 import { viewOf } from '../../../support/client/certified-peers.ts'
 import { aChain, aGenesis, extend } from '../../../support/ledger/ledger-builders.ts'
 

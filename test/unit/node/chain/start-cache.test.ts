@@ -1,8 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { equalBytes, unwrap } from '../../../../core/base/index.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { loadLiveState, type ReadImage } from '../../../../core/ledger/loading/load.ts'
+import { decodeStartCache, encodeStartCache } from '../../../../core/ledger/loading/start-cache.ts'
+import { encodeRecord } from '../../../../core/ledger/record/record.ts'
 import { encodeCeremonyDbKey, encodeElectionRecordDbKey } from '../../../../core/ledger/state/image.ts'
+import { elections } from '../../../../core/ledger/state/state.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
 import { MIN_UNCACHED_ELECTIONS } from '../../../../node/chain/limits.ts'
 import { createStartCacheFile } from '../../../../node/chain/start-cache-file.ts'
@@ -34,10 +38,7 @@ describe('the start cache', () => {
     const chain = await start()
     await chain.stop()
     assert.equal(written.length, 1, 'the start has used all items')
-    assert.deepEqual(
-      ledger.elections(chain.state()).map(ledger.encodeRecord),
-      ledger.elections(state).map(ledger.encodeRecord),
-    )
+    assert.deepEqual(elections(chain.state()).map(encodeRecord), elections(state).map(encodeRecord))
     assert.deepEqual(chain.state().inside.usedPlaces, state.inside.usedPlaces)
   })
 
@@ -49,21 +50,21 @@ describe('the start cache', () => {
     const { written, start } = await aStoppedNode()
     written.push(written[0]!.with(-20, written[0]!.at(-20)! ^ 1))
     await start()
-    const items = unwrap(ledger.decodeStartCache(written[0]!))
-    written.push(ledger.encodeStartCache(items.with(0, { ...items[0]!, root: items[1]!.root })))
+    const items = unwrap(decodeStartCache(written[0]!))
+    written.push(encodeStartCache(items.with(0, { ...items[0]!, root: items[1]!.root })))
     await start()
     assert.deepEqual([written[2], written[4]], [written[0], written[0]])
   })
 
   it('hides no flipped bit in a record or a ceremony', async () => {
     const { on, written } = await aStoppedNode()
-    const cache = unwrap(ledger.decodeStartCache(written[0]!))
+    const cache = unwrap(decodeStartCache(written[0]!))
     for (const flipped of [encodeElectionRecordDbKey(7), encodeCeremonyDbKey(7)]) {
-      const read: ledger.ReadImage = async function* (range) {
+      const read: ReadImage = async function* (range) {
         for await (const [key, value] of on.store.stateEntries(range))
           yield [key, equalBytes(key, flipped) ? value.with(5, value[5]! ^ 1) : value]
       }
-      assert.equal((await ledger.loadLiveState(on.genesis, on.networkId, read, undefined, cache)).ok, false)
+      assert.equal((await loadLiveState(on.genesis, on.networkId, read, undefined, cache)).ok, false)
     }
   })
 })

@@ -1,19 +1,19 @@
 /** Whole nodes in memory whose disk has a damaged block: the only validator, and an observer. */
 
 import { strict as assert } from 'node:assert'
-import { fromHex, unwrap } from '../../../../core/base/index.ts'
-import { decodeBlock, genesisFile } from '../../../../core/ledger/index.ts'
-import {
-  encodeBlocksRequest,
-  encodeIds,
-  encodeLightRequest,
-  type Protocol,
-} from '../../../../network/index.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { genesisFile } from '../../../../core/ledger/genesis.ts'
+import { encodeBlocksRequest, encodeLightRequest } from '../../../../network/messages/blocks.ts'
+import { encodeIds } from '../../../../network/messages/transactions.ts'
+import type { Protocol } from '../../../../network/types.ts'
 import { openApiReader } from '../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createPublicApiHandler } from '../../../../node/web/api/routes.ts'
 import { BUCKET, buildBucketKey, encodeUint64 } from '../../../../storage/buckets.ts'
-import { type ChainDatabase, openChainStore } from '../../../../storage/index.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
 import { buildLocationKey } from '../../../../storage/segments.ts'
+import type { ChainDatabase } from '../../../../storage/types.ts'
 import { memoize } from '../../../support/basics/memoize.ts'
 import { aCertificate, certified } from '../../../support/ledger/forged-blocks.ts'
 import { aMadeChain, aPeer } from '../../../support/ledger/made-chain.ts'

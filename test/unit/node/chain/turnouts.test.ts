@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import { loadLiveState, stateRoot } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { loadLiveState } from '../../../../core/ledger/loading/load.ts'
+import { stateRoot } from '../../../../core/ledger/state/state.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionsOn } from '../../../support/node/node-chain.ts'
 
 describe('the stored state of elections that get ballots', () => {

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { type AuthenticMessage, encodeMessage, type Input } from '../../../../consensus/index.ts'
+import { encodeMessage } from '../../../../consensus/message.ts'
+import type { AuthenticMessage, Input } from '../../../../consensus/types.ts'
 import { decodeWalRecord, encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
 
 const ID = 'ab'.repeat(32)

@@ -1,23 +1,14 @@
 /** What a node does with the block in a gossiped message, and without a block that it never got. */
 import assert from 'node:assert/strict'
-import { toHex } from '../../../../core/base/index.ts'
-import {
-  type Block,
-  type BlockHeader,
-  blockId,
-  encodeBlock,
-  transactionsRoot,
-} from '../../../../core/ledger/index.ts'
-import {
-  encodeCertifiedBlock,
-  encodeEnvelope,
-  type GossipHandler,
-  type Topic,
-  type ValidationResult,
-} from '../../../../network/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { blockId, encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
+import type { Block, BlockHeader } from '../../../../core/ledger/types.ts'
+import { encodeCertifiedBlock, encodeEnvelope } from '../../../../network/messages/blocks.ts'
+import type { GossipHandler, Topic, ValidationResult } from '../../../../network/types.ts'
 import { START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
 import { REPEAT_INTERVAL_MS } from '../../../../node/consensus/limits.ts'
-import { SILENT } from '../../../../node/index.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
 import { aBlockOfBallots } from '../../../support/ledger/compact-blocks.ts'
 import { aForgedBlock, aProposal } from '../../../support/ledger/forged-blocks.ts'
 import { aNodeNetwork, minHeight, nameOf } from '../../../support/node/node-network.ts'

@@ -1,8 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { acceleratorBytes } from '../../../../core/election/batch-verification/accelerator.ts'
-import type { Decoded, ReferringBlock } from '../../../../core/ledger/index.ts'
-import { decodeIds, encodeTransactionBatch, NetworkError } from '../../../../network/index.ts'
+import type { ReferringBlock } from '../../../../core/ledger/blocks/compact-block.ts'
+import type { Decoded } from '../../../../core/ledger/transactions/decoded.ts'
+import { decodeIds, encodeTransactionBatch } from '../../../../network/messages/transactions.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
 import { BlockAssembly } from '../../../../node/consensus/block-assembly.ts'
 import {
   ASSEMBLY_HEDGE_MS,
@@ -10,8 +13,8 @@ import {
   MAX_ASSEMBLIES,
   MAX_ASSEMBLIES_PER_PEER,
 } from '../../../../node/consensus/limits.ts'
-import { SILENT } from '../../../../node/index.ts'
 import { streamTransactionBatches } from '../../../../node/rpc/offered.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aBlockOfBallots } from '../../../support/ledger/compact-blocks.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
+import { MAX_BLOCK_BYTES } from '../../../../core/ledger/limits.ts'
+import { elections } from '../../../../core/ledger/state/state.ts'
 import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
 import {
   BlockPacer,

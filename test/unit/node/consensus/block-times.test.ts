@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { electionCeremony } from '../../../../core/ledger/index.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
 import {
   BlockTimes,
   hasElectionDeadlineBetween,

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import type { AuthenticMessage } from '../../../../consensus/index.ts'
-import type { WholeBlock } from '../../../../core/ledger/index.ts'
+import type { AuthenticMessage } from '../../../../consensus/types.ts'
+import type { WholeBlock } from '../../../../core/ledger/blocks/whole-block.ts'
 import { FutureMessages } from '../../../../node/consensus/future-messages.ts'
 import {
   MAX_HEIGHTS_AHEAD,

@@ -1,16 +1,13 @@
 /** The order in which a validator writes and signs. `unit/smoke/power-cut.test.ts` cuts its power. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { decodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
-import { SILENT } from '../../../../node/index.ts'
-import {
-  type ChainDatabase,
-  createMemoryFiles,
-  type DurableFiles,
-  openLastSigned,
-  openWal,
-} from '../../../../storage/index.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
+import { openLastSigned } from '../../../../storage/last-signed.ts'
 import { STORE_SIZES } from '../../../../storage/limits.ts'
+import { createMemoryFiles } from '../../../../storage/memory-files.ts'
+import type { ChainDatabase, DurableFiles } from '../../../../storage/types.ts'
+import { openWal } from '../../../../storage/wal.ts'
 import {
   aDisk,
   aNodeNetwork,

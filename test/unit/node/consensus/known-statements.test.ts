@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { authenticate, type Signed } from '../../../../consensus/index.ts'
+import { authenticate } from '../../../../consensus/authenticate.ts'
+import type { Signed } from '../../../../consensus/types.ts'
 import { KnownStatements } from '../../../../node/consensus/known-statements.ts'
 import { authentic, block, NETWORK, realValidators, signed } from '../../../support/consensus/builders.ts'
 

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { encodeCertificate, type Signed, type Statement } from '../../../../consensus/index.ts'
+import { encodeCertificate } from '../../../../consensus/certificate.ts'
+import type { Signed, Statement } from '../../../../consensus/types.ts'
 import { LatestVotes } from '../../../../node/consensus/latest-votes.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { AuthenticMessage, Certificate, Draft, Effect } from '../../../../consensus/index.ts'
+import type { AuthenticMessage, Certificate, Draft, Effect } from '../../../../consensus/types.ts'
 import { PendingEffects } from '../../../../node/consensus/pending-effects.ts'
 
 const ID = 'ab'.repeat(32)

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { MIN_PROPOSED_TRANSACTIONS } from '../../../../node/consensus/limits.ts'
 import { Proposer } from '../../../../node/consensus/proposer.ts'
-import type { Clock } from '../../../../node/index.ts'
+import type { Clock } from '../../../../node/system/time/clock.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const TIMES = { roundTimeoutMs: 1000 }

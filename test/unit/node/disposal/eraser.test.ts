@@ -3,20 +3,24 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, utimesSync } from 'node:fs'
 import { join } from 'node:path'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
-import { ballotId, publicCredential } from '../../../../core/election/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
-import { DISPOSED_OF } from '../../../../network/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { matchesCutRoot } from '../../../../core/ledger/blocks/cut-block.ts'
+import { ballotThatCounts } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { DISPOSED_OF } from '../../../../network/network-error.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { createLeftoverRemover } from '../../../../node/disposal/leftovers.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import {
-  type ChainDatabase,
-  loadErasedSubjects,
-  openChainDatabase,
-  openChainStore,
-  openWal,
-} from '../../../../storage/index.ts'
+import { openChainStore } from '../../../../storage/chain-store.ts'
+import { loadErasedSubjects } from '../../../../storage/erased-subjects.ts'
+import { openChainDatabase } from '../../../../storage/level-database.ts'
+import type { ChainDatabase } from '../../../../storage/types.ts'
+import { openWal } from '../../../../storage/wal.ts'
 import { memoize } from '../../../support/basics/memoize.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aCouncilDraft } from '../../../support/ledger/appearance.ts'
@@ -92,12 +96,11 @@ const model = memoize(
     const chain = build.aChain(aNetwork().genesis)
     const { gone, kept, ballotHeight } = holdElections(chain)
     const all = chain.blocks.flatMap(({ transactions }) =>
-      transactions.map((bytes) => unwrap(ledger.decodeTransaction(bytes))),
+      transactions.map((bytes) => unwrap(decodeTransaction(bytes))),
     )
     const of = (uuid: string) =>
       all.filter((one) => (one.kind === 'ballot' ? one.ballot.uuid : 'uuid' in one && one.uuid) === uuid)
-    const isPiece = (index: number) => (one: ledger.Transaction) =>
-      one.kind === 'filePiece' && one.index === index
+    const isPiece = (index: number) => (one: Transaction) => one.kind === 'filePiece' && one.index === index
     const traces = {
       gone: listTraces(of(gone).filter((one) => !isPiece(1)(one))),
       common: listTraces(of(gone).filter(isPiece(1))),
@@ -198,7 +201,7 @@ describe('a node whose chain has disposed of an election', () => {
           const lists = (await node.chain.loadStateWithElection(kept)).state()
           const archive = createBallotArchive(await openChainStore(database, chain.networkId))
           for (const ballot of keptBallots) {
-            assert.deepEqual(ledger.ballotThatCounts(lists, kept, ballot.credential), ballotId(ballot))
+            assert.deepEqual(ballotThatCounts(lists, kept, ballot.credential), ballotId(ballot))
             assert.deepEqual(await archive.loadBallot(ballotId(ballot)), ballot)
           }
         }
@@ -223,8 +226,8 @@ describe('a node whose chain has disposed of an election', () => {
     assert.deepEqual([purges, (await loadErasedSubjects(database)).size], [1, 3])
     const store = await openChainStore(database, chain.networkId)
     for (const { header } of chain.blocks) {
-      const block = unwrap(ledger.decodeBlock((await store.loadBlock(header.height))!.block))
-      assert.deepEqual([block.header, ledger.matchesCutRoot(block)], [header, true])
+      const block = unwrap(decodeBlock((await store.loadBlock(header.height))!.block))
+      assert.deepEqual([block.header, matchesCutRoot(block)], [header, true])
     }
   })
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/messages/transactions.ts'
 import {
   GOSSIP_BATCH_INTERVAL_MS,
   GOSSIP_BATCH_TRANSACTION_MS,

@@ -10,10 +10,11 @@ import {
   checkSettings,
   describeSetting,
   formatSettingsYaml,
+  type NodeSettings,
+  parseSettings,
   SETTING_NAMES,
 } from '../../../../node/home/settings.ts'
-import { type NodeSettings, parseSettings } from '../../../../node/index.ts'
-import { parseListenAddress } from '../../../../node/web/index.ts'
+import { parseListenAddress } from '../../../../node/system/listen-address.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 
 const SETTINGS: NodeSettings = {

@@ -1,20 +1,22 @@
 import assert from 'node:assert/strict'
-import { MAX_ROUND, reachedBytes, type Statement, statementBytes } from '../../../../consensus/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { publicKeyOf, sha256, verifySignature } from '../../../../core/crypto/index.ts'
-import { signTransaction } from '../../../../core/ledger/index.ts'
+import { reachedBytes } from '../../../../consensus/height-attestation.ts'
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { Statement } from '../../../../consensus/types.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { publicKeyOf, verifySignature } from '../../../../core/crypto/signatures.ts'
+import { signTransaction } from '../../../../core/ledger/transactions/sign.ts'
 import { OperatorConsent } from '../../../../node/home/consent.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
 import { markHomeRestored } from '../../../../node/home/marks.ts'
 import type { Signing } from '../../../../node/keys/key-holder.ts'
 import { createLocalKeyHolder } from '../../../../node/keys/local-key-holder.ts'
 import { decodeUnlockedKeys, encodeUnlockedKeys } from '../../../../node/keys/unlocked-keys.ts'
-import {
-  createMemoryFiles,
-  createMemoryLastSigned,
-  type DurableFiles,
-  saveWal,
-} from '../../../../storage/index.ts'
+import { createMemoryLastSigned } from '../../../../storage/last-signed.ts'
+import { createMemoryFiles } from '../../../../storage/memory-files.ts'
+import type { DurableFiles } from '../../../../storage/types.ts'
+import { saveWal } from '../../../../storage/wal.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
 
 const HOME = { directory: 'home', networkId: sha256('network') }

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { fromUtf8, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { fromUtf8, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import {
   decodeKeystore,
   decryptKey,

@@ -1,17 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { genesisFile } from '../../../../core/ledger/index.ts'
-import { readHome } from '../../../../node/index.ts'
+import { genesisFile } from '../../../../core/ledger/genesis.ts'
+import { readHome } from '../../../../node/home/home.ts'
+import { createHome, loadHomeWithKeys } from '../../../../node/keys/files/home-keys.ts'
+import { generateNodeKeys, saveKey } from '../../../../node/keys/files/key-files.ts'
 import type { KeyProtection } from '../../../../node/keys/files/keystore.ts'
 import { setHomeKeysPassphrase, setKeyFilePassphrase } from '../../../../node/keys/files/protect-keys.ts'
-import {
-  createHome,
-  generateNodeKeys,
-  loadHomeWithKeys,
-  type NodeKeys,
-  saveKey,
-} from '../../../../node/keys/index.ts'
+import type { NodeKeys } from '../../../../node/keys/key-set.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

@@ -1,6 +1,7 @@
 /** What the mempool refuses beyond the ledger's cheap checks, and what it keeps if a batch fails. */
 import { strict as assert } from 'node:assert'
-import { encodeTransaction, type Transaction } from '../../../../core/ledger/index.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCeremonyRun, anAttempt, complaintBy, keyBy } from '../../../support/ledger/ceremony-builders.ts'
 import {
   aDraft,

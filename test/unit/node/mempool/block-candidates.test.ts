@@ -1,17 +1,13 @@
 /** Which waiting transactions a proposer gets: no party can take the bytes or the turns of the others. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import {
-  type Decoded,
-  type ElectionDraft,
-  electionRecord,
-  encodeTransaction,
-  MAX_BLOCK_BYTES,
-  MAX_BLOCK_TRANSACTIONS,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
-import { CHUNK_ENTRIES } from '../../../../core/ledger/limits.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { CHUNK_ENTRIES, MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../../../../core/ledger/limits.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
+import type { Decoded } from '../../../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import {
   aBallot,
   aDraft,

@@ -2,8 +2,9 @@
  * Further ballots of a voter wait for their minute, and keep no other voter out of the mempool or a block.
  */
 import { strict as assert } from 'node:assert'
-import { publicCredential } from '../../../../core/election/index.ts'
-import { type Decoded, electionRecord } from '../../../../core/ledger/index.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
+import type { Decoded } from '../../../../core/ledger/transactions/decoded.ts'
 import type { MempoolOptions } from '../../../../node/mempool/mempool.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
 import {

@@ -1,10 +1,7 @@
 import { strict as assert } from 'node:assert'
-import {
-  type Decoded,
-  decodeTransaction,
-  encodeTransaction,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import type { Decoded } from '../../../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { isAlwaysInvalidCode } from '../../../../node/mempool/entry.ts'
 import {
   MAX_MEMPOOL_PER_SLOT,

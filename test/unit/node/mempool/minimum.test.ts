@@ -3,14 +3,13 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { createUuid, publicCredential } from '../../../../core/election/index.ts'
-import {
-  type ElectionDraft,
-  electionRecord,
-  encodeTransaction,
-  MAX_BLOCK_BYTES,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { MAX_BLOCK_BYTES } from '../../../../core/ledger/limits.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/chain/verifier/limits.ts'
 import type { BallotVerifier } from '../../../../node/chain/verifier/verifier.ts'
 import {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { Act } from '../../../../core/ledger/index.ts'
+import type { Act } from '../../../../core/ledger/types.ts'
 import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import { MAX_RECHECKS } from '../../../../node/mempool/limits.ts'
 import { MempoolRechecks } from '../../../../node/mempool/rechecks.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { concatAll } from '../../../../core/base/index.ts'
+import { concatAll } from '../../../../core/base/bytes.ts'
 import { canShareBytes } from '../../../../node/mempool/entry.ts'
 import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'

@@ -1,7 +1,7 @@
 /** No party can use up the space in the mempool that belongs to another. */
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../../core/election/index.ts'
-import type { Transaction } from '../../../../core/ledger/index.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { MAX_MEMPOOL_PER_SLOT } from '../../../../node/mempool/limits.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../../support/ledger/evidence-builders.ts'

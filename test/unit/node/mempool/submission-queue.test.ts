@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { OfferedTransaction } from '../../../../network/index.ts'
+import type { OfferedTransaction } from '../../../../network/messages/transactions.ts'
 import type { CommittedBlock } from '../../../../node/chain/chain.ts'
 import type { MempoolOutcome } from '../../../../node/mempool/entry.ts'
 import {

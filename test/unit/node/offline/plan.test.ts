@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { MAX_ROUND } from '../../../../consensus/index.ts'
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
 import type {
   DatabaseCondition,
   GuardConditions,
@@ -16,7 +16,7 @@ import {
   type RepairStep,
 } from '../../../../node/offline/plan.ts'
 import { createSigningBarrier } from '../../../../node/safety/signed-slots.ts'
-import { compareSlots, type SignedSlot } from '../../../../storage/index.ts'
+import { compareSlots, type SignedSlot } from '../../../../storage/last-signed.ts'
 
 type Findings = GuardConditions & { readonly database: DatabaseCondition }
 type PlanOptions = RepairChoices &

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { createCastBatcher } from '../../../../node/rpc/cast-batches.ts'
 import { MAX_HELD_CASTS } from '../../../../node/rpc/limits.ts'
-import { sleep } from '../../../../node/system/index.ts'
+import { sleep } from '../../../../node/system/time/clock.ts'
 import { aNodeChain } from '../../../support/node/node-chain.ts'
 
 async function aScene() {

@@ -1,14 +1,14 @@
 /** A node's responses to voters who cast a ballot and wait for its proof. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import { ballotId } from '../../../../core/election/index.ts'
-import {
-  decodeBallotProof,
-  decodeHeader,
-  encodeTransaction,
-  verifyBallot,
-} from '../../../../core/ledger/index.ts'
-import { decodeCertifiedResponse, decodeOutcomes, encodeCastRequest } from '../../../../network/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
+import { decodeHeader } from '../../../../core/ledger/blocks/block.ts'
+import { decodeBallotProof } from '../../../../core/ledger/proofs/queries-ssz.ts'
+import { verifyBallot } from '../../../../core/ledger/proofs/verify-queries.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { decodeCertifiedResponse } from '../../../../network/messages/queries.ts'
+import { decodeOutcomes } from '../../../../network/messages/transactions.ts'
+import { encodeCastRequest } from '../../../../network/messages/voting.ts'
 import { CAST_LOOK_MS } from '../../../../node/rpc/limits.ts'
 import { aBallot, named } from '../../../support/ledger/ledger-builders.ts'
 import { anOpenElection, aRunningNetwork, electionAt } from '../../../support/node/node-network.ts'

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { encodeUuid, type Protocol, type RequestHandler } from '../../../../network/index.ts'
+import { encodeUuid } from '../../../../network/messages/queries.ts'
+import type { Protocol, RequestHandler } from '../../../../network/types.ts'
 import { serveEventProofs } from '../../../../node/rpc/event-proofs.ts'
 import { viewOf } from '../../../support/client/certified-peers.ts'
 import { decryptBy } from '../../../support/ledger/endings.ts'

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { encodeIds, type Protocol, type RequestHandler } from '../../../../network/index.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { encodeIds } from '../../../../network/messages/transactions.ts'
+import type { Protocol, RequestHandler } from '../../../../network/types.ts'
 import { aNodeNetwork, nameOf } from '../../../support/node/node-network.ts'
 
 describe('a request for transactions that its sender has cancelled', () => {

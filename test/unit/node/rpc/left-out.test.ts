@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { fromHex, unwrap } from '../../../../core/base/index.ts'
-import { encodeTransaction } from '../../../../core/ledger/index.ts'
-import { decodeIndexedBallot, encodeLeftOutRequest } from '../../../../network/index.ts'
+import { fromHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { decodeIndexedBallot, encodeLeftOutRequest } from '../../../../network/messages/queries.ts'
 import { streamLeftOutBallots } from '../../../../node/rpc/left-out.ts'
 import {
   aBallot,

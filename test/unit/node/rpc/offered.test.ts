@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/messages/transactions.ts'
 import { MAX_GOSSIP_BATCH_BYTES } from '../../../../node/gossip/limits.ts'
 import { streamTransactionBatches } from '../../../../node/rpc/offered.ts'
 

@@ -1,18 +1,16 @@
 /** A node's responses to clients that wait for a change. */
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import { base58Digits } from '../../../../core/election/index.ts'
-import { memberUuid } from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { base58Digits } from '../../../../core/election/voters/base58.ts'
+import { memberUuid } from '../../../../core/ledger/record/series.ts'
+import { MAX_WATCHED_CHANGES, MAX_WATCHED_VOTER_BYTES, WATCH_MS } from '../../../../network/limits.ts'
 import {
   decodeChanges,
   encodeWatchRequest,
-  MAX_WATCHED_CHANGES,
-  MAX_WATCHED_VOTER_BYTES,
   type VoterRequest,
-  WATCH_MS,
   type WatchRequest,
   type WatchResponse,
-} from '../../../../network/index.ts'
+} from '../../../../network/messages/voting.ts'
 import { HALL_LEAD_MS, MAX_RECENT_CHANGES, PROOFS_AT_ONCE } from '../../../../node/rpc/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {

@@ -5,9 +5,16 @@
  * Old disks end at block 10. Afterwards all running machines hear each other at once. Whenever a block is
  * made, an election closes that could have closed before the outage. Operators act only after five hours.
  */
-import { quorum } from '../../../../consensus/index.ts'
-import type { CountFacts, Facts, NodeFacts, RuleName } from '../../../../node/safety/rules.ts'
-import { decide, listMissingValidators, summariseWaits } from '../../../../node/safety/rules.ts'
+import { quorum } from '../../../../consensus/quorum.ts'
+import {
+  type CountFacts,
+  decide,
+  type Facts,
+  listMissingValidators,
+  type NodeFacts,
+  type RuleName,
+  summariseWaits,
+} from '../../../../node/safety/rules.ts'
 
 /**
  * `behind` was shut down at block 10. `snapshot` is the old disk of a running machine, and `cold` that of a

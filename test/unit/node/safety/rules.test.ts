@@ -1,17 +1,20 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { maxFaulty, quorum } from '../../../../consensus/index.ts'
+import { maxFaulty, quorum } from '../../../../consensus/quorum.ts'
 import { BLOCK_PATIENCE_MS, COUNT_PATIENCE_MS } from '../../../../node/safety/limits.ts'
 import { decide, type Facts, type NodeFacts, type RuleName } from '../../../../node/safety/rules.ts'
-import type { Fate, Harm, Outage, Plan } from './outage-model.ts'
 import {
   aNode,
   COUNT,
   FATES,
+  type Fate,
+  type Harm,
   HOUR_MS,
   hasLastBlocks,
   listHarms,
   MINUTE_MS,
+  type Outage,
+  type Plan,
   startMsOf,
 } from './outage-model.ts'
 

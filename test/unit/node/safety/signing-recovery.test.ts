@@ -1,10 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { encodeCertificate, MAX_ROUND, reachedBytes } from '../../../../consensus/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { sign } from '../../../../core/crypto/index.ts'
-import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
-import { decodeReachedRequest, encodeReached, type Transport } from '../../../../network/index.ts'
-import { SILENT } from '../../../../node/index.ts'
+import { encodeCertificate } from '../../../../consensus/certificate.ts'
+import { reachedBytes } from '../../../../consensus/height-attestation.ts'
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { sign } from '../../../../core/crypto/signatures.ts'
+import { genesisFile, networkIdOf } from '../../../../core/ledger/genesis.ts'
+import { decodeReachedRequest, encodeReached } from '../../../../network/messages/blocks.ts'
+import type { Transport } from '../../../../network/types.ts'
 import { mayReportHeight } from '../../../../node/keys/signing-rules.ts'
 import type { VotingStart } from '../../../../node/safety/restored-home.ts'
 import {
@@ -12,7 +14,8 @@ import {
   planVotingAfterProof,
   SigningRecovery,
 } from '../../../../node/safety/signing-recovery.ts'
-import type { SigningSlot } from '../../../../storage/index.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
+import type { SigningSlot } from '../../../../storage/types.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'

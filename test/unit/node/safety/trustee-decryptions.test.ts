@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { fromJson, utf8 } from '../../../../core/base/index.ts'
+import { fromJson, utf8 } from '../../../../core/base/bytes.ts'
 import {
   createMemoryDecryptionRecords,
   DECRYPTED_PATH,
@@ -7,7 +7,8 @@ import {
   type RecordedDecryption,
   type WaitingDecryption,
 } from '../../../../node/safety/trustee-decryptions.ts'
-import { createMemoryFiles, type DurableFiles } from '../../../../storage/index.ts'
+import { createMemoryFiles } from '../../../../storage/memory-files.ts'
+import type { DurableFiles } from '../../../../storage/types.ts'
 
 const ONE: RecordedDecryption = {
   network: 'aa',

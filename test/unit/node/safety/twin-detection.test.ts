@@ -1,17 +1,17 @@
 import { strict as assert } from 'node:assert'
-import {
-  encodeSigned,
-  MAX_ROUND,
-  type Signed,
-  type Statement,
-  statementBytes,
-} from '../../../../consensus/index.ts'
-import { publicKeyOf, sha256, sign } from '../../../../core/crypto/index.ts'
-import type { Transport } from '../../../../network/index.ts'
-import { type NodeError, SILENT } from '../../../../node/index.ts'
+import { MAX_ROUND } from '../../../../consensus/limits.ts'
+import { encodeSigned } from '../../../../consensus/message.ts'
+import { statementBytes } from '../../../../consensus/statement.ts'
+import type { Signed, Statement } from '../../../../consensus/types.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { publicKeyOf, sign } from '../../../../core/crypto/signatures.ts'
+import type { Transport } from '../../../../network/types.ts'
 import { createLocalKeyHolder } from '../../../../node/keys/local-key-holder.ts'
 import { TwinDetector } from '../../../../node/safety/twin-detection.ts'
-import { createMemoryLastSigned, type LastSigned } from '../../../../storage/index.ts'
+import type { NodeError } from '../../../../node/system/error.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
+import { createMemoryLastSigned } from '../../../../storage/last-signed.ts'
+import type { LastSigned } from '../../../../storage/types.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'

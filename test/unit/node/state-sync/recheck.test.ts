@@ -1,8 +1,8 @@
 /** The recheck of ballots' proofs beside a state sync. */
 import { strict as assert } from 'node:assert'
-import { encodeBlock } from '../../../../core/ledger/index.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
 import { BallotRecheck, type BallotRecheckDependencies } from '../../../../node/chain/ballot-recheck.ts'
-import { SILENT } from '../../../../node/index.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
 import { aChain, extend } from '../../../support/ledger/ledger-builders.ts'
 
 describe('the recheck of proofs', () => {

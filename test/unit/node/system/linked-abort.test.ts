@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { getEventListeners } from 'node:events'
-import { sleep } from '../../../../node/index.ts'
 import { createLinkedAbortController } from '../../../../node/system/linked-abort.ts'
+import { sleep } from '../../../../node/system/time/clock.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const listeners = ({ signal }: AbortController): number => getEventListeners(signal, 'abort').length

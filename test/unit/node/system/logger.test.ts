@@ -1,6 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createLogger, type LogLevel } from '../../../../node/index.ts'
-import { createLineFormatter } from '../../../../node/system/log/logger.ts'
+import { createLineFormatter, createLogger, type LogLevel } from '../../../../node/system/log/logger.ts'
 
 /** A logger and the lines that it has written. */
 function aLogger(level: LogLevel) {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { setHasher } from '@chainsafe/persistent-merkle-tree'
 import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-sha256'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { blockId } from '../../../../core/ledger/blocks/block.ts'
 import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
 import { buildListFromGetter, computeMerkleListRoot } from '../../../../core/ledger/trees/list-tree.ts'

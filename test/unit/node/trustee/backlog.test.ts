@@ -1,6 +1,6 @@
 /** More elections of one administrator close at once than a trustee serves in one pass. */
 import { strict as assert } from 'node:assert'
-import { createUuid } from '../../../../core/election/index.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
 import { findDueTrusteeDuty, isStandbyDecryption } from '../../../../node/keys/trustee/duty.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR } from '../../../../node/trustee/limits.ts'

@@ -1,20 +1,12 @@
 /** Boards that fail, forget or lie, and seeds that another program has used. */
 import { strict as assert } from 'node:assert'
-import { deriveScalar } from '../../../../core/crypto/index.ts'
-import {
-  coefficientBytes,
-  coefficientPoints,
-  createCertificate,
-  createTrusteeKey,
-  encodeTrusteeCertificate,
-  encodeTrusteeKey,
-} from '../../../../core/election/index.ts'
-import {
-  commitmentTo,
-  contextOf,
-  type ElectionDraft,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { deriveScalar } from '../../../../core/crypto/hash.ts'
+import { createCertificate, encodeTrusteeCertificate } from '../../../../core/election/dkg/certificate.ts'
+import { coefficientBytes, coefficientPoints } from '../../../../core/election/dkg/coefficients.ts'
+import { createTrusteeKey, encodeTrusteeKey } from '../../../../core/election/dkg/trustee-keys.ts'
+import { commitmentTo, contextOf } from '../../../../core/ledger/dkg/ceremony.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'

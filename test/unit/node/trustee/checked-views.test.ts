@@ -1,8 +1,8 @@
 /** A trustee acts only on the state of an election that it has checked. */
 
 import { strict as assert } from 'node:assert'
-import { refuse } from '../../../../core/base/index.ts'
-import type { ElectionWithCeremony } from '../../../../core/ledger/index.ts'
+import { refuse } from '../../../../core/base/result.ts'
+import type { ElectionWithCeremony } from '../../../../core/ledger/types.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import type { NodeChain } from '../../../support/node/node-chain.ts'

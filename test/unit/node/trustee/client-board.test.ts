@@ -1,17 +1,13 @@
 import { strict as assert } from 'node:assert'
-import { equalBytes } from '../../../../core/base/index.ts'
-import { createUuid } from '../../../../core/election/index.ts'
-import {
-  type Ceremony,
-  type ElectionDraft,
-  electionCeremony,
-  encodeTransaction,
-  proveNoElection,
-  type SummaryProof,
-  type Transaction,
-  transactionId,
-} from '../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../core/base/bytes.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { proveNoElection } from '../../../../core/ledger/proofs/absence.ts'
+import type { SummaryProof } from '../../../../core/ledger/proofs/queries.ts'
 import { encodeCeremony } from '../../../../core/ledger/record/ceremony-ssz.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { encodeTransaction, transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Ceremony, ElectionDraft } from '../../../../core/ledger/types.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { MAX_NEW_READS, MAX_OWN_READS } from '../../../../node/trustee/limits.ts'
 import { createClientBoard } from '../../../../node/trustee/standalone/client-board.ts'

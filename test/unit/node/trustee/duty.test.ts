@@ -1,6 +1,7 @@
 /** What a trustee owes an election, in each step of the ceremony and in each phase. */
 import { strict as assert } from 'node:assert'
-import { electionCeremony, type Transaction } from '../../../../core/ledger/index.ts'
+import { electionCeremony } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { findDueTrusteeDuty } from '../../../../node/keys/trustee/duty.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import { LATE_OPENING, passDeadline } from '../../../support/ledger/ceremony-stage.ts'

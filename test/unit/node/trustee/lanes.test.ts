@@ -1,11 +1,11 @@
 /** A trustee's work for one administrator does not hold up the elections of another. */
 
 import { strict as assert } from 'node:assert'
-import type { Client } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { base58Digits, createUuid } from '../../../../core/election/index.ts'
-import type { ElectionDraft } from '../../../../core/ledger/index.ts'
-import { SILENT } from '../../../../node/index.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { base58Digits } from '../../../../core/election/voters/base58.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { MixnetPublications } from '../../../../node/keys/trustee/publications.ts'
 import { MAX_TRUSTEE_LANES } from '../../../../node/safety/limits.ts'
 import { TallyChecks } from '../../../../node/safety/tally-checks.ts'
@@ -14,6 +14,7 @@ import {
   type RecordedDecryption,
 } from '../../../../node/safety/trustee-decryptions.ts'
 import { JobLanes } from '../../../../node/system/job-lanes.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
 import { TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
 import { createClientBoard } from '../../../../node/trustee/standalone/client-board.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'

@@ -2,16 +2,12 @@
  * Trustees that shuffle and decrypt the ballots of an election with rankings, with nobody at the keyboard.
  */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import { createAnyBallot } from '../../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  type ElectionWithCeremony,
-  electionOf,
-  type Mixing,
-  resultOf,
-  type TransactionOf,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { createAnyBallot } from '../../../../core/election/ballots/create-ballot.ts'
+import { electionOf } from '../../../../core/ledger/record/belenios-election.ts'
+import { resultOf } from '../../../../core/ledger/record/result.ts'
+import type { TransactionOf } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, ElectionWithCeremony, Mixing } from '../../../../core/ledger/types.ts'
 import type { Mixer } from '../../../../node/chain/verifier/verifier.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'

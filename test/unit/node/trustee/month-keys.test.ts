@@ -1,9 +1,10 @@
 /** Which key a trustee takes for an election: its seed, or the key of a month. */
 
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../../core/base/index.ts'
-import { verifyShare } from '../../../../core/election/return-codes/index.ts'
-import { type ElectionDraft, returnKeyBody } from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { verifyShare } from '../../../../core/election/return-codes/key.ts'
+import { returnKeyBody } from '../../../../core/ledger/drafts/return-key.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { MAX_MONTHS_AHEAD } from '../../../../node/keys/limits.ts'
 import { deriveCeremonySecrets } from '../../../../node/keys/trustee/dkg-secrets.ts'
 import { LocalEnvelopeHolder } from '../../../../node/keys/trustee/envelopes.ts'

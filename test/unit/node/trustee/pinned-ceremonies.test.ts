@@ -1,24 +1,21 @@
 /** T24: a trustee keeps to one draft and one ceremony, whatever else a quorum of validators certifies. */
 import { strict as assert } from 'node:assert'
-import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
-import { decodePublicPolynomial } from '../../../../core/election/index.ts'
-import { encodeShuffle } from '../../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  type ElectionWithCeremony,
-  electionOf,
-  flatRows,
-  NEWEST_VERSION,
-  rowsToShuffle,
-  sharesRoot,
-  signTransaction,
-  splitMixing,
-  type Transaction,
-  transactionId,
-  withStep,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { ok, unwrap } from '../../../../core/base/result.ts'
+import { decodePublicPolynomial } from '../../../../core/election/dkg/polynomial.ts'
+import { encodeShuffle } from '../../../../core/election/mixnet/bytes.ts'
+import { sharesRoot } from '../../../../core/ledger/dkg/ceremony.ts'
+import { rowsToShuffle, splitMixing } from '../../../../core/ledger/mixing/mixing-work.ts'
+import { flatRows } from '../../../../core/ledger/mixing/mixnet.ts'
+import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
+import { electionOf } from '../../../../core/ledger/record/belenios-election.ts'
 import { updateRoots, withElectionRecordFields } from '../../../../core/ledger/state/election-state.ts'
 import { requireElectionLists, withElection } from '../../../../core/ledger/state/state.ts'
+import { signTransaction } from '../../../../core/ledger/transactions/sign.ts'
+import { withStep } from '../../../../core/ledger/transactions/steps.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionDraft, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
 import { deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'

@@ -1,8 +1,8 @@
 /** A caller that asks a trustee's key holder directly, without the trustee's scheduler. */
 import { strict as assert } from 'node:assert'
-import { refuse, toHex, unwrap } from '../../../../core/base/index.ts'
-import type { Transaction } from '../../../../core/ledger/index.ts'
-import { SILENT } from '../../../../node/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { refuse, unwrap } from '../../../../core/base/result.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { LocalTrusteeHolder } from '../../../../node/keys/trustee/holder.ts'
 import type { TrusteeKeyHolder } from '../../../../node/keys/trustee-port.ts'
 import {
@@ -10,8 +10,9 @@ import {
   type DecryptionRecords,
   openDecryptionRecords,
 } from '../../../../node/safety/trustee-decryptions.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { createMemoryFiles } from '../../../../storage/index.ts'
+import { createMemoryFiles } from '../../../../storage/memory-files.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import type { NodeChain } from '../../../support/node/node-chain.ts'
 import { aClosedElection } from '../../../support/trustees/closed.ts'

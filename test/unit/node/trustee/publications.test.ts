@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { MAX_MIXING_PART_BYTES } from '../../../../core/ledger/limits.ts'
 import type { Mixer } from '../../../../node/chain/verifier/verifier.ts'
-import { SILENT } from '../../../../node/index.ts'
 import { MixnetPublications } from '../../../../node/keys/trustee/publications.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { keyOf } from '../../../support/ledger/ledger-builders.ts'
 

@@ -1,6 +1,6 @@
 /** The thread that seals the envelopes of return codes. */
 import { strict as assert } from 'node:assert'
-import { encodeAnyBallot } from '../../../../core/election/index.ts'
+import { encodeAnyBallot } from '../../../../core/election/formats/ballot-bytes.ts'
 import { ThreadSealer } from '../../../../node/keys/trustee/sealer.ts'
 import { aBallot, aChain, aFrozenElection, beleniosOf } from '../../../support/ledger/ledger-builders.ts'
 

@@ -1,7 +1,8 @@
 /** Trustees that open the tickets of voters on paper, with nobody at the keyboard. */
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
-import type { TicketBatch, Transaction } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { TicketBatch } from '../../../../core/ledger/types.ts'
 import type { OpenBatch } from '../../../../node/safety/gate-board.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { keyOf } from '../../../support/ledger/ledger-builders.ts'

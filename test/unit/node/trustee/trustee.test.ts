@@ -3,10 +3,12 @@
  * fail or lie.
  */
 import { strict as assert } from 'node:assert'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import { encodePoint } from '../../../../core/crypto/index.ts'
-import { decodePublicPolynomial } from '../../../../core/election/index.ts'
-import type { ElectionDraft, Transaction } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { encodePoint } from '../../../../core/crypto/group.ts'
+import { decodePublicPolynomial } from '../../../../core/election/dkg/polynomial.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 import { aNodeChain, ballotOn, type NodeChain } from '../../../support/node/node-chain.ts'
 import { badDealer } from '../../../support/trustees/adversaries/bad-dealer.ts'

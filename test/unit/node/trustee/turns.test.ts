@@ -1,6 +1,6 @@
 /** A trustee that needs longer than its turn keeps its work, as long as no other trustee has done it. */
 import { strict as assert } from 'node:assert'
-import { NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
 import type { Mixer } from '../../../../node/chain/verifier/verifier.ts'
 import { TRUSTEE_RETRY_MS } from '../../../../node/safety/limits.ts'
 import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { createAnyBallot } from '../../../../core/election/internal.ts'
-import { electionOf } from '../../../../core/ledger/index.ts'
+import { createAnyBallot } from '../../../../core/election/ballots/create-ballot.ts'
+import { electionOf } from '../../../../core/ledger/record/belenios-election.ts'
 import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aGenesis, cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../../support/ledger/mixing-builders.ts'

@@ -1,12 +1,13 @@
 /** In protocol version 6, a trustee decrypts a tally that shows a voter by weight only after an acceptance. */
 
 import { strict as assert } from 'node:assert'
-import { DISCLOSURE_ACCEPTED, releaseFigures } from '../../../../core/ledger/index.ts'
-import { SILENT } from '../../../../node/index.ts'
+import { DISCLOSURE_ACCEPTED } from '../../../../core/ledger/record/secrecy.ts'
+import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
 import {
   createMemoryDecryptionRecords,
   type DecryptionRecords,
 } from '../../../../node/safety/trustee-decryptions.ts'
+import { SILENT } from '../../../../node/system/log/logger.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { atSecond } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'

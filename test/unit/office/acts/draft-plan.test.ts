@@ -1,13 +1,12 @@
 /** The plan of a publication, and the differences of a corrected copy. */
 import { strict as assert } from 'node:assert'
-import type { PublicationPlan } from '../../../../apps/office/acts/draft/plan.ts'
-import { planPublication } from '../../../../apps/office/acts/draft/plan.ts'
+import { type PublicationPlan, planPublication } from '../../../../apps/office/acts/draft/plan.ts'
 import { hashOfPlan } from '../../../../apps/office/acts/plan.ts'
 import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
 import { compareWithOriginal } from '../../../../apps/office/importing/drafts/differences.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { draftBody } from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { draftBody } from '../../../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { aChain, aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../../support/office/publication.ts'
 

@@ -6,8 +6,9 @@ import {
   openHandover,
 } from '../../../../apps/office/acts/handover.ts'
 import type { SigningKey } from '../../../../apps/office/network/session.ts'
-import { concat, toHex, utf8 } from '../../../../core/base/index.ts'
-import { SIGNATURE_BYTES, sha256, sign } from '../../../../core/crypto/index.ts'
+import { concat, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { SIGNATURE_BYTES, sign } from '../../../../core/crypto/signatures.ts'
 import { keyOf, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const aKey = (name: string): SigningKey => ({ publicKey: keyOf(name), privateKey: privateKeyOf(name) })

@@ -1,6 +1,7 @@
 /** Registrars state paper totals by commands, in an election whose totals are hidden until they agree. */
 import { strict as assert } from 'node:assert'
-import { agreedTotals, type Transaction } from '../../../../core/ledger/index.ts'
+import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { agreeOn, strikeOff, succeeding } from '../../../support/ledger/endings.ts'

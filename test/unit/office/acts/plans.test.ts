@@ -17,7 +17,8 @@ import {
 import { checkedReason } from '../../../../apps/office/acts/requests/requests.ts'
 import { withReadTotals } from '../../../../apps/office/network/queries/hidden-totals.ts'
 import { idOf, waitingActs } from '../../../../apps/office/network/queries/request-status.ts'
-import { MAX_CHANGE_REASON_BYTES, statusOf } from '../../../../core/ledger/index.ts'
+import { MAX_CHANGE_REASON_BYTES } from '../../../../core/ledger/limits.ts'
+import { statusOf } from '../../../../core/ledger/record/status.ts'
 import { aClosedMayor, countMayor } from '../../../support/client/declared.ts'
 import {
   agree,

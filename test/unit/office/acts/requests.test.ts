@@ -1,6 +1,6 @@
 /** The requests that `psephos election show` lists. */
 import { strict as assert } from 'node:assert'
-import { isoTime } from '../../../../core/base/index.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
 import { succeeded } from '../../../support/desk/ballot-papers.ts'
 import { withSpares } from '../../../support/desk/spares.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'

@@ -1,9 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { publishRoll } from '../../../../apps/office/acts/roll/roll-transactions.ts'
 import { rollOfPeople } from '../../../../apps/office/register/codes/roll.ts'
-import { sha256 } from '../../../../core/base/index.ts'
-import { flatRoll, hashedRoll, type RollEntry, rollEntries } from '../../../../core/election/index.ts'
-import { CHUNK_ENTRIES, type ElectionRecord, type Transaction } from '../../../../core/ledger/index.ts'
+import { sha256 } from '../../../../core/base/sha256.ts'
+import type { RollEntry } from '../../../../core/election/types.ts'
+import { flatRoll, hashedRoll, rollEntries } from '../../../../core/election/voters/roll.ts'
+import { CHUNK_ENTRIES } from '../../../../core/ledger/limits.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
 import {
   aChain,

@@ -2,16 +2,14 @@
 
 import { strict as assert } from 'node:assert'
 import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
-import {
-  type ElectionDraft,
-  elections,
-  electorateUuid,
-  liveElections,
-  pollIdIn,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { exchangeIn, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
+import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
+import { elections, liveElections } from '../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../../support/desk/desk-drafts.ts'

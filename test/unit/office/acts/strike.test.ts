@@ -5,17 +5,16 @@ import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkLines } from '../../../../apps/desk/model/paper/checked.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
 import {
-  compareCredentials,
   createCredential,
-  createPaperCode,
   credentialSecret,
-  paperCodeText,
   publicCredential,
-  publicCredentialsJson,
-} from '../../../../core/election/index.ts'
-import { undecidedStrikes } from '../../../../core/ledger/index.ts'
+} from '../../../../core/election/voters/credentials.ts'
+import { createPaperCode, paperCodeText } from '../../../../core/election/voters/paper-code.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import {

@@ -12,7 +12,7 @@ import { basename, join } from 'node:path'
 import { FILE_GROUPS } from '../../../../apps/desk/store/file-groups.ts'
 import { listFilesBelow } from '../../../../apps/desk/store/files.ts'
 import { changeFile } from '../../../../apps/office/base/files/change-file.ts'
-import { TEMPORARY_NAME } from '../../../../node/system/index.ts'
+import { TEMPORARY_NAME } from '../../../../node/system/files/durable-writes.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const append = (path: string, text: string) => async () => `${readFileSync(path, 'utf8')}${text}`

@@ -14,8 +14,9 @@ import { ADDED_FILE, mergeNotes, notePerson } from '../../../../apps/office/regi
 import { tableOf } from '../../../../apps/office/register/codes/credentials.ts'
 import { fixRegisters } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import { noteHolders, type TicketHolders } from '../../../../apps/office/register/rolls/exchange/groups.ts'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import {
   aChain,

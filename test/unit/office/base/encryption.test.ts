@@ -20,7 +20,7 @@ import {
   replaceFileBy,
   writeNewFileOf,
 } from '../../../../apps/office/base/files/read-write.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const PRIVATE_KEY = new Uint8Array(32).fill(7)

@@ -5,7 +5,7 @@ import { ENGLISH_CHANGES } from '../../../../apps/office/base/format/english.ts'
 import { fieldTime, localTimeText } from '../../../../apps/office/base/format/local-time.ts'
 import { createTimeWriter } from '../../../../apps/office/documents/letters/language.ts'
 import { readTime } from '../../../../apps/office/importing/tables/times.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { computeIntlZoneOffset } from '../../../../node/system/time/time-zones.ts'
 import { sourceFiles } from '../../../support/source/source-files.ts'
 

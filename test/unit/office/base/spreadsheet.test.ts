@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { writeTable } from '../../../../apps/office/base/files/spreadsheet.ts'
 import { TABLE_FORMATS } from '../../../../apps/office/base/files/table-format.ts'
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const ROWS = [

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { aRankedArchive } from '../../../support/counting/ranked-archive.ts'
 
 const BOARD = {

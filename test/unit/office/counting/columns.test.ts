@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { orFail } from '../../../../apps/office/base/error.ts'
 import { loadFiles } from '../../../../apps/office/counting/ballots/load-files.ts'
 import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/ballots/read.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 /** Returns the first choice of each ballot. */

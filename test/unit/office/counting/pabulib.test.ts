@@ -14,7 +14,8 @@ import {
   formatCountedBudget,
   formatElectionBudget,
 } from '../../../../apps/office/counting/budgets/write.ts'
-import { decideBudget, fundProjects } from '../../../../core/election/verdict/index.ts'
+import { decideBudget } from '../../../../core/election/verdict/budget.ts'
+import { fundProjects } from '../../../../core/election/verdict/funding.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 
 const TOWN = `META

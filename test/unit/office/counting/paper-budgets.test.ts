@@ -5,21 +5,32 @@ import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
 import { readPaperRankings } from '../../../../apps/office/counting/paper/paper-files.ts'
 import { projectsInPile } from '../../../../apps/office/counting/paper/paper-projects.ts'
 import { standsFor } from '../../../../apps/office/network/queries/sealed-totals.ts'
-import { sumOf, tabulate, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { type BudgetQuestion, listMarksFaults } from '../../../../core/election/budgets/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { sumOf } from '../../../../core/base/collections.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { listMarksFaults } from '../../../../core/election/budgets/marks.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import {
+  faultOfTotals,
+  toProjectPoints,
+  toStoredPoints,
+} from '../../../../core/ledger/paper/budget-totals.ts'
+import type { WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { aPaperBudget, BUDGETS } from '../../../support/desk/paper-budgets.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import * as b from '../../../support/ledger/ledger-builders.ts'
 
-function draftOf({ question, rule }: BudgetQuestion): ledger.WithCompanion {
+function draftOf({ question, rule }: BudgetQuestion): WithCompanion {
   const { companion, ...draft } = aDraftWith({ rules: { questions: [rule] } }, { questions: [question] })
   return { draft, companion }
 }
 
 /** Returns the record of a budget with 20 voters. If they have weights, these add up to 1,000. */
-function recordWith(budget: BudgetQuestion, isWeighted = false): ledger.ElectionRecord {
+function recordWith(budget: BudgetQuestion, isWeighted = false): ElectionRecord {
   const chain = b.aChain()
   const draft = aDraftWith(
     { rules: { questions: [budget.rule] }, provisions: { leastBallots: 3 } },
@@ -36,9 +47,9 @@ function totalsOf(
   row: readonly number[],
   invalid = 0,
   weight = ballots,
-): ledger.PaperTotals {
+): PaperTotals {
   const details = { weight: BigInt(weight), invalid: [BigInt(invalid)], numbers: [[]] }
-  return ledger.toStoredPoints([budget], { ballots, counts: [row.map(BigInt)], details })
+  return toStoredPoints([budget], { ballots, counts: [row.map(BigInt)], details })
 }
 
 describe('the paper totals of a budget', () => {
@@ -63,8 +74,8 @@ describe('the paper totals of a budget', () => {
             const rows = box.map((marks) => [Number(!marks.some(Boolean)), ...marks])
             const row = rows[0]!.map((_, at) => sumOf([0, 1, 2], (k) => rows[k]![at]! * weights[k]!))
             const totals = totalsOf(budget, 5, row, 2, sumOf(weights) + 2)
-            assert.equal(ledger.faultOfTotals(record, totals), undefined, `${row}`)
-            assert.deepEqual(ledger.toProjectPoints([budget], totals).counts, [row.map(BigInt)])
+            assert.equal(faultOfTotals(record, totals), undefined, `${row}`)
+            assert.deepEqual(toProjectPoints([budget], totals).counts, [row.map(BigInt)])
           }
       }
     }
@@ -79,11 +90,11 @@ describe('the paper totals of a budget', () => {
       'registrar 1',
       totalsOf(BUDGETS.points, 10, [0, 30, 10, 0, 0, 0]),
     )
-    const checked = ledger.checkTransaction(chain.state, signature, chain.state.head.time + 1)
+    const checked = checkTransaction(chain.state, signature, chain.state.head.time + 1)
     assert.match(checked.ok ? 'ok' : checked.error.detail, /within their limits/)
 
     const faultOf = (budget: BudgetQuestion, ballots: number, row: readonly number[]): string =>
-      ledger.faultOfTotals(recordWith(budget), totalsOf(budget, ballots, row)) ?? 'ok'
+      faultOfTotals(recordWith(budget), totalsOf(budget, ballots, row)) ?? 'ok'
     assert.equal(faultOf(BUDGETS.ticks, 1, [0, 1, 0, 1, 0, 1]), 'ok')
     assert.match(faultOf(BUDGETS.ticks, 1, [0, 1, 1, 0, 0, 0]), /within their limits/)
     for (const points of [14, 16])
@@ -92,7 +103,7 @@ describe('the paper totals of a budget', () => {
     const stored = totalsOf(BUDGETS.points, 10, [0, 15, 15, 0, 0, 0])
     assert.deepEqual(stored.counts[0]!.slice(1, 3), [1n, 7n])
     const other = { ...stored, counts: [stored.counts[0]!.with(1, 3n).with(2, 6n)] }
-    assert.match(ledger.faultOfTotals(b.recordOf(chain, uuid), other) ?? '', /not spread/)
+    assert.match(faultOfTotals(b.recordOf(chain, uuid), other) ?? '', /not spread/)
   })
 
   it('seal only a late letter, although its points lower a stored count', () => {
@@ -101,7 +112,7 @@ describe('the paper totals of a budget', () => {
     const later = totalsOf(BUDGETS.points, 11, [0, 16, 17, 0, 0, 0])
     assert.ok(later.counts[0]![1]! < earlier.counts[0]![1]!)
 
-    const disclosure = (totals: ledger.PaperTotals, before: ledger.PaperTotals) =>
+    const disclosure = (totals: PaperTotals, before: PaperTotals) =>
       findPaperDisclosure(record, { totals, strikes: totals.ballots, weights: undefined }, [
         { totals: before, strikes: before.ballots, weights: undefined, isAgreed: true, isOwn: true },
       ])

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { errorText } from '../../../../apps/desk/pages/frame/errors.ts'
 import { loadTexts } from '../../../../apps/locales/compiled/desk.ts'
 import { readPaperRankings } from '../../../../apps/office/counting/paper/paper-files.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
 import { MAYOR } from '../../../support/desk/paper-ballots.ts'
 import { aDraft } from '../../../support/ledger/ledger-builders.ts'
 

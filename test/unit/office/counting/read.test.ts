@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import type { FileRankings } from '../../../../apps/office/counting/ballots/rankings.ts'
 import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/ballots/read.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { anOds, anXlsx } from '../../../support/office/workbooks.ts'
 
 const read = (text: string, options: ReadRankingsOptions = {}): FileRankings =>

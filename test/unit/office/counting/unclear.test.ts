@@ -7,7 +7,8 @@ import {
   readKnownBallots,
 } from '../../../../apps/office/counting/ballots/known.ts'
 import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/ballots/read.ts'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 
 type Options = Partial<KnownOptions> & ReadRankingsOptions
 

@@ -10,8 +10,8 @@ import {
   secretOf,
   writeReturnSecret,
 } from '../../../../apps/office/register/codes/return-secret.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { computeDigits } from '../../../../core/election/return-codes/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { computeDigits } from '../../../../core/election/return-codes/digits.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { ADA, publicIn } from '../../../support/client/voters-with-codes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'

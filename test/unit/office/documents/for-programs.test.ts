@@ -1,9 +1,9 @@
 /** What programs rely on in the CSV rows and in the JSON of records. */
 import { strict as assert } from 'node:assert'
 import { recordsJson } from '../../../../apps/office/documents/text/records-text.ts'
-import type { ElectionRecords } from '../../../../client/index.ts'
-import { resultRows } from '../../../../client/records/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { resultRows } from '../../../../client/records/result-rows.ts'
+import type { ElectionRecords } from '../../../../client/records/types.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { aRuledElection, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
 import { recordOf } from '../../../support/ledger/ledger-builders.ts'
 

@@ -9,15 +9,14 @@ import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { drawGroup } from '../../../../apps/pages/results/group.ts'
 import { listEntries } from '../../../../apps/pages/results/list.ts'
 import { PsephosError } from '../../../../client/error.ts'
-import { certifiedGenesis, readGroup } from '../../../../client/index.ts'
+import { readGroup } from '../../../../client/queries/group.ts'
 import { pollsAmong } from '../../../../client/queries/listed-groups.ts'
-import { publicCredentialsJson } from '../../../../core/election/index.ts'
-import {
-  type ElectionSummary,
-  electorateUuid,
-  pollDrafts,
-  type Transaction,
-} from '../../../../core/ledger/index.ts'
+import { certifiedGenesis } from '../../../../client/queries/offices.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
+import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
+import { pollDrafts } from '../../../../core/ledger/record/verify-poll.ts'
+import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { drawnText, readOf } from '../../../support/client/drawn-text.ts'
 import {

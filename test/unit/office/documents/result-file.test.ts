@@ -11,8 +11,8 @@ import {
   saveResult,
 } from '../../../../apps/office/documents/results/result-file.ts'
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
-import type { ElectionFigures } from '../../../../client/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { figuresWithoutPaper, ruledFigures } from '../../../support/client/ruled-figures.ts'
 

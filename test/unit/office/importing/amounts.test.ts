@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { amountIn, listAmounts } from '../../../../apps/office/importing/index.ts'
+import { amountIn, listAmounts } from '../../../../apps/office/importing/tables/amounts.ts'
 
 describe('an amount of money', () => {
   it('is read as the spreadsheets of many regions show it', () => {

@@ -4,13 +4,12 @@ import { strict as assert } from 'node:assert'
 import { collectProblems } from '../../../../apps/office/importing/drafts/draft-field.ts'
 import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.ts'
 import { checkRuled } from '../../../../apps/office/importing/drafts/rules.ts'
-import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import {
-  decodeCompanion,
-  MAX_BUDGET_WITH_CENTS,
-  withCompanionLine,
-} from '../../../../core/election/rules/index.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { ENGLISH_VERDICTS } from '../../../../client/verdict/texts.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodeCompanion, withCompanionLine } from '../../../../core/election/rules/companion.ts'
+import { MAX_BUDGET_WITH_CENTS } from '../../../../core/election/rules/limits.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import { aChainOfVersion, aGenesis, aTrustee, extend } from '../../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../../support/ledger/rejections.ts'

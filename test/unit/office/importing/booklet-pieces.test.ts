@@ -1,9 +1,12 @@
 /** A draft gives each picture its own piece if the network allows it. */
 import { strict as assert } from 'node:assert'
 import { planPublication } from '../../../../apps/office/acts/draft/plan.ts'
-import { isoTime, unwrap } from '../../../../core/base/index.ts'
-import { cutBetweenPictures } from '../../../../core/election/files/index.ts'
-import { checkTransaction, companionOf, electionRecord } from '../../../../core/ledger/index.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { cutBetweenPictures } from '../../../../core/election/files/booklet-pieces.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import { companionOf } from '../../../../core/ledger/record/companion.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
 import { aCouncil, aPortrait } from '../../../support/ledger/appearance.ts'
 import { draftBy } from '../../../support/ledger/companions.ts'
 import {

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { readDelimited } from '../../../../apps/office/importing/tables/delimited.ts'
-import { plainCell, unwrap } from '../../../../core/base/index.ts'
+import { plainCell } from '../../../../core/base/csv.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { byDepth } from '../../../support/basics/depth.ts'
 
 const cells = (text: string) => unwrap(readDelimited(text)).map((row) => row.cells)

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readTrustees } from '../../../../apps/office/importing/drafts/draft-trustees.ts'
-import { maxFaulty, quorum } from '../../../../consensus/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { maxFaulty, quorum } from '../../../../consensus/quorum.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
 
 describe('T21 a draft file that says no threshold', () => {

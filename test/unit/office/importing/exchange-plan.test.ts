@@ -13,13 +13,15 @@ import {
   type ExchangePlanContext,
   planExchanges,
 } from '../../../../apps/office/importing/drafts/exchange-plan.ts'
-import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { ok, unwrap } from '../../../../core/base/result.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { exchangeIn, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
+import { checkDraft } from '../../../../core/ledger/drafts/draft.ts'
 import { createNewDraftSafeguards } from '../../../../core/ledger/drafts/safeguards.ts'
-import { checkDraft, encodeTransaction, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
+import { MAX_TRUSTEES, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
 import { maxMixedVoters } from '../../../../core/ledger/mixing/mixnet.ts'
+import { encodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
 
 const DAY = 86_400_000

@@ -6,8 +6,9 @@ import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts
 import { exchangeProblems } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import type { ExchangeFields } from '../../../../apps/office/importing/drafts/exchange-field.ts'
 import * as plans from '../../../../apps/office/importing/drafts/exchange-plan.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { type ElectionDraft, mixingTurnMs } from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { mixingTurnMs } from '../../../../core/ledger/mixing/turns.ts'
+import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { aDraft, aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
 
 const MINUTE = 60_000

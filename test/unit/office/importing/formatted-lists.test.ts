@@ -10,7 +10,7 @@ import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { readVoterList, type VoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { anOds, anXlsx, edited, FORMULA, type TestCell } from '../../../support/office/workbooks.ts'
 

@@ -3,7 +3,8 @@ import { findPerson } from '../../../../apps/enrolment/entries/entry.ts'
 import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
 import { type ListedVoter, readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { anOds, anXlsx, edited, type TestCell } from '../../../support/office/workbooks.ts'
 
 const n = (value: number): TestCell => ({ value, style: 1 })

@@ -10,7 +10,8 @@ import { readWorkbook } from '../../../../apps/office/importing/tables/workbook.
 import { nameKey } from '../../../../apps/office/importing/voters/names.ts'
 import { isDated, isTotal } from '../../../../apps/office/importing/voters/proposal/notes.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
-import { normalised, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { normalised } from '../../../../core/base/unicode.ts'
 import { splitFrames } from '../../../../network/http/frames.ts'
 import { terminalLine } from '../../../support/office/remedies.ts'
 

@@ -9,14 +9,12 @@ import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { enrolmentLine, readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
 import { readRegister } from '../../../../apps/office/register/codes/register.ts'
-import { csvLine, toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  createCredential,
-  createEnrolment,
-  createPaperCode,
-  paperCodeText,
-  publicCredential,
-} from '../../../../core/election/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { csvLine } from '../../../../core/base/csv.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { createCredential, publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { createEnrolment } from '../../../../core/election/voters/enrolment.ts'
+import { createPaperCode, paperCodeText } from '../../../../core/election/voters/paper-code.ts'
 import { runsByDepth } from '../../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aDraft, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'

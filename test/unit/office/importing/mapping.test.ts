@@ -5,8 +5,9 @@ import {
   type VoterOptions,
 } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { allot } from '../../../../apps/office/register/rolls/series/allot.ts'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
-import type { PaperSeries } from '../../../../core/election/rules/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
 import { terminalLine } from '../../../support/office/remedies.ts'
 
 const read = (text: string, options?: VoterOptions): VoterList => unwrap(readVoterList(utf8(text), options))

@@ -9,7 +9,8 @@ import {
 import { areMarks } from '../../../../apps/office/importing/voters/proposal/marks.ts'
 import { groupValues } from '../../../../apps/office/importing/voters/values.ts'
 import { mapVoters } from '../../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { terminalLine } from '../../../support/office/remedies.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 

@@ -11,8 +11,9 @@ import {
 import { fitsFrame, prepareFile } from '../../../../apps/office/importing/drafts/appearance/prepare.ts'
 import { paint, shrink } from '../../../../apps/office/importing/drafts/appearance/scale.ts'
 import { framesFit } from '../../../../apps/office/importing/drafts/appearance/webp.ts'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
-import { decodePicture } from '../../../../core/election/files/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { decodePicture } from '../../../../core/election/files/picture.ts'
 import { aLogo, aPortrait } from '../../../support/ledger/appearance.ts'
 
 /** Red, green, blue and opacity of each quarter, rounded to 0 or 1. */

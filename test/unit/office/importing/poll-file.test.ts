@@ -1,7 +1,7 @@
 /** The fields that an electorate of a poll sets for itself. */
 import { strict as assert } from 'node:assert'
 import { readPollDraft } from '../../../../apps/office/importing/drafts/poll-file.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { aGenesis, aTrustee, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { YES_NO } from '../../../support/office/check-numbers.ts'
 

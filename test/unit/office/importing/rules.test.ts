@@ -6,9 +6,10 @@ import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.t
 import { checkEligible } from '../../../../apps/office/importing/drafts/eligible.ts'
 import { identifyDrafts, readPollDraft } from '../../../../apps/office/importing/drafts/poll-file.ts'
 import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
-import { type CodedError, type Result, unwrap, utf8 } from '../../../../core/base/index.ts'
-import type { ElectionRules } from '../../../../core/election/rules/index.ts'
-import { draftBody } from '../../../../core/ledger/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { type CodedError, type Result, unwrap } from '../../../../core/base/result.ts'
+import type { ElectionRules } from '../../../../core/election/rules/types.ts'
+import { draftBody } from '../../../../core/ledger/record/companion.ts'
 import { aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
 import { termsText } from '../../../support/office/terms.ts'
 

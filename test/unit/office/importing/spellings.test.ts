@@ -11,7 +11,7 @@ import { proposeAddress } from '../../../../apps/office/importing/voters/address
 import { extractAddresses } from '../../../../apps/office/importing/voters/addresses/mail-addresses.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { checkPostalAddresses, listWarnings } from '../../../../apps/office/importing/voters/warnings.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
 
 describe('everyday spellings', () => {
   it('a house number keeps the ids and columns that stored registers have', () => {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' = 'utf8') =>
   readStructured(new Uint8Array(Buffer.from(text, encoding)))

@@ -10,7 +10,7 @@ import {
 import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
 import { describeLayout } from '../../../../apps/office/importing/voters/list-summary.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { terminalLine } from '../../../support/office/remedies.ts'
 
 interface NameList {

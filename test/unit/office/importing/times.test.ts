@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { TIME_LENGTH_MAX } from '../../../../apps/office/base/limits.ts'
 import { readTime } from '../../../../apps/office/importing/tables/times.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 
 const NOW = Date.UTC(2027, 0, 1)
 const inAthens = (text: string): string => {

@@ -4,14 +4,11 @@ import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { attachCompanion, saveTranslations } from '../../../../apps/office/importing/drafts/translations.ts'
-import { readDescription, readTranslations } from '../../../../client/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import {
-  MAX_COMPANION_BYTES,
-  splitDescription,
-  withCompanionLine,
-} from '../../../../core/election/rules/index.ts'
-import { companionOf, draftBody } from '../../../../core/ledger/index.ts'
+import { readDescription, readTranslations } from '../../../../client/queries/translations.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { splitDescription, withCompanionLine } from '../../../../core/election/rules/companion.ts'
+import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/limits.ts'
+import { companionOf, draftBody } from '../../../../core/ledger/record/companion.ts'
 import { createTranslationLoader } from '../../../../node/web/translations.ts'
 import { createBroker } from '../../../../node/web-host/broker.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

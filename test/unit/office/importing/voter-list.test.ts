@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { describeLayout, listSummary } from '../../../../apps/office/importing/voters/list-summary.ts'
 import { readVoterList, type VoterOptions } from '../../../../apps/office/importing/voters/voter-list.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { terminalLine } from '../../../support/office/remedies.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 

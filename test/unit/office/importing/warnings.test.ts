@@ -4,7 +4,8 @@ import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/base/limits.ts'
 import { extractAddresses } from '../../../../apps/office/importing/voters/addresses/mail-addresses.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { checkPostalAddresses, listWarnings } from '../../../../apps/office/importing/voters/warnings.ts'
-import { unwrap, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 
 function warningsOf(text: string): string {
   const list = unwrap(readVoterList(utf8(text)))

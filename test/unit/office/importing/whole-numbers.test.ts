@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { numberIn } from '../../../../apps/desk/model/paper/double-entry.ts'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/bytes.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 
 const FRACTIONS = [

@@ -9,7 +9,7 @@ import {
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
 import { SheetBuilder } from '../../../../apps/office/importing/tables/table.ts'
 import { readWorkbook } from '../../../../apps/office/importing/tables/workbook.ts'
-import { unwrap } from '../../../../core/base/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { anOds, anXlsx, edited, FORMULA } from '../../../support/office/workbooks.ts'
 
 describe('a workbook', () => {

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { totalsWarnings } from '../../../../apps/office/network/queries/totals-status.ts'
-import type { PaperTotals } from '../../../../core/ledger/index.ts'
-import { checkTransaction } from '../../../../core/ledger/index.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import type { PaperTotals } from '../../../../core/ledger/types.ts'
 import {
   aChain,
   anOpenElection,

@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { addWebAddresses, ValidatorRoutes } from '../../../../apps/office/network/validator-routes.ts'
 import { createPeerSet, type PeerQuery, type PeerSet } from '../../../../client/rpc/peer-set.ts'
-import { ok, refuse } from '../../../../core/base/index.ts'
-import { NetworkError, type Transport } from '../../../../network/index.ts'
+import { ok, refuse } from '../../../../core/base/result.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
+import type { Transport } from '../../../../network/types.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 const tcp = (name: string): string => `/dns/${name}.example/tcp/7000/p2p/${name}`

@@ -6,17 +6,14 @@ import { join } from 'node:path'
 import { FILE_GROUPS } from '../../../../apps/desk/store/file-groups.ts'
 import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
 import { heldExchanges } from '../../../../apps/office/register/codes/fixed-registers.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import {
-  compareCredentials,
-  createCredential,
-  createPaperCode,
-  paperCodeText,
-  publicCredential,
-  publicCredentialsJson,
-} from '../../../../core/election/index.ts'
-import type { ExchangeTerms } from '../../../../core/election/internal.ts'
-import { type ElectionRecord, undecidedStrikes } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import type { ExchangeTerms } from '../../../../core/election/exchange/exchange.ts'
+import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
+import { createCredential, publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { createPaperCode, paperCodeText } from '../../../../core/election/voters/paper-code.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
+import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readCredentials } from '../../../../apps/office/register/codes/credentials-file.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { createCredential } from '../../../../core/election/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { createCredential } from '../../../../core/election/voters/credentials.ts'
 import { seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const read = (text: string, encoding: 'utf8' | 'utf16le' = 'utf8') =>

@@ -9,7 +9,8 @@ import {
   writeRoll,
 } from '../../../../apps/office/register/codes/credentials.ts'
 import { readCredentials, readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
-import { concatAll, fromHex, unwrap } from '../../../../core/base/index.ts'
+import { concatAll, fromHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { releasedFiles } from '../../../support/releases/old-database.ts'
 

@@ -1,7 +1,8 @@
 /** The time until which registrars can sign a change of a voter. */
 import assert from 'node:assert/strict'
 import { requestDeadline } from '../../../../apps/office/network/queries/requests.ts'
-import { closingOf, memberUuid } from '../../../../core/ledger/index.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { memberUuid } from '../../../../core/ledger/record/series.ts'
 import { aVotingDay } from '../../../support/client/voters-with-codes.ts'
 import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'
 

@@ -5,7 +5,7 @@ import {
   takenBackKeys,
   votedTwice,
 } from '../../../../apps/office/register/turnout/double-votes.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { aClientOn, type EndingScene, strike } from '../../../support/client/ending-scenes.ts'
 import { agreed, atSecond, credentialOf, frozenWith, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'

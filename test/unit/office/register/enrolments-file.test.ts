@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
-import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
 
 const ENTRIES = ['Zoë Müller', 'Sato, Hanako'].map((name, i) => ({
   name,

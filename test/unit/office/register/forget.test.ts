@@ -10,7 +10,7 @@ import {
   LETTERS_MARK,
   planForgetting,
 } from '../../../../apps/office/register/codes/forget.ts'
-import { createCredential } from '../../../../core/election/index.ts'
+import { createCredential } from '../../../../core/election/voters/credentials.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const PAPER = 'TheBridgeVote27'

@@ -1,8 +1,8 @@
 /** New private credentials, also for one of several exchanges. */
 import { strict as assert } from 'node:assert'
 import { inAdvance, issueOnThreads } from '../../../../apps/office/register/codes/issue.ts'
-import { credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
-import { groupOf } from '../../../../core/election/internal.ts'
+import { groupOf } from '../../../../core/election/exchange/exchange.ts'
+import { credentialSecret, publicCredentials } from '../../../../core/election/voters/credentials.ts'
 
 const [UUID, RESERVE] = ['ExchangeExchange', 'ReserveReserve11']
 const GROUPS = 3

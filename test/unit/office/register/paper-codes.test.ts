@@ -4,13 +4,9 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import type { PaperVoter } from '../../../../apps/office/register/turnout/paper-voters.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import {
-  createPaperCode,
-  credentialSecret,
-  paperCodeText,
-  publicCredential,
-} from '../../../../core/election/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { createPaperCode, paperCodeText } from '../../../../core/election/voters/paper-code.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { seeded } from '../../../support/election/builders.ts'
 

@@ -9,12 +9,11 @@ import { nameKey } from '../../../../apps/office/importing/voters/names.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
 import type { PaperVoter } from '../../../../apps/office/register/turnout/paper-voters.ts'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import {
-  compareCredentials,
-  publicCredential,
-  publicCredentialsJson,
-} from '../../../../core/election/index.ts'
+import { toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../../support/desk/desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'

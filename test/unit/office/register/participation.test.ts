@@ -7,9 +7,9 @@ import {
   type Participant,
   readParticipation,
 } from '../../../../apps/office/register/turnout/participation.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import { publicCredential } from '../../../../core/election/index.ts'
-import { genesisFile } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { publicCredential } from '../../../../core/election/voters/credentials.ts'
+import { genesisFile } from '../../../../core/ledger/genesis.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../../support/client/web-peers.ts'

@@ -7,7 +7,7 @@ import {
   isFromSpareLetter,
   isValidCode,
 } from '../../../../apps/office/register/codes/validity.ts'
-import { sha256Hex } from '../../../../core/base/index.ts'
+import { sha256Hex } from '../../../../core/base/sha256.ts'
 import {
   agreed,
   atSecond,

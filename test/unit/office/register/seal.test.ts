@@ -10,15 +10,11 @@ import { checkRoll } from '../../../../apps/office/acts/roll/roll-signing.ts'
 import { readVoters } from '../../../../apps/office/importing/voters/voters-file.ts'
 import { generateCredentials, tableOf } from '../../../../apps/office/register/codes/credentials.ts'
 import { readRoll } from '../../../../apps/office/register/codes/roll.ts'
-import { toHex } from '../../../../core/base/index.ts'
-import {
-  createCredential,
-  createEnrolment,
-  createUuid,
-  enrolmentTexts,
-  publicCredentialsJson,
-  rollEntries,
-} from '../../../../core/election/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { createUuid } from '../../../../core/election/setup/election.ts'
+import { createCredential } from '../../../../core/election/voters/credentials.ts'
+import { createEnrolment, enrolmentTexts } from '../../../../core/election/voters/enrolment.ts'
+import { publicCredentialsJson, rollEntries } from '../../../../core/election/voters/roll.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { excessOf, NO_CHOICE, type VoterChoice } from '../../../../apps/pages/vote/choices.ts'
 import type { QuestionRenderers } from '../../../../apps/pages/vote/kinds/kind.ts'
 import { openKinds } from '../../../../apps/pages/vote/kinds/kinds.ts'
-import { methodOf } from '../../../../client/index.ts'
 import type { Question } from '../../../../client/pages.ts'
-import { type CountingMethod, countBallots } from '../../../../core/election/counting/index.ts'
+import { methodOf } from '../../../../client/queries/counting-method.ts'
+import { type CountingMethod, countBallots } from '../../../../core/election/counting/count.ts'
 
 const ANSWERS = ['Green', 'Blue', 'Red']
 

@@ -15,9 +15,10 @@ import {
   isEnrolled,
   keyOf,
 } from '../../../../apps/pages/vote/enrolment/state.ts'
+import type { HandedIn, LoggedIn } from '../../../../client/api/enrolment.ts'
+import type { DeskNotice } from '../../../../client/api/enrolment-messages.ts'
 import { handInAt } from '../../../../client/enrolment/requests.ts'
-import type { DeskNotice, HandedIn, LoggedIn } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { privateKeyOf, keyOf as registrarKeyOf } from '../../../support/basics/parties.ts'
 import {
   anEnrolmentServer,

@@ -18,8 +18,8 @@ import { drawEnrolmentStart } from '../../../../apps/pages/vote/enrolment/screen
 import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { drawStart } from '../../../../apps/pages/vote/screens/start.ts'
 import type { VoterSession } from '../../../../apps/pages/vote/session.ts'
-import type { DeskNotice } from '../../../../client/index.ts'
-import { exchangeUuid } from '../../../../core/election/internal.ts'
+import type { DeskNotice } from '../../../../client/api/enrolment-messages.ts'
+import { exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
 import { aVoterOf } from '../../../support/client/chain-voter.ts'
 import { draftExchanges } from '../../../support/ledger/exchanges.ts'
 import {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import { findTypo } from '../../../../apps/pages/vote/typing.ts'
-import { parseCredential } from '../../../../core/election/index.ts'
+import { parseCredential } from '../../../../core/election/voters/credentials.ts'
 
 const CODE = 'EiQxG-BtLz6G-TXccX-JhmnwQ'
 

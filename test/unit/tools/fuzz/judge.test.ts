@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { inputOf } from '../../../tools/fuzz/inputs.ts'
 import { judge } from '../../../tools/fuzz/judge.ts'
 import { BAD_DECODERS } from '../../../tools/fuzz/planted/bad-decoders.ts'

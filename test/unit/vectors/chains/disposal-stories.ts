@@ -1,7 +1,7 @@
 /** The stories of disposals, holds and removed files, which came with protocol version 7. */
-import { sha256 } from '../../../../core/crypto/index.ts'
-import type { Measure } from '../../../../core/ledger/index.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
 import { MAX_NOTICE_GAP_MS } from '../../../../core/ledger/limits.ts'
+import type { Measure } from '../../../../core/ledger/state/measure.ts'
 import { aDraftWithFile } from '../../../support/ledger/appearance.ts'
 import * as disposals from '../../../support/ledger/disposals.ts'
 import * as end from '../../../support/ledger/endings.ts'

@@ -1,6 +1,8 @@
 /** The stories of protocol version 5: requests, closed elections, declarations and successors. */
-import type { Provisions } from '../../../../core/election/rules/index.ts'
-import { type Act, closingOf, type OfficeChange } from '../../../../core/ledger/index.ts'
+import type { Provisions } from '../../../../core/election/rules/provisions.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import type { OfficeChange } from '../../../../core/ledger/state/measure.ts'
+import type { Act } from '../../../../core/ledger/types.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import {
   agreed,

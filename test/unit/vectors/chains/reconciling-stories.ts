@@ -1,5 +1,5 @@
 /** The stories of protocol versions 6 and 7: reconciled paper, the ways out of dead ends, and disclosures. */
-import { exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
+import { exchangeQuestion, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
 import { atSecond, credentialOf, frozenPoll, frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'

@@ -3,7 +3,10 @@
  * story for each new rule. Never record a released version again, because its chains exist in real networks.
  */
 import { strict as assert } from 'node:assert'
-import { encodeBlock, genesisFile, NEWEST_VERSION, RELEASE } from '../../../../core/ledger/index.ts'
+import { encodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { genesisFile } from '../../../../core/ledger/genesis.ts'
+import { RELEASE } from '../../../../core/ledger/kinds/release.ts'
+import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
 import { aChain, aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
 import { RELEASED_VERSION } from '../../../support/releases/released.ts'

@@ -5,17 +5,28 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { concat, toBigEndian, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import type { AnyBallot } from '../../../../core/election/index.ts'
-import * as ledger from '../../../../core/ledger/index.ts'
+import { concat, toBigEndian, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import type { AnyBallot } from '../../../../core/election/question-types.ts'
+import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
+import { executeBlock } from '../../../../core/ledger/blocks/execute.ts'
+import { networkIdOf, parseGenesis } from '../../../../core/ledger/genesis.ts'
+import { checkTransaction } from '../../../../core/ledger/kinds/check.ts'
+import { genesisState, RELEASE } from '../../../../core/ledger/kinds/release.ts'
+import { encodeRecord } from '../../../../core/ledger/record/record.ts'
+import { evictEndedElectionLists } from '../../../../core/ledger/state/eviction.ts'
 import {
   encodeCiphertextsDbKey,
   encodeElectionRecordDbKey,
   encodeTurnoutDbKey,
   unpackVoterCiphertexts,
 } from '../../../../core/ledger/state/image.ts'
+import { electionRecord, elections, type State } from '../../../../core/ledger/state/state.ts'
+import type { Checked, Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction, transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { elementAt } from '../../../../core/ledger/trees/vector.ts'
+import type { BlockHeader, Change, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { pointsOf } from '../../../support/ledger/points.ts'
 
@@ -42,18 +53,18 @@ export interface RecordedChain {
 
 export interface ReplayedBlock {
   readonly recorded: RecordedBlock
-  readonly header: ledger.BlockHeader
-  readonly transactions: readonly ledger.Transaction[]
-  readonly before: ledger.State
-  readonly after: ledger.State
-  readonly changes: readonly ledger.Change[]
+  readonly header: BlockHeader
+  readonly transactions: readonly Transaction[]
+  readonly before: State
+  readonly after: State
+  readonly changes: readonly Change[]
   readonly facts: BlockFacts
 }
 
 const fileOf = (name: string): URL => new URL(`../../../vectors/chains/${name}.json.gz`, import.meta.url)
 const bytesOf = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'base64'))
-const decoded = (bytes: Uint8Array): ledger.Transaction => unwrap(ledger.decodeTransaction(bytes))
-const answerOf = (checked: ledger.Checked): string => (checked.ok ? 'accepted' : checked.error.code)
+const decoded = (bytes: Uint8Array): Transaction => unwrap(decodeTransaction(bytes))
+const answerOf = (checked: Checked): string => (checked.ok ? 'accepted' : checked.error.code)
 
 export function loadChains(name: string): readonly RecordedChain[] {
   return JSON.parse(gunzipSync(readFileSync(fileOf(name))).toString())
@@ -68,13 +79,13 @@ export function saveChains(name: string, chains: readonly RecordedChain[]): void
   writeFileSync(fileOf(name), gzipSync(JSON.stringify(complete, undefined, 1), { level: 9 }))
 }
 
-function firstState({ genesis, maxBlockMixed }: RecordedChain): ledger.State {
-  const versions = ledger.RELEASE.versions.map((rules) =>
+function firstState({ genesis, maxBlockMixed }: RecordedChain): State {
+  const versions = RELEASE.versions.map((rules) =>
     maxBlockMixed === undefined || rules.maxBlockMixed === undefined ? rules : { ...rules, maxBlockMixed },
   )
   const file = utf8(genesis)
-  const release = { ...ledger.RELEASE, versions }
-  return ledger.genesisState(unwrap(ledger.parseGenesis(file)), ledger.networkIdOf(file), release)
+  const release = { ...RELEASE, versions }
+  return genesisState(unwrap(parseGenesis(file)), networkIdOf(file), release)
 }
 
 /**
@@ -84,23 +95,21 @@ function firstState({ genesis, maxBlockMixed }: RecordedChain): ledger.State {
  */
 export function* replay(chain: RecordedChain, keepsLists = false): Generator<ReplayedBlock> {
   const first = firstState(chain)
-  const heads = new Map([
-    [toHex(first.head.id), { state: first, newest: new Map<string, ledger.Transaction>() }],
-  ])
+  const heads = new Map([[toHex(first.head.id), { state: first, newest: new Map<string, Transaction>() }]])
   const inputs = { ballots: new Map<string, AnyBallot>(), isVerified: () => chain.isTrusted === true }
   for (const recorded of chain.blocks) {
-    const block = unwrap(ledger.decodeBlock(bytesOf(recorded.block)))
+    const block = unwrap(decodeBlock(bytesOf(recorded.block)))
     const { header } = block
     const parent = heads.get(toHex(header.parent))
     assert.ok(parent, `"${chain.name}", height ${header.height}: no earlier block has the id of its parent`)
     const before = parent.state
-    const build = (offered: readonly ledger.Transaction[], isVerified = inputs.isVerified) =>
+    const build = (offered: readonly Transaction[], isVerified = inputs.isVerified) =>
       buildBlock(before, offered, header.time, { ...inputs, isVerified })
     const transactions = block.transactions.map(decoded)
-    const executed = ledger.executeBlock(before, block, inputs)
+    const executed = executeBlock(before, block, inputs)
     // A refused block is built again, so that the other facts show why its root differs.
     const { state, changes } = executed.ok ? executed.value : build(transactions).execution
-    const after = keepsLists ? state : ledger.evictEndedElectionLists(before, state).state
+    const after = keepsLists ? state : evictEndedElectionLists(before, state).state
     const facts: Record<string, string> = {}
     if (!executed.ok) facts['refusal of the block'] = `${executed.error.code}: ${executed.error.detail}`
     for (const { draft, phase, reason, ending } of movedElections(before, after)) {
@@ -113,11 +122,11 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
     for (const [i, one] of transactions.entries()) {
       facts[`points of transaction ${i} (${one.kind})`] = `${pointsOf(before, one)}`
       newest.set(one.kind, one)
-      if (one.kind === 'ballot') inputs.ballots.set(toHex(ledger.transactionId(one)), one.ballot)
+      if (one.kind === 'ballot') inputs.ballots.set(toHex(transactionId(one)), one.ballot)
     }
     for (const [kind, one] of newest)
       facts[`answer of the pool to the newest ${kind}`] = [before, after]
-        .map((state) => answerOf(ledger.checkTransaction(state, one, header.time)))
+        .map((state) => answerOf(checkTransaction(state, one, header.time)))
         .join(', then ')
     for (const [i, one] of (recorded.refused ?? []).map(bytesOf).map(decoded).entries())
       facts[`answer to offer ${i} (${one.kind})`] =
@@ -131,7 +140,7 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
  * The recordings are from releases that stored the whole record in place of its turnout, and each voter's
  * ciphertexts under a key of their own.
  */
-function asReleased(change: ledger.Change, { inside }: ledger.State): readonly ledger.Change[] {
+function asReleased(change: Change, { inside }: State): readonly Change[] {
   if (change.key[0] === encodeCiphertextsDbKey(0, 0)[0] && change.value !== undefined)
     return unpackVoterCiphertexts(change.value)!.map(([rollIndex, value]) => ({
       key: concat(utf8('n'), change.key.subarray(1, 5), toBigEndian(BigInt(rollIndex), 4)),
@@ -143,14 +152,12 @@ function asReleased(change: ledger.Change, { inside }: ledger.State): readonly l
   const { companion: _, ...stored } = elementAt(inside.elections, index).record
   return change.value === undefined
     ? []
-    : [{ key: encodeElectionRecordDbKey(index), value: ledger.encodeRecord(stored) }]
+    : [{ key: encodeElectionRecordDbKey(index), value: encodeRecord(stored) }]
 }
 
 /** Returns the records of the elections that are new, or in another phase than before. */
-export function movedElections(before: ledger.State, after: ledger.State): readonly ledger.ElectionRecord[] {
-  return ledger
-    .elections(after)
-    .filter(({ draft, phase }) => ledger.electionRecord(before, draft.uuid)?.phase !== phase)
+export function movedElections(before: State, after: State): readonly ElectionRecord[] {
+  return elections(after).filter(({ draft, phase }) => electionRecord(before, draft.uuid)?.phase !== phase)
 }
 
 /** Executes a chain, and fails at the first block whose facts differ from the recorded ones. */

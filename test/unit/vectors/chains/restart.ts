@@ -1,22 +1,20 @@
 /** Loads the state of a replayed chain as a node does when it starts, and then each evicted election. */
 import { strict as assert } from 'node:assert'
-import { equalBytes, toHex, unwrap } from '../../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { loadElectionLists, loadLiveState } from '../../../../core/ledger/loading/load.ts'
 import {
   buildStartCache,
   decodeStartCache,
-  electionRecord,
   encodeStartCache,
-  findChangedElections,
-  hasEnded,
-  hasSnapshot,
-  loadElectionLists,
-  loadLiveState,
-  planElectionLists,
-  planSnapshot,
   type StartCacheItem,
-  withElectionListsRestored,
-} from '../../../../core/ledger/index.ts'
+} from '../../../../core/ledger/loading/start-cache.ts'
+import { hasEnded } from '../../../../core/ledger/record/status.ts'
+import { hasSnapshot, planElectionLists, planSnapshot } from '../../../../core/ledger/snapshot/plan.ts'
+import { findChangedElections } from '../../../../core/ledger/state/differences.ts'
+import { withElectionListsRestored } from '../../../../core/ledger/state/eviction.ts'
 import { encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
+import { electionRecord } from '../../../../core/ledger/state/state.ts'
 import { markHistory } from '../../../../node/chain/history.ts'
 import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { completePlan, loadImage, readerOf } from '../../../support/ledger/snapshots.ts'

@@ -1,15 +1,14 @@
 /** What happens on the recorded chains. Only `record.ts` plays these stories; the test reads their blocks. */
-import { unwrap } from '../../../../core/base/index.ts'
-import { ORDER, sha256 } from '../../../../core/crypto/index.ts'
-import { decodeTally, encodePartialDecryption } from '../../../../core/election/index.ts'
-import { encodeLongDecryption } from '../../../../core/election/internal.ts'
-import {
-  CHUNK_ENTRIES,
-  closingOf,
-  type ElectionDraft,
-  type Measure,
-  type PlanChange,
-} from '../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { ORDER } from '../../../../core/crypto/group.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { encodePartialDecryption } from '../../../../core/election/formats/decryption-ssz.ts'
+import { encodeLongDecryption } from '../../../../core/election/mixnet/bytes.ts'
+import { decodeTally } from '../../../../core/election/tally/encrypted-tally.ts'
+import { CHUNK_ENTRIES } from '../../../../core/ledger/limits.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
+import type { Measure } from '../../../../core/ledger/state/measure.ts'
+import type { ElectionDraft, PlanChange } from '../../../../core/ledger/types.ts'
 import { aFalseDecryption } from '../../../support/election/false-factors.ts'
 import { aDraftWithFile } from '../../../support/ledger/appearance.ts'
 import * as ceremony from '../../../support/ledger/ceremony-stage.ts'

@@ -1,14 +1,9 @@
 /** The inputs of a row in the table of challenges and secrets (docs/specification/hashes.md). */
-import { toHex } from '../../../../core/base/index.ts'
-import {
-  encodePoint,
-  GENERATOR,
-  multiply,
-  type Point,
-  type Random,
-  sha256,
-} from '../../../../core/crypto/index.ts'
-import type { EncodedCiphertext } from '../../../../core/election/index.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR, multiply, type Point } from '../../../../core/crypto/group.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import type { Random } from '../../../../core/crypto/random.ts'
+import type { EncodedCiphertext } from '../../../../core/election/types.ts'
 import { seeded } from '../../../support/election/builders.ts'
 
 /** Gives a value for each name: always the same one, except for the name that is being changed. */

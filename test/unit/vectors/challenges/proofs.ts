@@ -3,18 +3,15 @@
  * output.
  */
 
-import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../../core/base/index.ts'
-import {
-  deriveShortWeights,
-  encodePoint,
-  GENERATOR,
-  modOrder,
-  multiply,
-  type Point,
-} from '../../../../core/crypto/index.ts'
+import { bigEndian, concat, toHex } from '../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../core/base/result.ts'
+import { sha256Hex } from '../../../../core/base/sha256.ts'
+import { encodePoint, GENERATOR, modOrder, multiply, type Point } from '../../../../core/crypto/group.ts'
+import { deriveShortWeights } from '../../../../core/crypto/hash.ts'
 import { deriveSubsetLabels } from '../../../../core/crypto/kernel/kernel-bulk.ts'
 import { drawWeights } from '../../../../core/crypto/weights.ts'
 import { signAnyBallot } from '../../../../core/election/ballots/create-ballot.ts'
+import { signReplacement } from '../../../../core/election/ballots/replacement.ts'
 import { computeChallenge } from '../../../../core/election/budgets/limit-statement.ts'
 import { createComplaint } from '../../../../core/election/dkg/complaint.ts'
 import { createMemberKey } from '../../../../core/election/dkg/member-key.ts'
@@ -24,21 +21,14 @@ import {
   writeSeenCertificates,
 } from '../../../../core/election/dkg/messages.ts'
 import { sendMessage } from '../../../../core/election/dkg/share.ts'
+import { createTrusteeKey } from '../../../../core/election/dkg/trustee-keys.ts'
 import { buildProofPrefixes, buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
-import {
-  type AnyElection,
-  createPartialDecryption,
-  createTrusteeKey,
-  type EncryptedTally,
-  proveFactors,
-  signReplacement,
-} from '../../../../core/election/index.ts'
-import { decodeLongDecryption, encodeLongDecryption } from '../../../../core/election/internal.ts'
 import {
   buildListsPrefixes,
   buildNonzeroPrefix,
   layOutLists,
 } from '../../../../core/election/lists/proofs.ts'
+import { decodeLongDecryption, encodeLongDecryption } from '../../../../core/election/mixnet/bytes.ts'
 import { deriveChallenge, deriveChallenges } from '../../../../core/election/mixnet/challenges.ts'
 import { getGenerators } from '../../../../core/election/mixnet/generators.ts'
 import { decryptionSeed } from '../../../../core/election/mixnet/proved-decryption.ts'
@@ -47,7 +37,11 @@ import { flatRow } from '../../../../core/election/mixnet/rows.ts'
 import { weightsSeed } from '../../../../core/election/mixnet/verify-shuffle.ts'
 import { encodeRow } from '../../../../core/election/numbers/tally.ts'
 import { buildNumbersPrefix } from '../../../../core/election/numbers/verify.ts'
+import { proveFactors } from '../../../../core/election/proofs/factor-proof.ts'
 import { signMessage } from '../../../../core/election/proofs/schnorr.ts'
+import type { AnyElection } from '../../../../core/election/question-types.ts'
+import { createPartialDecryption } from '../../../../core/election/tally/partial-decryption.ts'
+import type { EncryptedTally } from '../../../../core/election/types.ts'
 import { createEnrolment } from '../../../../core/election/voters/enrolment.ts'
 import { createPaperCode } from '../../../../core/election/voters/paper-code.ts'
 import {

@@ -1,12 +1,11 @@
 /** The challenges and derived values of return codes. */
-import { GENERATOR } from '../../../../core/crypto/index.ts'
-import { type Ballot, createElection } from '../../../../core/election/index.ts'
-import {
-  computeDigits,
-  dealReturnKey,
-  makeEnvelopes,
-  proveShare,
-} from '../../../../core/election/return-codes/index.ts'
+import { GENERATOR } from '../../../../core/crypto/group.ts'
+import { dealReturnKey } from '../../../../core/election/return-codes/deal-key.ts'
+import { computeDigits } from '../../../../core/election/return-codes/digits.ts'
+import { makeEnvelopes } from '../../../../core/election/return-codes/envelopes.ts'
+import { proveShare } from '../../../../core/election/return-codes/key.ts'
+import { createElection } from '../../../../core/election/setup/election.ts'
+import type { Ballot } from '../../../../core/election/types.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
 import { type ChallengeInputs, type ChallengeRow, sameRandom } from './inputs.ts'
 

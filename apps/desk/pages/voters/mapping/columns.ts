@@ -1,17 +1,15 @@
 /** The form in which a clerk says what each column of a list means, and which lines are no voters. */
 import { isDeepStrictEqual } from 'node:util'
-import { collect, includesAll, setOf, without } from '../../../../../core/base/index.ts'
+import { setOf } from '../../../../../core/base/collections.ts'
+import { collect, includesAll, without } from '../../../../../core/base/lists.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../../office/base/index.ts'
-import {
-  columnLetter,
-  columnsText,
-  rowText,
-  takeEndRows,
-  type VoterListLayout,
-  type VoterOptions,
-  wholeNumberIn,
-} from '../../../../office/importing/index.ts'
+import { type Html, html, listed, userText } from '../../../../office/base/format/html.ts'
+import { takeEndRows } from '../../../../office/importing/tables/mapping.ts'
+import { wholeNumberIn } from '../../../../office/importing/tables/numbers.ts'
+import { columnLetter } from '../../../../office/importing/tables/table.ts'
+import type { VoterListLayout } from '../../../../office/importing/voters/layout.ts'
+import { columnsText, rowText } from '../../../../office/importing/voters/proposal/mapping-warning.ts'
+import type { VoterOptions } from '../../../../office/importing/voters/voter-list.ts'
 import { CELL_LENGTH_MAX, HEADING_ROWS_MAX, TABLE_ROWS_MAX } from '../../../limits.ts'
 import { fileOptionsOf, withRoles, withRows } from '../../../model/voters/mapping.ts'
 import type { SubmittedForm } from '../../forms.ts'

@@ -1,9 +1,12 @@
 /** The questions on how a file becomes cells: its sheet, spelling, separator and hidden rows. */
 
-import { compact, countWhere, present } from '../../../../../core/base/index.ts'
+import { compact, countWhere } from '../../../../../core/base/lists.ts'
+import { present } from '../../../../../core/base/present.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { listed, userText } from '../../../../office/base/index.ts'
-import { SEPARATORS, takeEndRows, type VoterOptions } from '../../../../office/importing/index.ts'
+import { listed, userText } from '../../../../office/base/format/html.ts'
+import { SEPARATORS } from '../../../../office/importing/tables/delimited.ts'
+import { takeEndRows } from '../../../../office/importing/tables/mapping.ts'
+import type { VoterOptions } from '../../../../office/importing/voters/voter-list.ts'
 import type { FileChoices, ListView } from '../../../model/voters/list.ts'
 import { fileOptionsOf } from '../../../model/voters/mapping.ts'
 import { oneOf } from '../../../store/lists.ts'

@@ -1,8 +1,10 @@
 /** The meanings that a clerk can choose above a column. A meaning is a role, or a place within a role. */
 
-import { intersect, unique } from '../../../../../core/base/index.ts'
+import { intersect, unique } from '../../../../../core/base/lists.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { ADDRESS_PARTS, type RoleColumns, type VoterRole } from '../../../../office/importing/index.ts'
+import type { RoleColumns } from '../../../../office/importing/tables/mapping.ts'
+import { ADDRESS_PARTS } from '../../../../office/importing/voters/addresses/address-roles.ts'
+import type { VoterRole } from '../../../../office/importing/voters/mapping.ts'
 
 type Label = keyof Texts['columns']['meanings']
 

@@ -1,15 +1,12 @@
 /** Explains why a list cannot be read. */
 
-import { collect } from '../../../../../core/base/index.ts'
+import { collect } from '../../../../../core/base/lists.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../../office/base/index.ts'
-import {
-  ADDRESS_PARTS,
-  type LineError,
-  nameKey,
-  type VoterListLayout,
-  type VoterListRejection,
-} from '../../../../office/importing/index.ts'
+import { type Html, userText } from '../../../../office/base/format/html.ts'
+import { ADDRESS_PARTS } from '../../../../office/importing/voters/addresses/address-roles.ts'
+import type { VoterListLayout } from '../../../../office/importing/voters/layout.ts'
+import { nameKey } from '../../../../office/importing/voters/names.ts'
+import type { LineError, VoterListRejection } from '../../../../office/importing/voters/voter-list.ts'
 import type { ListView } from '../../../model/voters/list.ts'
 import { facts, largePanel, panelOf, paragraph } from '../../frame/components.ts'
 import { errorDetails, errorText } from '../../frame/errors.ts'

@@ -1,19 +1,19 @@
 /** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
 
-import { compact } from '../../../../../core/base/index.ts'
+import { compact } from '../../../../../core/base/lists.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/base/index.ts'
+import { userText } from '../../../../office/base/format/html.ts'
+import type { VoterListLayout } from '../../../../office/importing/voters/layout.ts'
+import type { MappingOptions } from '../../../../office/importing/voters/mapping.ts'
 import {
-  columnsText,
   findValueColumns,
-  type MappingOptions,
   openColumns,
   openColumnWarning,
-  selectionMessage,
   toRowSelection,
-  type VoterListLayout,
-  valueKey,
-} from '../../../../office/importing/index.ts'
+} from '../../../../office/importing/voters/open-columns.ts'
+import { columnsText } from '../../../../office/importing/voters/proposal/mapping-warning.ts'
+import { selectionMessage } from '../../../../office/importing/voters/selection.ts'
+import { valueKey } from '../../../../office/importing/voters/values.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import { actions, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, checkbox, fieldGroup } from '../../frame/fields.ts'

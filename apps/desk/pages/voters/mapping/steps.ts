@@ -7,15 +7,16 @@
 
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { ok, utf8 } from '../../../../../core/base/index.ts'
+import { utf8 } from '../../../../../core/base/bytes.ts'
+import { ok } from '../../../../../core/base/result.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, optionOf, readInput, VOTERS_BYTES_MAX } from '../../../../office/base/index.ts'
-import {
-  findValueColumns,
-  openColumns,
-  type VoterList,
-  type VoterListLayout,
-} from '../../../../office/importing/index.ts'
+import { optionOf } from '../../../../office/base/files/ambiguous-list.ts'
+import { readInput } from '../../../../office/base/files/read-write.ts'
+import type { Html } from '../../../../office/base/format/html.ts'
+import { VOTERS_BYTES_MAX } from '../../../../office/base/limits.ts'
+import type { VoterListLayout } from '../../../../office/importing/voters/layout.ts'
+import { findValueColumns, openColumns } from '../../../../office/importing/voters/open-columns.ts'
+import type { VoterList } from '../../../../office/importing/voters/voter-list.ts'
 import { valueIn } from '../../../model/failures.ts'
 import type { DeskElection } from '../../../model/load-election.ts'
 import { keepEdits } from '../../../model/unsent.ts'

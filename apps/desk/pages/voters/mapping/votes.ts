@@ -1,8 +1,9 @@
 /** The questions whether voters have different numbers of votes, and how these numbers are written. */
 
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/base/index.ts'
-import { columnLetter, type VoterListLayout } from '../../../../office/importing/index.ts'
+import { userText } from '../../../../office/base/format/html.ts'
+import { columnLetter } from '../../../../office/importing/tables/table.ts'
+import type { VoterListLayout } from '../../../../office/importing/voters/layout.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import { block, type PageContent } from '../../frame/components.ts'
 import { choices, selectField } from '../../frame/fields.ts'

@@ -3,13 +3,11 @@
  */
 
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/base/index.ts'
-import {
-  joinName,
-  type MappingWarning,
-  type VoterListLayout,
-  type VoterOptions,
-} from '../../../../office/importing/index.ts'
+import { userText } from '../../../../office/base/format/html.ts'
+import { joinName } from '../../../../office/importing/voters/columns.ts'
+import type { VoterListLayout } from '../../../../office/importing/voters/layout.ts'
+import type { MappingWarning } from '../../../../office/importing/voters/proposal/mapping-warning.ts'
+import type { VoterOptions } from '../../../../office/importing/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../../limits.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import type { PageContent } from '../../frame/components.ts'

@@ -15,7 +15,7 @@ import {
   sortBy,
   unique,
   without,
-} from '../../../../../core/base/index.ts'
+} from '../../../../../core/base/lists.ts'
 import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { hasRepeats, isMost } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'

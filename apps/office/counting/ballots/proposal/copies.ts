@@ -1,6 +1,7 @@
 /** Finds the column that says how many equal ballots each row stands for. */
 
-import { countWhere, sortNumbers, sumOf } from '../../../../../core/base/index.ts'
+import { sumOf } from '../../../../../core/base/collections.ts'
+import { countWhere, sortNumbers } from '../../../../../core/base/lists.ts'
 import { headingKey } from '../../../importing/tables/headings.ts'
 import { isAmong, isEmptyRank, isStamp, isWholeNumber, memoizeCells, numberIn } from '../cells.ts'
 import { isCopiesHeading, isLabel } from '../headings.ts'

@@ -3,7 +3,7 @@
  * do not settle needs a mapping, not one more rule, because the next sheet has other headings.
  */
 
-import { collect, compact, unique, without } from '../../../../../core/base/index.ts'
+import { collect, compact, unique, without } from '../../../../../core/base/lists.ts'
 import { catchRejection } from '../../../base/diagnostics/rejection.ts'
 import { findRepeat } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
@@ -26,10 +26,8 @@ import {
   rolesIn,
 } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import type { RankingsRejection } from '../rankings.ts'
-import { neededKind, quote, type RankingOptions, rejectFile } from '../rankings.ts'
-import type { ChosenColumns } from './columns.ts'
-import { chooseColumns, isSettled, suggestCopies } from './columns.ts'
+import { neededKind, quote, type RankingOptions, type RankingsRejection, rejectFile } from '../rankings.ts'
+import { type ChosenColumns, chooseColumns, isSettled, suggestCopies } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
 import { measureFit } from './roles.ts'
 import { checkRows, refuseSums, warnOfSumLabels } from './row-warnings.ts'

@@ -3,7 +3,8 @@
  * answer, or is left out, only if its heading and its cells agree. Every other column is unclear.
  */
 
-import { countDistinct, countWhere, sumOf, without } from '../../../../../core/base/index.ts'
+import { sumOf } from '../../../../../core/base/collections.ts'
+import { countDistinct, countWhere, without } from '../../../../../core/base/lists.ts'
 import { isMost } from '../../../base/lists.ts'
 import {
   canBeRank,

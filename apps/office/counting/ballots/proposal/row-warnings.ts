@@ -1,9 +1,9 @@
 /** Finds rows that may be no ballots: sums, invalid ballots and further headings. */
 
-import { sumOf, without } from '../../../../../core/base/index.ts'
-import type { NumbersBallot } from '../../../../../core/election/counting/index.ts'
-import type { Optional } from '../../../base/lists.ts'
-import { isMost } from '../../../base/lists.ts'
+import { sumOf } from '../../../../../core/base/collections.ts'
+import { without } from '../../../../../core/base/lists.ts'
+import type { NumbersBallot } from '../../../../../core/election/counting/types.ts'
+import { isMost, type Optional } from '../../../base/lists.ts'
 import type { TableRow } from '../../../importing/tables/table.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import { isAmong, isInvalidWord } from '../cells.ts'

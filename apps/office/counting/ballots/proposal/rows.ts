@@ -1,10 +1,9 @@
 /** Proposes the heading row and the rows that are left out, unless an option or a mapping states them. */
 
-import { includesAny, unique } from '../../../../../core/base/index.ts'
+import { includesAny, unique } from '../../../../../core/base/lists.ts'
 import { COLUMNS_MAX } from '../../../base/limits.ts'
 import { isMost } from '../../../base/lists.ts'
-import type { TableRow } from '../../../importing/tables/table.ts'
-import { columnCells, rowNumbers } from '../../../importing/tables/table.ts'
+import { columnCells, rowNumbers, type TableRow } from '../../../importing/tables/table.ts'
 import { optionText } from '../advice.ts'
 import { areSameNames, isAmong, isEmptyRank, isStamp, memoizeCells, rankIn, wordKey } from '../cells.ts'
 import { isOwnHeading } from '../count-note.ts'

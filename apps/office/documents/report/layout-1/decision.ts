@@ -1,11 +1,8 @@
 /** Draws the questions of a decision in layout 1, and writes its turnout and its time. */
-import {
-  type DecidedElection,
-  type DecidedNumbers,
-  type DecidedQuestion,
-  withdrawnNames,
-} from '../../../../../client/verdict/index.ts'
-import { exchangeIn } from '../../../../../core/election/internal.ts'
+
+import { withdrawnNames } from '../../../../../client/verdict/rows.ts'
+import type { DecidedElection, DecidedNumbers, DecidedQuestion } from '../../../../../client/verdict/types.ts'
+import { exchangeIn } from '../../../../../core/election/exchange/exchange.ts'
 import type { Layout1Locale } from './locale.ts'
 import { html, type Layout1Html, linesHtml, userText } from './markup.ts'
 import { quorumLines, ruleLines } from './rules.ts'

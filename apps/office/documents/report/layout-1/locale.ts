@@ -1,7 +1,8 @@
 /** Joins the messages and formats of layout 1 for one language. */
 
-import { isoTime } from '../../../../../core/base/index.ts'
-import { type BudgetRule, hasCents } from '../../../../../core/election/rules/index.ts'
+import { isoTime } from '../../../../../core/base/iso-time.ts'
+import { hasCents } from '../../../../../core/election/rules/money.ts'
+import type { BudgetRule } from '../../../../../core/election/rules/types.ts'
 import { clockAt } from '../../../base/format/local-time.ts'
 import { createLayoutFormat, type Layout1Format, type Layout1Language } from './format.ts'
 import { isolated } from './markup.ts'

@@ -6,24 +6,19 @@
  * So it shares figures and decisions with other screens, but no message, format, markup or style. Other
  * wording, or a new kind of rule, needs a new layout (../declaration.ts).
  */
-import {
-  type CertifiedGenesis,
-  type ElectionFigures,
-  type ReconciliationFigures,
-  reconciliationOf,
-  type TrustRoot,
-} from '../../../../../client/index.ts'
-import { answerNames } from '../../../../../client/rules/index.ts'
-import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/index.ts'
-import { sumOf, toBase64, toHex } from '../../../../../core/base/index.ts'
-import { sha256 } from '../../../../../core/crypto/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  hasResult,
-  openingOf,
-  registrarsOf,
-} from '../../../../../core/ledger/index.ts'
+
+import type { ElectionFigures } from '../../../../../client/result/figures.ts'
+import { type ReconciliationFigures, reconciliationOf } from '../../../../../client/result/reconciliation.ts'
+import { answerNames } from '../../../../../client/rules/lines.ts'
+import type { CertifiedGenesis, TrustRoot } from '../../../../../client/types.ts'
+import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/types.ts'
+import { toBase64, toHex } from '../../../../../core/base/bytes.ts'
+import { sumOf } from '../../../../../core/base/collections.ts'
+import { sha256 } from '../../../../../core/crypto/hash.ts'
+import { closingOf, openingOf } from '../../../../../core/ledger/record/course.ts'
+import { registrarsOf } from '../../../../../core/ledger/record/registrars.ts'
+import { hasResult } from '../../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import {
   type DeclarationLayout,
   type DeclaredResult,

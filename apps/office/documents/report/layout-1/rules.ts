@@ -5,16 +5,16 @@ import {
   type NamedBase,
   namedBase,
   type QuestionAnswers,
-} from '../../../../../client/rules/index.ts'
-import {
-  type ContestRule,
-  type ElectionRules,
-  type ListsRule,
-  type Majority,
-  majoritiesOf,
-  type QuestionRule,
-  type RequiredShare,
-} from '../../../../../core/election/rules/index.ts'
+} from '../../../../../client/rules/lines.ts'
+import { majoritiesOf } from '../../../../../core/election/rules/base.ts'
+import type {
+  ContestRule,
+  ElectionRules,
+  ListsRule,
+  Majority,
+  QuestionRule,
+  RequiredShare,
+} from '../../../../../core/election/rules/types.ts'
 import { amountText, type Layout1Locale, weightText } from './locale.ts'
 
 /** Returns the sentences that state a question's rule, the most important first. */

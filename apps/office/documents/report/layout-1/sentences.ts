@@ -1,16 +1,15 @@
 /** Writes the verdict on a question as the sentences of layout 1. */
-import type { CountedNumbers } from '../../../../../client/counting/index.ts'
-import { answerNames, type QuestionAnswers } from '../../../../../client/rules/index.ts'
-import { candidateNames, type DecidedVotes } from '../../../../../client/verdict/index.ts'
-import { assert } from '../../../../../core/base/index.ts'
-import type { BudgetRule, MotionRule, QuestionRule } from '../../../../../core/election/rules/index.ts'
-import type {
-  BudgetVerdict,
-  ListsVerdict,
-  MotionVerdict,
-  SeatsVerdict,
-  SeatTie,
-} from '../../../../../core/election/verdict/index.ts'
+import type { CountedNumbers } from '../../../../../client/counting/count-numbers.ts'
+import { answerNames, type QuestionAnswers } from '../../../../../client/rules/lines.ts'
+import { candidateNames } from '../../../../../client/verdict/rows.ts'
+import type { DecidedVotes } from '../../../../../client/verdict/types.ts'
+import { assert } from '../../../../../core/base/assert.ts'
+import type { BudgetRule, MotionRule, QuestionRule } from '../../../../../core/election/rules/types.ts'
+import type { BudgetVerdict } from '../../../../../core/election/verdict/budget-types.ts'
+import type { ListsVerdict } from '../../../../../core/election/verdict/lists.ts'
+import type { MotionVerdict } from '../../../../../core/election/verdict/motion.ts'
+import type { SeatsVerdict } from '../../../../../core/election/verdict/seats.ts'
+import type { SeatTie } from '../../../../../core/election/verdict/ties.ts'
 import { amountText, type Layout1Locale, weightText } from './locale.ts'
 import { majorityText } from './rules.ts'
 

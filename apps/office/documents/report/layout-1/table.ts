@@ -1,17 +1,16 @@
 /** Draws the table of a question's votes in layout 1. */
-import { type ResultRow, rowCells, type VoteAmounts } from '../../../../../client/result/index.ts'
+import { type ResultRow, rowCells, type VoteAmounts } from '../../../../../client/result/rows.ts'
+import { openTieOf } from '../../../../../client/verdict/lots.ts'
 import {
   answerRows,
   candidateRows,
-  type DecidedElection,
-  type DecidedVotes,
-  invalidVotes,
-  openTieOf,
   withdrawnAnswers,
   withdrawnCandidates,
-} from '../../../../../client/verdict/index.ts'
-import { abstentionsOf } from '../../../../../core/election/rules/index.ts'
-import { compareVotes } from '../../../../../core/election/verdict/index.ts'
+} from '../../../../../client/verdict/rows.ts'
+import { invalidVotes } from '../../../../../client/verdict/table.ts'
+import type { DecidedElection, DecidedVotes } from '../../../../../client/verdict/types.ts'
+import { abstentionsOf } from '../../../../../core/election/rules/base.ts'
+import { compareVotes } from '../../../../../core/election/verdict/ties.ts'
 import { sideOf } from './format.ts'
 import { amountText, type Layout1Locale, weightText } from './locale.ts'
 import { figuresHead, html, type Layout1Html, userText } from './markup.ts'

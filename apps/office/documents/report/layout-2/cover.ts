@@ -1,10 +1,7 @@
 /** Draws the first sheet of a declaration with several results: the table of the vote, in layout 2. */
-import {
-  answerRows,
-  type DecidedElection,
-  type DecidedQuestion,
-} from '../../../../../client/verdict/index.ts'
-import { companionOf } from '../../../../../core/ledger/index.ts'
+import { answerRows } from '../../../../../client/verdict/rows.ts'
+import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/types.ts'
+import { companionOf } from '../../../../../core/ledger/record/companion.ts'
 import type { DeclaredResult, DeclaringNetwork } from '../declaration-layout.ts'
 import { turnoutLines } from '../layout-1/decision.ts'
 import { type Layout1Locale, weightText } from '../layout-1/locale.ts'

@@ -1,7 +1,9 @@
 /** Draws each answer's figures in a count of rankings or grades, and the invalid ballots, in layout 2. */
-import type { CountedNumbers } from '../../../../../client/counting/index.ts'
-import type { DecidedQuestion } from '../../../../../client/verdict/index.ts'
-import { addFractions, type Fraction, remainingAnswers } from '../../../../../core/election/counting/index.ts'
+import type { CountedNumbers } from '../../../../../client/counting/count-numbers.ts'
+import type { DecidedQuestion } from '../../../../../client/verdict/types.ts'
+import { remainingAnswers } from '../../../../../core/election/counting/ballots.ts'
+import { addFractions } from '../../../../../core/election/counting/fraction.ts'
+import type { Fraction } from '../../../../../core/election/counting/types.ts'
 import type { Layout1Locale } from '../layout-1/locale.ts'
 import { figuresHead, html, type Layout1Html, lineHtml } from '../layout-1/markup.ts'
 import { LABELS } from './labels.ts'

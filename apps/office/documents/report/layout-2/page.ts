@@ -4,8 +4,8 @@
  *
  * What this folder draws must never change, either. So it does not use the table that other screens share.
  */
-import { toHex } from '../../../../../core/base/index.ts'
-import { registrarsOf } from '../../../../../core/ledger/index.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { registrarsOf } from '../../../../../core/ledger/record/registrars.ts'
 import {
   type DeclarationLayout,
   type DeclaredResult,

@@ -1,6 +1,6 @@
 /** Adds sentences about uncertain ballots, and about lots in rankings and grades, to those of layout 1. */
-import { type CountedNumbers, isByLot } from '../../../../../client/counting/index.ts'
-import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/index.ts'
+import { type CountedNumbers, isByLot } from '../../../../../client/counting/count-numbers.ts'
+import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/types.ts'
 import { questionSentences, sourceLines } from '../layout-1/decision.ts'
 import type { Layout1Locale } from '../layout-1/locale.ts'
 import { countSentences, type Layout1Sentences } from '../layout-1/sentences.ts'

@@ -2,15 +2,11 @@
  * Draws layout 5 of a declaration. To layout 4 it adds the budgets of protocol version 7: their ballots, limits and
  * ways of funding. What this folder draws must never change, either.
  */
-import { answerNames } from '../../../../../client/rules/index.ts'
-import type { DecidedQuestion } from '../../../../../client/verdict/index.ts'
-import { compact } from '../../../../../core/base/index.ts'
-import {
-  type BallotRange,
-  type BudgetRule,
-  CITY_FIELDS,
-  type QuestionRule,
-} from '../../../../../core/election/rules/index.ts'
+import { answerNames } from '../../../../../client/rules/lines.ts'
+import type { DecidedQuestion } from '../../../../../client/verdict/types.ts'
+import { compact } from '../../../../../core/base/lists.ts'
+import { CITY_FIELDS } from '../../../../../core/election/rules/parse-budget.ts'
+import type { BallotRange, BudgetRule, QuestionRule } from '../../../../../core/election/rules/types.ts'
 import type { DeclarationLayout } from '../declaration-layout.ts'
 import { amountText, type Layout1Locale } from '../layout-1/locale.ts'
 import { html, linesHtml } from '../layout-1/markup.ts'

@@ -1,16 +1,19 @@
 /** Adds the appearance of a published election to the draft file of its copy. */
 
 import { join } from 'node:path'
-import type { Client } from '../../../../../client/index.ts'
-import { hasFields, isSameValue, objectFrom, present, toHex } from '../../../../../core/base/index.ts'
-import type { Booklet } from '../../../../../core/election/files/index.ts'
-import type { Translations } from '../../../../../core/election/rules/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { hasFields, objectFrom } from '../../../../../core/base/collections.ts'
+import { present } from '../../../../../core/base/present.ts'
+import { isSameValue } from '../../../../../core/base/same-value.ts'
+import type { Booklet } from '../../../../../core/election/files/types.ts'
+import type { Translations } from '../../../../../core/election/rules/companion.ts'
 import {
   type AccompaniedDraft,
   companionOf,
-  type ElectionRecord,
   type WithCompanion,
-} from '../../../../../core/ledger/index.ts'
+} from '../../../../../core/ledger/record/companion.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import {
   documentName,
   fetchPublished,

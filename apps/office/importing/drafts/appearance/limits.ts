@@ -1,6 +1,6 @@
 /** The limits of the pictures that a clerk hands in, and of those that psephos makes of them. */
 
-import { MAX_PICTURE_BYTES, MAX_PICTURE_SIDE } from '../../../../../core/election/rules/index.ts'
+import { MAX_PICTURE_BYTES, MAX_PICTURE_SIDE } from '../../../../../core/election/rules/limits.ts'
 
 export interface PictureFrame {
   readonly width: number

@@ -1,8 +1,10 @@
 /** Loads and prepares the files that a draft file names. */
 
 import { resolve } from 'node:path'
-import { isObject, sumOf, utf8 } from '../../../../../core/base/index.ts'
-import { MAX_BOOKLET_BYTES } from '../../../../../core/election/rules/index.ts'
+import { utf8 } from '../../../../../core/base/bytes.ts'
+import { sumOf } from '../../../../../core/base/collections.ts'
+import { isObject } from '../../../../../core/base/unknown.ts'
+import { MAX_BOOKLET_BYTES } from '../../../../../core/election/rules/limits.ts'
 import { type Reporter, throttleProgress } from '../../../base/diagnostics/reporter.ts'
 import { ofFile } from '../../../base/error.ts'
 import { readInput } from '../../../base/files/read-write.ts'

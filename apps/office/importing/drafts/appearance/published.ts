@@ -1,9 +1,10 @@
 /** Fetches the files of a published election, checks their formats, and saves them under plain names. */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Client } from '../../../../../client/index.ts'
-import { type Booklet, encodeBooklet, type Picture } from '../../../../../core/election/files/index.ts'
-import type { ElectionRecord } from '../../../../../core/ledger/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { encodeBooklet } from '../../../../../core/election/files/booklet.ts'
+import type { Booklet, Picture } from '../../../../../core/election/files/types.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { replaceFile, unwritable } from '../../../base/files/read-write.ts'
 import { asFile } from './prepare.ts'
 

@@ -1,15 +1,12 @@
 /** Describes an election's appearance at a terminal. */
 
-import { plainProse } from '../../../../../client/drawing/index.ts'
-import { compact } from '../../../../../core/base/index.ts'
-import {
-  type Booklet,
-  decodeBooklet,
-  findFile,
-  type Profile,
-} from '../../../../../core/election/files/index.ts'
-import type { QuestionAppearance } from '../../../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, companionOf } from '../../../../../core/ledger/index.ts'
+import { plainProse } from '../../../../../client/drawing/prose.ts'
+import { compact } from '../../../../../core/base/lists.ts'
+import { decodeBooklet } from '../../../../../core/election/files/booklet.ts'
+import { findFile } from '../../../../../core/election/files/pieces.ts'
+import type { Booklet, Profile } from '../../../../../core/election/files/types.ts'
+import type { QuestionAppearance } from '../../../../../core/election/rules/appearance.ts'
+import { type AccompaniedDraft, companionOf } from '../../../../../core/ledger/record/companion.ts'
 import { orFail } from '../../../base/error.ts'
 import { oneLine } from '../../../base/format/text.ts'
 

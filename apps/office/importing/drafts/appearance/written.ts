@@ -1,26 +1,25 @@
 /** Separates the appearance from the rest of a draft file, and makes the booklet. */
 
 import { win32 } from 'node:path'
-import { type CodedError, collect, hasFields, present, type Result } from '../../../../../core/base/index.ts'
-import { checkedJson, object, text, throwJsonError } from '../../../../../core/base/json/index.ts'
-import {
-  cutBetweenPictures,
-  decodePicture,
-  encodeBooklet,
-  type Profile,
-  referenceTo,
-  requireStatement,
-} from '../../../../../core/election/files/index.ts'
+import { hasFields } from '../../../../../core/base/collections.ts'
+import { checkedJson, object, text, throwJsonError } from '../../../../../core/base/json/strict.ts'
+import { collect } from '../../../../../core/base/lists.ts'
+import { present } from '../../../../../core/base/present.ts'
+import type { CodedError, Result } from '../../../../../core/base/result.ts'
+import { encodeBooklet, requireStatement } from '../../../../../core/election/files/booklet.ts'
+import { cutBetweenPictures } from '../../../../../core/election/files/booklet-pieces.ts'
+import { decodePicture } from '../../../../../core/election/files/picture.ts'
+import { referenceTo } from '../../../../../core/election/files/pieces.ts'
+import type { Profile } from '../../../../../core/election/files/types.ts'
 import {
   type Appearance,
   type ElectionOrganiser,
   type FileReference,
   filesOf,
-  MAX_BOOKLET_BYTES,
-  MAX_PIECES,
   type QuestionAppearance,
-  type Translations,
-} from '../../../../../core/election/rules/index.ts'
+} from '../../../../../core/election/rules/appearance.ts'
+import type { Translations } from '../../../../../core/election/rules/companion.ts'
+import { MAX_BOOKLET_BYTES, MAX_PIECES } from '../../../../../core/election/rules/limits.ts'
 import { isFields } from '../rules.ts'
 import { DOCUMENT, ORGANISER, PROFILE } from '../schema.ts'
 import { selectTranslations } from '../translations.ts'

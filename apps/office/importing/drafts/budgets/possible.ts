@@ -3,9 +3,9 @@
  * the limits get the benefit of the doubt.
  */
 
-import { sumBigInts } from '../../../../../core/base/index.ts'
-import { listProjectLimits, type WeightedLimit } from '../../../../../core/election/budgets/index.ts'
-import type { BudgetRule } from '../../../../../core/election/rules/index.ts'
+import { sumBigInts } from '../../../../../core/base/collections.ts'
+import { listProjectLimits, type WeightedLimit } from '../../../../../core/election/budgets/limits.ts'
+import type { BudgetRule } from '../../../../../core/election/rules/types.ts'
 import { SEARCH_STEPS_MAX } from './limits.ts'
 
 /** Whether a ballot with `min` to `max` projects, and at least one, may keep the rule's limits. */

@@ -1,7 +1,9 @@
 /** Tidies the projects that a clerk imports, and writes them as the fields of a question. */
 
-import { countWhere, groupBy, present } from '../../../../../core/base/index.ts'
-import { MAX_STATEMENT_LENGTH } from '../../../../../core/election/rules/index.ts'
+import { groupBy } from '../../../../../core/base/collections.ts'
+import { countWhere } from '../../../../../core/base/lists.ts'
+import { present } from '../../../../../core/base/present.ts'
+import { MAX_STATEMENT_LENGTH } from '../../../../../core/election/rules/limits.ts'
 import { cleanName, nameKey } from '../../voters/names.ts'
 import { IMPORTED_NAME_LENGTH_MAX } from './limits.ts'
 

@@ -3,15 +3,12 @@
  * rules of funding. Projects are named as in the question's answers.
  */
 
-import { isObject, present, unique } from '../../../../../core/base/index.ts'
-import { list, object, oneOf, throwJsonError } from '../../../../../core/base/json/index.ts'
-import type { Question } from '../../../../../core/election/index.ts'
+import { list, object, oneOf, throwJsonError } from '../../../../../core/base/json/strict.ts'
+import { unique } from '../../../../../core/base/lists.ts'
+import { present } from '../../../../../core/base/present.ts'
+import { isObject } from '../../../../../core/base/unknown.ts'
+import { splitIntoDigits } from '../../../../../core/election/rules/budget-question.ts'
 import {
-  type BallotRange,
-  type BudgetBallot,
-  type BudgetRule,
-  findFundingConflict,
-  isPlainLine,
   MAX_BALLOT_POINTS,
   MAX_CURRENCY_LENGTH,
   MAX_PACKED_PROJECTS,
@@ -19,11 +16,17 @@ import {
   MAX_PROJECT_NAME_LENGTH,
   MAX_SERIES_NAME_LENGTH,
   MAX_SUPPORT_PERCENT,
-  type ProjectCategory,
-  requireCurrency,
-  splitIntoDigits,
-} from '../../../../../core/election/rules/index.ts'
-import { MAX_ANSWERS, MAX_NUMBERS } from '../../../../../core/ledger/index.ts'
+} from '../../../../../core/election/rules/limits.ts'
+import { findFundingConflict, requireCurrency } from '../../../../../core/election/rules/parse-budget.ts'
+import { isPlainLine } from '../../../../../core/election/rules/provisions.ts'
+import type {
+  BallotRange,
+  BudgetBallot,
+  BudgetRule,
+  ProjectCategory,
+} from '../../../../../core/election/rules/types.ts'
+import type { Question } from '../../../../../core/election/types.ts'
+import { MAX_ANSWERS, MAX_NUMBERS } from '../../../../../core/ledger/limits.ts'
 import { amountIn, listAmounts } from '../../tables/amounts.ts'
 import { nameKey } from '../../voters/names.ts'
 import type { DraftField } from '../draft-field.ts'

@@ -1,6 +1,8 @@
 /** Reads the projects of a budget from a workbook or a CSV file. Its headings say what the columns mean. */
 
-import { type CodedError, indexesWhere, type Result, sumOf } from '../../../../../core/base/index.ts'
+import { sumOf } from '../../../../../core/base/collections.ts'
+import { indexesWhere } from '../../../../../core/base/lists.ts'
+import type { CodedError, Result } from '../../../../../core/base/result.ts'
 import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { refusal } from '../../../base/diagnostics/refusal.ts'
 import { catchRejection, orReject, reject } from '../../../base/diagnostics/rejection.ts'

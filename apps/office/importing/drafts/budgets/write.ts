@@ -1,7 +1,10 @@
 /** Writes the rule of a budget as the fields of a draft file, which `read.ts` reads. */
 
-import { itemsAt, objectFrom, present } from '../../../../../core/base/index.ts'
-import { type BudgetRule, sortByCost } from '../../../../../core/election/rules/index.ts'
+import { objectFrom } from '../../../../../core/base/collections.ts'
+import { itemsAt } from '../../../../../core/base/lists.ts'
+import { present } from '../../../../../core/base/present.ts'
+import { sortByCost } from '../../../../../core/election/rules/money.ts'
+import type { BudgetRule } from '../../../../../core/election/rules/types.ts'
 import { writtenVotes } from '../shares.ts'
 
 /** Returns the fields for projects with these names. Those of a `rule.ballot` replace the question's own. */

@@ -1,10 +1,9 @@
 /** Defines the roles that columns can have in a postal address, and proposes them from the headings. */
 
-import { collect } from '../../../../../core/base/index.ts'
+import { collect } from '../../../../../core/base/lists.ts'
 import { isMost } from '../../../base/lists.ts'
 import { HOUSE_NUMBER_MARK, headingKey, indexHeadings, kindOf } from '../../tables/headings.ts'
-import type { TableRow } from '../../tables/table.ts'
-import { columnCells } from '../../tables/table.ts'
+import { columnCells, type TableRow } from '../../tables/table.ts'
 
 /**
  * The parts of an address. Each column of `line` is printed as a line of its own. So is each column of `extra`,

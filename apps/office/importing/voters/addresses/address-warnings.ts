@@ -1,6 +1,6 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
 
-import { includesAny } from '../../../../../core/base/index.ts'
+import { includesAny } from '../../../../../core/base/lists.ts'
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../../tables/headings.ts'
 import { isDitto } from '../../tables/table.ts'

@@ -1,6 +1,7 @@
 /** Builds a voter's postal address from the roles of the list's columns. It never interprets a heading. */
 
-import { collect, intersect, objectFrom } from '../../../../../core/base/index.ts'
+import { objectFrom } from '../../../../../core/base/collections.ts'
+import { collect, intersect } from '../../../../../core/base/lists.ts'
 import { type AddressTexts, orderAddress } from './address-country.ts'
 import { ADDRESS_PARTS, type AddressColumns, type AddressPart, STREET_PARTS } from './address-roles.ts'
 

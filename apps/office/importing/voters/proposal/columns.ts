@@ -1,6 +1,6 @@
 /** Proposes the columns with names, voter numbers, e-mail addresses and weights. */
 
-import { without } from '../../../../../core/base/index.ts'
+import { without } from '../../../../../core/base/lists.ts'
 import { hasRepeats } from '../../../base/lists.ts'
 import { type ColumnKind, kindOf } from '../../tables/headings.ts'
 import type { RoleColumns } from '../../tables/mapping.ts'

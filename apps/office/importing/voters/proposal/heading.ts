@@ -1,6 +1,6 @@
 /** Proposes the row with the headings. */
 
-import { countWhere } from '../../../../../core/base/index.ts'
+import { countWhere } from '../../../../../core/base/lists.ts'
 import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
 import { guessCompoundKind } from './compound-headings.ts'

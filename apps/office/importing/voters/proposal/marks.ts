@@ -3,7 +3,8 @@
  * `open-columns.ts` also doubts the columns that have none of these.
  */
 
-import { includesAny, setOf, sumOf } from '../../../../../core/base/index.ts'
+import { setOf, sumOf } from '../../../../../core/base/collections.ts'
+import { includesAny } from '../../../../../core/base/lists.ts'
 import { type ValueGroup, valueKey } from '../values.ts'
 
 const keysOf = (words: string): ReadonlySet<string> => setOf(words.split(/\s+/), valueKey)

@@ -1,8 +1,7 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 
-import { countWhere, includesAny } from '../../../../../core/base/index.ts'
-import type { TableRow } from '../../tables/table.ts'
-import { rowNumbers } from '../../tables/table.ts'
+import { countWhere, includesAny } from '../../../../../core/base/lists.ts'
+import { rowNumbers, type TableRow } from '../../tables/table.ts'
 import { joinName, type VoterColumns } from '../columns.ts'
 import { isWeight } from '../weights.ts'
 import type { ProfiledTable } from './columns.ts'

@@ -1,6 +1,7 @@
 /** Describes the cells of a column by their form alone, without knowing any word. */
 
-import { addTo, countWhere, sortDescending, sortNumbers } from '../../../../../core/base/index.ts'
+import { addTo } from '../../../../../core/base/collections.ts'
+import { countWhere, sortDescending, sortNumbers } from '../../../../../core/base/lists.ts'
 import { isMost } from '../../../base/lists.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { isWeight } from '../weights.ts'

@@ -1,6 +1,6 @@
 /** Finds the rows whose number is the sum of other rows, by arithmetic alone. */
 
-import { sumBigInts } from '../../../../../core/base/index.ts'
+import { sumBigInts } from '../../../../../core/base/collections.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { isWeight, readWeights, withoutUnit } from '../weights.ts'
 

@@ -8,22 +8,15 @@
  * finds each person on the new list.
  */
 
-import { type Client, readOriginals } from '../../../../../client/index.ts'
-import {
-  countWhere,
-  equalBytes,
-  flatMapAsync,
-  hasFields,
-  present,
-  toHex,
-  unique,
-} from '../../../../../core/base/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  madeChanges,
-  provisionsOf,
-} from '../../../../../core/ledger/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { readOriginals } from '../../../../../client/queries/group.ts'
+import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
+import { hasFields } from '../../../../../core/base/collections.ts'
+import { countWhere, flatMapAsync, unique } from '../../../../../core/base/lists.ts'
+import { present } from '../../../../../core/base/present.ts'
+import { companionOf } from '../../../../../core/ledger/record/companion.ts'
+import { madeChanges, provisionsOf } from '../../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { say, someOf, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'

@@ -9,7 +9,8 @@
  * If both a name and a former person are left over, they can be one person, and only the clerk can tell.
  */
 
-import { compact, setOf, unique, without } from '../../../../../core/base/index.ts'
+import { setOf } from '../../../../../core/base/collections.ts'
+import { compact, unique, without } from '../../../../../core/base/lists.ts'
 import { usageError } from '../../../base/error.ts'
 import { oneLine } from '../../../base/format/text.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../../importing/voters/directory.ts'

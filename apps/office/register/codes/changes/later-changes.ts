@@ -4,26 +4,25 @@
  */
 
 import { dirname, join } from 'node:path'
-import { allRecords, type Client } from '../../../../../client/index.ts'
-import { toHex, without } from '../../../../../core/base/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { allRecords } from '../../../../../client/queries/group.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { without } from '../../../../../core/base/lists.ts'
+import { draftedAt } from '../../../../../core/ledger/protocol-version.ts'
 import {
-  awaitsCount,
   closingOf,
   currentCredential,
-  draftedAt,
-  type ElectionRecord,
-  isCorrectedElectionCopy,
   issueOf,
-  type MadeChange,
   madeChanges,
-  type Removal,
-  type Replacement,
-} from '../../../../../core/ledger/index.ts'
+} from '../../../../../core/ledger/record/course.ts'
+import { isCorrectedElectionCopy } from '../../../../../core/ledger/record/group.ts'
+import { awaitsCount } from '../../../../../core/ledger/record/status.ts'
+import type { ElectionRecord, MadeChange, Removal, Replacement } from '../../../../../core/ledger/types.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { OfficeError } from '../../../base/error.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
-import { fetchPapersAround, memberOf } from '../../../network/queries/papers.ts'
+import { fetchPapersAround, findMember } from '../../../network/queries/papers.ts'
 import { registersIn } from '../forget.ts'
 import { readSealedUuid } from '../register.ts'
 import { isUnusedOn, loadVoterRegister, numberOn, type VoterRegister } from '../voter-register.ts'
@@ -74,7 +73,7 @@ async function fetchLaterRevocations(
   const group = await fetchPapersAround(client, ended)
   if (group === undefined) return []
 
-  const endedMember = memberOf(group, ended)
+  const endedMember = findMember(group, ended)
   const revocations: Revocation[] = []
   for (const record of allRecords({ members: without(group.members, [endedMember]) })) {
     const later = revocationsSince(record, ended.course?.cancelledAt ?? draftedAt(ended))

@@ -1,7 +1,7 @@
 /** Chooses the spare letter that a person gets. All of the person's ballot papers give out the same one. */
-import type { Client } from '../../../../../client/index.ts'
-import { collect } from '../../../../../core/base/index.ts'
-import type { VoterChange } from '../../../../../core/ledger/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { collect } from '../../../../../core/base/lists.ts'
+import type { VoterChange } from '../../../../../core/ledger/types.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { hasSigned, waitingRequests } from '../../../network/queries/request-status.ts'
 import type { SigningKey } from '../../../network/session.ts'

@@ -6,16 +6,16 @@
  *   and void its ballot by voting on paper.
  */
 
-import type { Client } from '../../../../../client/index.ts'
-import { durationText, equalBytes, setOf, toHex } from '../../../../../core/base/index.ts'
-import { type HashedRoll, rollEntries } from '../../../../../core/election/index.ts'
-import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  exchangeFault,
-  hasEndedWithoutResult,
-  provisionsOf,
-} from '../../../../../core/ledger/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
+import { setOf } from '../../../../../core/base/collections.ts'
+import { durationText } from '../../../../../core/base/text.ts'
+import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/exchange/exchange.ts'
+import { type HashedRoll, rollEntries } from '../../../../../core/election/voters/roll.ts'
+import { provisionsOf } from '../../../../../core/ledger/record/course.ts'
+import { exchangeFault } from '../../../../../core/ledger/record/exchange.ts'
+import { hasEndedWithoutResult } from '../../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../../base/diagnostics/reporter.ts'

@@ -4,11 +4,16 @@
  * its last event.
  */
 
-import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
-import { compact, equalBytes, sumBigInts, sumOf } from '../../../../../core/base/index.ts'
-import { payloadHash, publicCredentialsJson, type RollEntry } from '../../../../../core/election/index.ts'
-import { isReserveOf } from '../../../../../core/election/internal.ts'
-import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import type { CertifiedExchange } from '../../../../../client/queries/exchanges.ts'
+import { equalBytes } from '../../../../../core/base/bytes.ts'
+import { sumBigInts, sumOf } from '../../../../../core/base/collections.ts'
+import { compact } from '../../../../../core/base/lists.ts'
+import { payloadHash } from '../../../../../core/election/archive/events.ts'
+import { isReserveOf } from '../../../../../core/election/exchange/exchange.ts'
+import type { RollEntry } from '../../../../../core/election/types.ts'
+import { publicCredentialsJson } from '../../../../../core/election/voters/roll.ts'
+import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/record/status.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../../audit/verify.ts'
 import { say, type TranslatableMessage, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'

@@ -16,17 +16,22 @@
 
 import { createHmac } from 'node:crypto'
 import { join } from 'node:path'
-import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
-import { collect, countDistinct, equalBytes, indexBy, toHex, unique } from '../../../../../core/base/index.ts'
-import { compareCredentials, type RollEntry } from '../../../../../core/election/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import type { CertifiedExchange } from '../../../../../client/queries/exchanges.ts'
+import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../../core/base/collections.ts'
+import { collect, countDistinct, unique } from '../../../../../core/base/lists.ts'
 import {
   type ExchangeTerms,
   exchangeIn,
   groupOf,
   isReserveOf,
-} from '../../../../../core/election/internal.ts'
-import { type ElectionRecord, hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
-import { pathExists } from '../../../../../node/home/index.ts'
+} from '../../../../../core/election/exchange/exchange.ts'
+import type { RollEntry } from '../../../../../core/election/types.ts'
+import { compareCredentials } from '../../../../../core/election/voters/credential-order.ts'
+import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
+import { pathExists } from '../../../../../node/home/home.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'

@@ -3,10 +3,11 @@
  * abandoned.
  */
 
-import { storedCause, storedCauseText } from '../../../../../client/causes/index.ts'
-import type { CertifiedExchange } from '../../../../../client/index.ts'
-import { collect, compact, countWhere } from '../../../../../core/base/index.ts'
-import { isReserveOf } from '../../../../../core/election/internal.ts'
+import { storedCause } from '../../../../../client/causes/stored-cause.ts'
+import { storedCauseText } from '../../../../../client/causes/text.ts'
+import type { CertifiedExchange } from '../../../../../client/queries/exchanges.ts'
+import { collect, compact, countWhere } from '../../../../../core/base/lists.ts'
+import { isReserveOf } from '../../../../../core/election/exchange/exchange.ts'
 import { ALL_TEXTS as CAUSES } from '../../../../locales/compiled/causes-eager.ts'
 import type { Texts } from '../../../../locales/compiled/office.ts'
 import type { TranslatableMessage } from '../../../base/diagnostics/message.ts'

@@ -1,7 +1,8 @@
 /** Writes the roll that an election's exchanges produce. */
 
-import type { Client } from '../../../../../client/index.ts'
-import { countWhere, groupBy, sumOf } from '../../../../../core/base/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { groupBy, sumOf } from '../../../../../core/base/collections.ts'
+import { countWhere } from '../../../../../core/base/lists.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'

@@ -1,14 +1,15 @@
 /** Describes exchanges (`core/election/exchange/exchange.ts`) for the terminal and for scripts. */
 
-import type { CertifiedExchange } from '../../../../../client/index.ts'
-import { compact, isoTime } from '../../../../../core/base/index.ts'
-import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../../../../core/election/internal.ts'
+import type { CertifiedExchange } from '../../../../../client/queries/exchanges.ts'
+import { isoTime } from '../../../../../core/base/iso-time.ts'
+import { compact } from '../../../../../core/base/lists.ts'
 import {
-  type ElectionDraft,
-  type ElectionStatus,
-  hasResult,
-  statusOf,
-} from '../../../../../core/ledger/index.ts'
+  type ExchangeTerms,
+  exchangeIn,
+  isReserveOf,
+} from '../../../../../core/election/exchange/exchange.ts'
+import { type ElectionStatus, hasResult, statusOf } from '../../../../../core/ledger/record/status.ts'
+import type { ElectionDraft } from '../../../../../core/ledger/types.ts'
 import { clockTime } from '../../../base/format/local-time.ts'
 import { table, toInteger } from '../../../base/format/text.ts'
 

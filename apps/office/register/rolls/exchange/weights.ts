@@ -1,8 +1,8 @@
 /** Finds the weights and groups of voters for which an election has no exchange. */
 
-import { votesText } from '../../../../../client/format/index.ts'
-import { countWhere } from '../../../../../core/base/index.ts'
-import type { ExchangeTerms } from '../../../../../core/election/internal.ts'
+import { votesText } from '../../../../../client/format/votes.ts'
+import { countWhere } from '../../../../../core/base/lists.ts'
+import type { ExchangeTerms } from '../../../../../core/election/exchange/exchange.ts'
 import { rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 import { weightsOf } from '../../codes/weight-report.ts'

@@ -4,13 +4,10 @@
  * A voter has one value in each column, so a list cannot put a voter in two wards.
  */
 
-import { collect, compact, setOf, sortBy, sortNumbers, unique } from '../../../../../core/base/index.ts'
-import {
-  CHOOSERS,
-  choicesIn,
-  type PaperAudience,
-  type PaperSeries,
-} from '../../../../../core/election/rules/index.ts'
+import { setOf } from '../../../../../core/base/collections.ts'
+import { collect, compact, sortBy, sortNumbers, unique } from '../../../../../core/base/lists.ts'
+import { CHOOSERS, choicesIn } from '../../../../../core/election/rules/choice.ts'
+import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/provisions.ts'
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../../base/format/text.ts'

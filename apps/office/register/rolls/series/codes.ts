@@ -5,9 +5,10 @@
  */
 
 import { join } from 'node:path'
-import { itemsAt, sumBigInts } from '../../../../../core/base/index.ts'
-import { choicesIn } from '../../../../../core/election/rules/index.ts'
-import { memberUuids } from '../../../../../core/ledger/index.ts'
+import { sumBigInts } from '../../../../../core/base/collections.ts'
+import { itemsAt } from '../../../../../core/base/lists.ts'
+import { choicesIn } from '../../../../../core/election/rules/choice.ts'
+import { memberUuids } from '../../../../../core/ledger/record/series.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
 import { readText } from '../../../base/files/read-write.ts'

@@ -1,7 +1,8 @@
 /** Pairs each ballot paper with its register. */
 
-import type { CertifiedElection, Client } from '../../../../../client/index.ts'
-import { compact, mapAsync } from '../../../../../core/base/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import type { CertifiedElection } from '../../../../../client/types.ts'
+import { compact, mapAsync } from '../../../../../core/base/lists.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { cancelledWithSpares, type PaperGroup, versionsOf } from '../../../network/queries/papers.ts'

@@ -1,7 +1,7 @@
 /** Draws the screen on which a voter chooses one ballot paper, such as that of a district, and then logs in. */
 
-import { itemsAt } from '../../../../../core/base/index.ts'
-import { choicesIn } from '../../../../../core/election/rules/index.ts'
+import { itemsAt } from '../../../../../core/base/lists.ts'
+import { choicesIn } from '../../../../../core/election/rules/choice.ts'
 import {
   bold,
   button,

@@ -3,7 +3,7 @@
  * make a copy, and how to remove the key.
  */
 
-import { joinSentences } from '../../../../../client/format/index.ts'
+import { joinSentences } from '../../../../../client/format/format.ts'
 import { isUpcoming } from '../../../../../core/ledger/record/status.ts'
 import {
   AS_WRITTEN,

@@ -3,7 +3,7 @@
  * report the progress.
  */
 
-import { joinSentences } from '../../../../../client/format/index.ts'
+import { joinSentences } from '../../../../../client/format/format.ts'
 import type { PsephosError } from '../../../../../client/pages.ts'
 import {
   button,

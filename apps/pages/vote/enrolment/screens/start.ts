@@ -3,7 +3,7 @@
  * enrolled, or is on the roll.
  */
 
-import { joinSentences } from '../../../../../client/format/index.ts'
+import { joinSentences } from '../../../../../client/format/format.ts'
 import {
   isBeforeClosing,
   isBeforeCount,

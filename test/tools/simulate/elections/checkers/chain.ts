@@ -1,11 +1,8 @@
 /** Plain readings of blocks and records that several checkers need. */
-import { ballotId, type RollEntry } from '../../../../../core/election/index.ts'
-import type {
-  ElectionDraft,
-  ElectionRecord,
-  ElectionWithCeremony,
-  Transaction,
-} from '../../../../../core/ledger/index.ts'
+import { ballotId } from '../../../../../core/election/ballots/tracker.ts'
+import type { RollEntry } from '../../../../../core/election/types.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft, ElectionRecord, ElectionWithCeremony } from '../../../../../core/ledger/types.ts'
 import type { Final } from '../types.ts'
 
 export function hex(bytes: Uint8Array): string {

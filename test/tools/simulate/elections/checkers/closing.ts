@@ -3,7 +3,7 @@
  * count begins while another electorate or ballot paper can get ballots. No closing makes honest trustees
  * decrypt too few ballots without their operators.
  */
-import type { PlanChange } from '../../../../../core/ledger/index.ts'
+import type { PlanChange } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker } from '../types.ts'
 import type { Minutes } from './minutes.ts'
 import { byMinutes } from './proceedings.ts'

@@ -2,8 +2,8 @@
  * Fewer registrars than the threshold change nothing, and enough registrars change only what the draft
  * provides for. The administrator alone can only withdraw a draft without a roll.
  */
-import type { Provisions } from '../../../../../core/election/rules/index.ts'
-import type { ElectionRecord, PlanChange } from '../../../../../core/ledger/index.ts'
+import type { Provisions } from '../../../../../core/election/rules/provisions.ts'
+import type { ElectionRecord, PlanChange } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker } from '../types.ts'
 import { hex } from './chain.ts'
 import { textOf } from './minutes.ts'

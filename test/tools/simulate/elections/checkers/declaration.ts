@@ -2,7 +2,7 @@
  * From protocol version 5 on, the record has the paper totals and the declaration that enough registrars have
  * signed. A declaration needs a result, and totals if there is paper. Nothing changes after it.
  */
-import type { Act, ElectionRecord } from '../../../../../core/ledger/index.ts'
+import type { Act, ElectionRecord } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker } from '../types.ts'
 import { type Minutes, textOf } from './minutes.ts'
 import { byMinutes } from './proceedings.ts'

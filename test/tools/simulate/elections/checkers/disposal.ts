@@ -2,7 +2,9 @@
  * Records end only after the act of two registrars and 30 running days without a hold, and then for all elections
  * of the run in one block. Their results stay, and no tally stays that was never decrypted.
  */
-import type { ElectionRecord, Transaction } from '../../../../../core/ledger/index.ts'
+
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker, Final } from '../types.ts'
 import { exchangesIn } from '../world/contests.ts'
 import { textOf } from './minutes.ts'

@@ -2,7 +2,8 @@
  * No party passes its limits. The numbers are those of docs/specification/limits.md, written down again.
  */
 import { createHash } from 'node:crypto'
-import type { PaperTotals, Transaction } from '../../../../../core/ledger/index.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { PaperTotals } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker, Final, Truth } from '../types.ts'
 import { SAFE_VERSION } from '../world/cast.ts'
 import { ballotIdIn, electionIn, hex } from './chain.ts'

@@ -3,7 +3,7 @@
  * follow from the transactions, apart from the phase and the acceptance of the roll. The minutes accept every
  * transaction in a block. Checkers say whether it should be there.
  */
-import type { Provisions } from '../../../../../core/election/rules/index.ts'
+import type { Provisions } from '../../../../../core/election/rules/provisions.ts'
 import type {
   Act,
   DeclarationAct,
@@ -11,7 +11,7 @@ import type {
   PaperTotals,
   Phase,
   PlanChange,
-} from '../../../../../core/ledger/index.ts'
+} from '../../../../../core/ledger/types.ts'
 import type { ElectionRunPlan, SimulatedContest } from '../types.ts'
 import { WAITING_MS } from '../world/cast.ts'
 import { hex } from './chain.ts'

@@ -1,5 +1,5 @@
 /** No order of replacing, striking and voting gives a person a second vote, or a heavier one. */
-import type { PlanChange } from '../../../../../core/ledger/index.ts'
+import type { PlanChange } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker } from '../types.ts'
 import { hex } from './chain.ts'
 import type { Minutes } from './minutes.ts'

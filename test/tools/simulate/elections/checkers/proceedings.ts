@@ -1,14 +1,10 @@
 /**
  * Enters each block in the minutes of all elections of a run, and makes checkers that judge by these minutes.
  */
-import {
-  type Act,
-  type ElectionRecord,
-  type PlanChange,
-  type RequestPart,
-  requestId,
-  type Transaction,
-} from '../../../../../core/ledger/index.ts'
+
+import { requestId } from '../../../../../core/ledger/record/requests-ssz.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { Act, ElectionRecord, PlanChange, RequestPart } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker, ElectionRunPlan, Final, Truth } from '../types.ts'
 import { ballotIdIn, electionIn, hex } from './chain.ts'
 import { isChange, type MinutedSignature, Minutes, textOf } from './minutes.ts'

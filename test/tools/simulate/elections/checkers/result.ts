@@ -3,7 +3,7 @@
  * ballot on paper or else the last electronic one. The paper count that the API shows is the true one, and
  * never changes.
  */
-import type { ElectionRecord } from '../../../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import type { AnswerRows, CreateElectionChecker, HttpGet, SimulatedContest, Truth } from '../types.ts'
 import { Boards, electionIn, hex } from './chain.ts'
 import { MinutedProceedings } from './proceedings.ts'

@@ -4,7 +4,8 @@
  * only the tickets of voters on paper. No attacker learns the private key.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import type { ElectionRecord, Transaction } from '../../../../../core/ledger/index.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker, Final, TrusteeAct, Truth } from '../types.ts'
 import { electionIn, hex } from './chain.ts'
 

@@ -2,7 +2,7 @@
  * From protocol version 5 on, a poll or series is one election. The counts of its closed members begin in one
  * block. The electorates of a poll, and their copies, have the same withdrawals and the same declaration.
  */
-import type { ElectionRecord } from '../../../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import type { CreateElectionChecker } from '../types.ts'
 import { electionIn } from './chain.ts'
 import { textOf } from './minutes.ts'

@@ -2,8 +2,17 @@
  * Random acts in an election whose plans change. Most acts suit the election's state. The others are
  * mistakes, so that only the ledger's own checks protect the election.
  */
-import { sha256 } from '../../../../../core/crypto/index.ts'
-import * as ledger from '../../../../../core/ledger/index.ts'
+import { sha256 } from '../../../../../core/crypto/hash.ts'
+import {
+  closingOf,
+  firstCredential,
+  issueOf,
+  revocationOf,
+} from '../../../../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult } from '../../../../../core/ledger/record/status.ts'
+import { releaseFigures, resultFigures } from '../../../../../core/ledger/requests/figures.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { Act, ElectionRecord, PlanChange, Request } from '../../../../../core/ledger/types.ts'
 import { keyOf } from '../../../../support/basics/parties.ts'
 import { createDice } from '../../dice.ts'
 import type { Dice } from '../../types.ts'
@@ -19,7 +28,7 @@ export interface ActStage {
   readonly dice: Dice
 }
 
-export type ChangeKind = ledger.PlanChange['kind'] | 'release' | 'totals' | 'declare'
+export type ChangeKind = PlanChange['kind'] | 'release' | 'totals' | 'declare'
 
 const MISTAKE_CHANCE = 0.25
 /** The kinds of change other than `cancel`, as often as registrars want them. */
@@ -28,7 +37,7 @@ const WANTED: readonly ChangeKind[] = [
   ...(['proxy', 'add', 'add', 'remove', 'move', 'move', 'close', 'withdraw', 'open'] as const),
 ]
 
-export function recordOn({ world, contest }: ActStage): ledger.ElectionRecord {
+export function recordOn({ world, contest }: ActStage): ElectionRecord {
   return world.record(contest.draft.uuid)!
 }
 
@@ -39,13 +48,13 @@ export function codesOf({ people, spares = [] }: SimulatedContest): readonly Sim
 
 function unusedSpares(stage: ActStage): readonly SimulatedPerson[] {
   const { spares = [] } = stage.contest
-  return spares.filter(({ credential }) => ledger.issueOf(recordOn(stage), credential) === undefined)
+  return spares.filter(({ credential }) => issueOf(recordOn(stage), credential) === undefined)
 }
 
 export function validCodes(stage: ActStage): readonly SimulatedPerson[] {
   const unused = unusedSpares(stage)
   return codesOf(stage.contest).filter(
-    (code) => !unused.includes(code) && ledger.revocationOf(recordOn(stage), code.credential) === undefined,
+    (code) => !unused.includes(code) && revocationOf(recordOn(stage), code.credential) === undefined,
   )
 }
 
@@ -53,7 +62,7 @@ function usually({ contest, dice }: ActStage, codes: readonly SimulatedPerson[])
   return dice.pick(codes.length === 0 || dice.chance(MISTAKE_CHANCE) ? codesOf(contest) : codes).credential
 }
 
-function anAct(stage: ActStage, kind: ChangeKind): ledger.Act {
+function anAct(stage: ActStage, kind: ChangeKind): Act {
   const { world, contest, dice } = stage
   const [credential, spare] = [usually(stage, validCodes(stage)), usually(stage, unusedSpares(stage))]
   switch (kind) {
@@ -67,23 +76,23 @@ function anAct(stage: ActStage, kind: ChangeKind): ledger.Act {
     case 'withdraw':
       return { kind, question: 0, answer: dice.between(0, 2) }
     case 'move': {
-      const [from, now] = [ledger.closingOf(recordOn(stage)), world.clock.now()]
+      const [from, now] = [closingOf(recordOn(stage)), world.clock.now()]
       const near = [now + 3000, now + 6000, now + 9000, from + 10_000, contest.draft.closesAt]
       return { kind, from, to: dice.pick([...near, now + 200_000]) }
     }
     case 'release':
-      return { kind, figures: ledger.releaseFigures(recordOn(stage)) }
+      return { kind, figures: releaseFigures(recordOn(stage)) }
     case 'totals':
       return { kind, totals: totalsOf(contest.draft, dice.between(0, 2)) }
     case 'declare':
-      return { kind, figures: ledger.resultFigures(recordOn(stage)), lots: [] }
+      return { kind, figures: resultFigures(recordOn(stage)), lots: [] }
     default:
       return { kind }
   }
 }
 
 /** Returns a request for the stage's election, or at times for all members of its poll or series. */
-export function aRequest(stage: ActStage, kind: ChangeKind = stage.dice.pick(WANTED)): ledger.Request {
+export function aRequest(stage: ActStage, kind: ChangeKind = stage.dice.pick(WANTED)): Request {
   const { world, contest, dice } = stage
   const expiresAt = world.clock.now() + dice.pick([3000, 600_000, 600_000])
   const terms = { reason: 'The board has decided so', expiresAt }
@@ -102,7 +111,7 @@ export function aRequest(stage: ActStage, kind: ChangeKind = stage.dice.pick(WAN
 function membersOn(world: ElectionWorld): readonly SimulatedContest[] {
   return world.contests.filter(({ draft, part }) => {
     const record = world.record(draft.uuid)
-    return record !== undefined && !ledger.hasEndedWithoutResult(record) && part !== 'roster'
+    return record !== undefined && !hasEndedWithoutResult(record) && part !== 'roster'
   })
 }
 
@@ -110,17 +119,17 @@ function membersOn(world: ElectionWorld): readonly SimulatedContest[] {
 export function aSignature(
   { world, contest: { draft } }: ActStage,
   name: string,
-  request: ledger.Request,
+  request: Request,
   isRetraction = false,
-): ledger.Transaction {
+): Transaction {
   if (world.plan.hasEndings) return signedRequest(world, name, request, isRetraction)
   const { parts, ...terms } = request
-  const asked = { change: parts[0]!.act as ledger.PlanChange, ...terms }
+  const asked = { change: parts[0]!.act as PlanChange, ...terms }
   const body = { uuid: draft.uuid, registrar: keyOf(name), request: asked, isRetraction }
   return world.sign(name, { kind: 'change', ...body })
 }
 
-export function aDraftWithdrawal({ world, contest: { draft } }: ActStage, name: string): ledger.Transaction {
+export function aDraftWithdrawal({ world, contest: { draft } }: ActStage, name: string): Transaction {
   const [administrator, reason] = [keyOf(name), 'A name is misspelt']
   return world.sign(name, { kind: 'draftWithdrawal', uuid: draft.uuid, administrator, reason })
 }
@@ -131,10 +140,9 @@ export function aStrike(
   name: string,
   code: SimulatedPerson,
   isRetraction = false,
-): ledger.Transaction {
+): Transaction {
   const { world, contest, dice } = stage
-  const firstOf = (one: SimulatedPerson): string =>
-    ledger.firstCredential(recordOn(stage), one.credential).join()
+  const firstOf = (one: SimulatedPerson): string => firstCredential(recordOn(stage), one.credential).join()
   const { credential } = dice.pick(codesOf(contest).filter((one) => firstOf(one) === firstOf(code)))
   const other = dice.chance(MISTAKE_CHANCE) ? dice.pick(codesOf(contest)).credential : credential
   const list = [...new Set([credential, other])]
@@ -142,10 +150,7 @@ export function aStrike(
 }
 
 /** Returns a new ballot with a code. Its answers depend only on its number, so that runs can share it. */
-export function aNewBallot(
-  { world, contest: { draft } }: ActStage,
-  code: SimulatedPerson,
-): ledger.Transaction {
+export function aNewBallot({ world, contest: { draft } }: ActStage, code: SimulatedPerson): Transaction {
   const number = [...world.ballots.values()].filter(({ person }) => person === code).length
   return aBallotOf(world, draft.uuid, code, answersTo(draft, createDice(`${code.name} ${number}`)), number)
 }

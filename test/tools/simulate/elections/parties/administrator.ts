@@ -1,15 +1,11 @@
 /**
  * The administrator drafts the elections of a run. A faulty one also drafts others, on which its tricks work.
  */
-import { base58Digits } from '../../../../../core/election/index.ts'
-import {
-  type AccompaniedDraft,
-  draftBody,
-  type ElectionDraft,
-  hasEndedWithoutResult,
-  isUpcoming,
-  type Transaction,
-} from '../../../../../core/ledger/index.ts'
+import { base58Digits } from '../../../../../core/election/voters/base58.ts'
+import { type AccompaniedDraft, draftBody } from '../../../../../core/ledger/record/companion.ts'
+import { hasEndedWithoutResult, isUpcoming } from '../../../../../core/ledger/record/status.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionDraft } from '../../../../../core/ledger/types.ts'
 import { aDraft, keyOf } from '../../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'

@@ -3,13 +3,11 @@
  * vote, all in random order. The network may stand still over the closing. From protocol version 5 on, the
  * acts go on while the election is closed, and include hasty releases, paper totals and declarations.
  */
-import {
-  awaitsCount,
-  closingOf,
-  isUpcoming,
-  resolveUnstrikeAct,
-  type Transaction,
-} from '../../../../../core/ledger/index.ts'
+
+import { closingOf } from '../../../../../core/ledger/record/course.ts'
+import { awaitsCount, isUpcoming } from '../../../../../core/ledger/record/status.ts'
+import { resolveUnstrikeAct } from '../../../../../core/ledger/requests/unstrike.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
 import { choose } from '../../dice.ts'
 import type { Dice } from '../../types.ts'
 import type { SimulatedPerson } from '../types.ts'

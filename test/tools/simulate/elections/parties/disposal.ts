@@ -2,8 +2,10 @@
  * After the end, the validators upgrade to protocol version 7, and the registrars dispose of the elections. Other
  * parties place and lift holds, a stranger sends all of it again, and the network has outages.
  */
-import { sha256 } from '../../../../../core/crypto/index.ts'
-import * as ledger from '../../../../../core/ledger/index.ts'
+import { sha256 } from '../../../../../core/crypto/hash.ts'
+import { findStandingHold, isDisposed } from '../../../../../core/ledger/record/disposal.ts'
+import { governance } from '../../../../../core/ledger/state/state.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
 import { aDisposalSignature, aHold } from '../../../../support/ledger/disposals.ts'
 import { aChain, keyOf, type TestChain } from '../../../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../../types.ts'
@@ -24,13 +26,13 @@ export async function* playDisposal(world: ElectionWorld, dice: Dice): AsyncGene
 
   const blank = aChain()
   const chain = (): TestChain => ({ ...blank, networkId: world.site.networkId, state: world.state })
-  const sent: ledger.Transaction[] = []
-  const send = async (name: string, transaction: ledger.Transaction, isLost = false): Promise<void> => {
+  const sent: Transaction[] = []
+  const send = async (name: string, transaction: Transaction, isLost = false): Promise<void> => {
     sent.push(transaction)
     if (!isLost) await world.deliver(name, transaction)
   }
   const isHolding = (name: string): boolean =>
-    ledger.findStandingHold(world.record(uuid)!, keyOf(name)) !== undefined
+    findStandingHold(world.record(uuid)!, keyOf(name)) !== undefined
   const toggleHold = (name: string): Promise<void> =>
     send(name, aHold(chain(), uuid, name, { isLifting: isHolding(name) }))
   const sign = (name: string, isLost = false): Promise<void> =>
@@ -45,16 +47,16 @@ export async function* playDisposal(world: ElectionWorld, dice: Dice): AsyncGene
 
   for (const name of HOLDERS.filter(isHolding)) await toggleHold(name)
   yield 1000
-  if (!ledger.isDisposed(world.record(uuid))) for (const name of REGISTRARS) await sign(name)
+  if (!isDisposed(world.record(uuid))) for (const name of REGISTRARS) await sign(name)
   yield 1000
-  for (let block = 0; block < CALM_BLOCKS && !ledger.isDisposed(world.record(uuid)); block++) {
+  for (let block = 0; block < CALM_BLOCKS && !isDisposed(world.record(uuid)); block++) {
     if (dice.chance(0.005)) await toggleHold(dice.pick(HOLDERS))
     yield dice.chance(0.1) ? 9 * DAY_MS : DAY_MS
   }
 }
 
 function* upgrade(world: ElectionWorld): Generator<number> {
-  const versionOf = (): number => ledger.governance(world.state).version
+  const versionOf = (): number => governance(world.state).version
   for (let version = versionOf() + 1; version <= SECRECY_VERSION; version++) {
     world.start(() => decide(world, (from) => ({ kind: 'upgrade', version, from })))
     while (versionOf() < version) yield 1000

@@ -3,7 +3,15 @@
  * a count that waits, and declare all results in one request. Careless ones also try to declare before the
  * totals, and to change the totals afterwards. In version 6 they accept sealed ballots, or void the result.
  */
-import * as ledger from '../../../../../core/ledger/index.ts'
+
+import { agreedTotals, lacksRequiredPaperTotals } from '../../../../../core/ledger/paper/paper-totals.ts'
+import { canResultBeVoided, hasUncertainBallots } from '../../../../../core/ledger/paper/uncertain.ts'
+import { votersOnPaper } from '../../../../../core/ledger/record/course.ts'
+import { requestId } from '../../../../../core/ledger/record/requests-ssz.ts'
+import { awaitsCount, hasEnded, statusOf } from '../../../../../core/ledger/record/status.ts'
+import { findRegistrarActError } from '../../../../../core/ledger/requests/acts.ts'
+import { releaseFigures, resultFigures } from '../../../../../core/ledger/requests/figures.ts'
+import type { Act, ElectionRecord, Lot, RequestPart } from '../../../../../core/ledger/types.ts'
 import type { Dice } from '../../types.ts'
 import type { PartyStep, SimulatedContest } from '../types.ts'
 import { totalsOf } from '../world/contests.ts'
@@ -12,11 +20,11 @@ import { heldContests } from './administrator.ts'
 import { registrarsInTurn } from './registrars.ts'
 import { requestFor, signedRequest } from './requests.ts'
 
-type Parts = readonly ledger.RequestPart[]
+type Parts = readonly RequestPart[]
 
 interface Held {
   readonly contest: SimulatedContest
-  readonly record: ledger.ElectionRecord
+  readonly record: ElectionRecord
 }
 
 /** A registrar signs again after so many blocks without its signature. */
@@ -28,7 +36,7 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
   const { hasEndings, changesPlans } = world.plan
   if (!hasEndings) return undefined
   const delay = (): number => (changesPlans ? dice.pick(DELAYS) : dice.between(0, 1))
-  const delays: Partial<Record<ledger.Act['kind'], number>> = {
+  const delays: Partial<Record<Act['kind'], number>> = {
     totals: delay(),
     release: delay(),
     declare: 1,
@@ -43,7 +51,7 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
   const sentAt = new Map<string, number>()
   const sign = async (name: string, parts: Parts, isOnce: boolean): Promise<void> => {
     const request = requestFor(world, name, parts)
-    const key = `${name} ${ledger.requestId(request).join()}`
+    const key = `${name} ${requestId(request).join()}`
     const last = sentAt.get(key)
     if (last !== undefined && (isOnce || world.height < last + RESEND_BLOCKS)) return
     sentAt.set(key, world.height)
@@ -65,7 +73,7 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
       const record = world.record(contest.draft.uuid)
       return record === undefined ? [] : [{ contest, record }]
     })
-    const isOver = held.length === contests.length && held.every(({ record }) => ledger.hasEnded(record))
+    const isOver = held.length === contests.length && held.every(({ record }) => hasEnded(record))
     const totals = held
       .filter(({ contest }) => !isCareless || isOver || contest.provisions.reconcile)
       .map(trueTotals)
@@ -86,14 +94,13 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
 function isPossible(world: ElectionWorld, parts: Parts): boolean {
   const now = world.clock.now()
   return (
-    parts.length > 0 &&
-    parts.every(({ uuid, act }) => !ledger.findRegistrarActError(world.record(uuid)!, act, now))
+    parts.length > 0 && parts.every(({ uuid, act }) => !findRegistrarActError(world.record(uuid)!, act, now))
   )
 }
 
 /** Counts the voters who are struck off, also by tickets that are not opened yet. */
-export function struckIn(record: ledger.ElectionRecord): number {
-  return ledger.votersOnPaper(record) + (record.tickets?.waiting ?? 0)
+export function struckIn(record: ElectionRecord): number {
+  return votersOnPaper(record) + (record.tickets?.waiting ?? 0)
 }
 
 /**
@@ -101,13 +108,13 @@ export function struckIn(record: ledger.ElectionRecord): number {
  * ballot.
  */
 function trueTotals({ contest: { draft, paper }, record }: Held): Parts {
-  if (!ledger.lacksRequiredPaperTotals(record) && ledger.agreedTotals(record) === undefined) return []
+  if (!lacksRequiredPaperTotals(record) && agreedTotals(record) === undefined) return []
   const totals = paper ?? totalsOf(draft, struckIn(record))
   return [{ uuid: draft.uuid, act: { kind: 'totals', totals } }]
 }
 
 function otherTotals({ contest: { draft, paper }, record }: Held): Parts {
-  const ballots = ledger.agreedTotals(record)?.ballots ?? 0
+  const ballots = agreedTotals(record)?.ballots ?? 0
   const counts = paper?.counts.map((row) => row.map(() => 0n))
   const totals = paper && counts ? { ...paper, counts } : totalsOf(draft, ballots === 0 ? 1 : ballots - 1)
   return [{ uuid: draft.uuid, act: { kind: 'totals', totals } }]
@@ -116,32 +123,29 @@ function otherTotals({ contest: { draft, paper }, record }: Held): Parts {
 /** Returns the release of the closed elections in which all known voters on paper are struck off. */
 function releaseOf(world: ElectionWorld, held: readonly Held[]): Parts {
   return held
-    .filter(
-      ({ contest, record }) =>
-        ledger.awaitsCount(record) && struckIn(record) >= (contest.paper?.ballots ?? 0),
-    )
+    .filter(({ contest, record }) => awaitsCount(record) && struckIn(record) >= (contest.paper?.ballots ?? 0))
     .map(({ record }) => ({
       uuid: record.draft.uuid,
-      act: { kind: 'release', figures: ledger.releaseFigures(record) } as const,
+      act: { kind: 'release', figures: releaseFigures(record) } as const,
     }))
     .filter((part) => isPossible(world, [part]))
 }
 
 function voidingOf(held: readonly Held[]): Parts {
-  const records = held.map(({ record }) => record).filter(ledger.canResultBeVoided)
-  if (!records.some(ledger.hasUncertainBallots)) return []
+  const records = held.map(({ record }) => record).filter(canResultBeVoided)
+  if (!records.some(hasUncertainBallots)) return []
   return records.map(({ draft }) => ({ uuid: draft.uuid, act: { kind: 'cancel' } }))
 }
 
-function declarationOf(held: readonly Held[], lots: readonly ledger.Lot[]): Parts {
+function declarationOf(held: readonly Held[], lots: readonly Lot[]): Parts {
   const isSealed = held.some(({ record }) => record.reconciliation?.sealed)
   return held
-    .filter(({ record }) => ledger.statusOf(record) === 'tallied')
+    .filter(({ record }) => statusOf(record) === 'tallied')
     .map(({ record }) => ({
       uuid: record.draft.uuid,
       act: {
         kind: 'declare',
-        figures: ledger.resultFigures(record),
+        figures: resultFigures(record),
         lots,
         ...(isSealed && { acceptsDifference: true }),
       },

@@ -11,16 +11,14 @@ import { makeRolls } from '../../../../../apps/enrolment/rolls/roll.ts'
 import { readVoters } from '../../../../../apps/office/importing/voters/voters-file.ts'
 import { writeRoll } from '../../../../../apps/office/register/codes/credentials.ts'
 import { type RollFile, readRoll } from '../../../../../apps/office/register/codes/roll.ts'
-import type { Entry, HandedTicket } from '../../../../../client/index.ts'
-import { toHex } from '../../../../../core/base/index.ts'
-import {
-  type AnyElection,
-  createEnrolment,
-  logInNonce,
-  type RollEntry,
-} from '../../../../../core/election/index.ts'
-import { anyBallotJson } from '../../../../../core/election/internal.ts'
-import { preparedElection } from '../../../../../core/ledger/index.ts'
+import type { Entry, HandedTicket } from '../../../../../client/api/enrolment-messages.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { anyBallotJson } from '../../../../../core/election/formats/ballot-json.ts'
+import type { AnyElection } from '../../../../../core/election/question-types.ts'
+import type { RollEntry } from '../../../../../core/election/types.ts'
+import { createEnrolment } from '../../../../../core/election/voters/enrolment.ts'
+import { logInNonce } from '../../../../../core/election/voters/log-in.ts'
+import { preparedElection } from '../../../../../core/ledger/record/exchange.ts'
 import { createMemoryDatabase } from '../../../../../storage/memory-database.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
 import { anEnrolmentSigner } from '../../../../support/enrolment/enrolment-server.ts'

@@ -1,6 +1,7 @@
 /** The node's operator loads the stored state as a restart does, while plans change. */
 import { strict as assert } from 'node:assert'
-import { checkTransaction, type State, stateRoot } from '../../../../../core/ledger/index.ts'
+import { checkTransaction } from '../../../../../core/ledger/kinds/check.ts'
+import { type State, stateRoot } from '../../../../../core/ledger/state/state.ts'
 import type { Dice } from '../../types.ts'
 import type { PartyStep } from '../types.ts'
 import type { ElectionWorld } from '../world/world.ts'

@@ -12,23 +12,22 @@ import { isFailure } from '../../../../../apps/office/base/error.ts'
 import { readVoters } from '../../../../../apps/office/importing/voters/voters-file.ts'
 import { type RollFile, readRoll } from '../../../../../apps/office/register/codes/roll.ts'
 import { writeExchangedRoll } from '../../../../../apps/office/register/rolls/exchange/roll.ts'
-import { type Client, PsephosError } from '../../../../../client/index.ts'
-import { equalBytes, fromHex, toHex } from '../../../../../core/base/index.ts'
+import type { Client } from '../../../../../client/connection/client.ts'
+import { PsephosError } from '../../../../../client/error.ts'
+import { equalBytes, fromHex, toHex } from '../../../../../core/base/bytes.ts'
+import type { RollEntry } from '../../../../../core/election/types.ts'
+import { publicCredential } from '../../../../../core/election/voters/credentials.ts'
 import {
   flatRoll,
   hashedRoll,
   placeOnRoll,
-  publicCredential,
   publicCredentialsJson,
-  type RollEntry,
   rollEntries,
-} from '../../../../../core/election/index.ts'
-import {
-  agreedTotals,
-  awaitsCount,
-  type ElectionRecord,
-  type Transaction,
-} from '../../../../../core/ledger/index.ts'
+} from '../../../../../core/election/voters/roll.ts'
+import { agreedTotals } from '../../../../../core/ledger/paper/paper-totals.ts'
+import { awaitsCount } from '../../../../../core/ledger/record/status.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { keyOf, privateKeyOf } from '../../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
 import type { PartyStep, SimulatedContest } from '../types.ts'

@@ -1,5 +1,9 @@
 /** Signs the registrars' acts in the form that the run's elections take. */
-import * as ledger from '../../../../../core/ledger/index.ts'
+
+import { needsPublicReason } from '../../../../../core/ledger/record/requests-ssz.ts'
+import { buildStrikeActs } from '../../../../../core/ledger/requests/strikes.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { PaperTotals, Request, RequestPart, Strike } from '../../../../../core/ledger/types.ts'
 import { openIfLast } from '../../../../support/ledger/hidden-totals.ts'
 import { GENESIS_TIME, keyOf } from '../../../../support/ledger/ledger-builders.ts'
 import { splitStrikes, splitTicketStrikes } from '../../../../support/ledger/plain-transactions.ts'
@@ -12,13 +16,9 @@ import type { ElectionWorld } from '../world/world.ts'
 const EXPIRES_AT = GENESIS_TIME + 86_400_000
 
 /** Returns the request that a registrar signs for these acts. */
-export function requestFor(
-  world: ElectionWorld,
-  name: string,
-  parts: readonly ledger.RequestPart[],
-): ledger.Request {
+export function requestFor(world: ElectionWorld, name: string, parts: readonly RequestPart[]): Request {
   const records = parts.map(({ uuid }) => world.record(uuid)!)
-  const reason = parts.some(({ act }) => ledger.needsPublicReason(act)) ? 'Too few voted online' : ''
+  const reason = parts.some(({ act }) => needsPublicReason(act)) ? 'Too few voted online' : ''
   const wanted = { parts, reason, expiresAt: EXPIRES_AT }
   return findOrCreateRequestToSign(records, wanted, keyOf(name), world.clock.now())
 }
@@ -26,9 +26,9 @@ export function requestFor(
 export function signedRequest(
   world: ElectionWorld,
   name: string,
-  asked: ledger.Request,
+  asked: Request,
   isRetraction = false,
-): ledger.Transaction {
+): Transaction {
   const request = isRetraction ? asked : openIfLast(world.state, name, asked)
   return world.sign(name, { kind: 'request', registrar: keyOf(name), request, isRetraction })
 }
@@ -38,15 +38,15 @@ export function signedStrike(
   world: ElectionWorld,
   name: string,
   uuid: string,
-  kind: ledger.Strike['kind'],
+  kind: Strike['kind'],
   voters: readonly Uint8Array[],
   isRetraction = false,
-): ledger.Transaction {
+): Transaction {
   if (!world.plan.hasEndings) {
     const split = kind === 'strike' ? splitStrikes : splitTicketStrikes
     return world.sign(name, split(uuid, keyOf(name), voters)[0]!)
   }
-  const act = ledger.buildStrikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!
+  const act = buildStrikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!
   return signedRequest(world, name, requestFor(world, name, [{ uuid, act }]), isRetraction)
 }
 
@@ -55,9 +55,9 @@ export function signedTotals(
   world: ElectionWorld,
   name: string,
   uuid: string,
-  totals: ledger.PaperTotals,
+  totals: PaperTotals,
   number: number,
-): ledger.Transaction {
+): Transaction {
   return world.plan.hasEndings
     ? signedRequest(world, name, requestFor(world, name, [{ uuid, act: { kind: 'totals', totals } }]))
     : world.sign(name, { kind: 'paperTotals', uuid, registrar: keyOf(name), number, totals })

@@ -3,14 +3,22 @@
  * product's `EnvelopeHandler`, and the device of each ballot asks them after every block.
  */
 
-import { toHex } from '../../../../../core/base/index.ts'
-import { type Ballot, ballotId } from '../../../../../core/election/index.ts'
-import * as codes from '../../../../../core/election/return-codes/index.ts'
-import { returnKeyBody, type TransactionOf } from '../../../../../core/ledger/index.ts'
-import { NetworkError } from '../../../../../network/index.ts'
-import { SILENT } from '../../../../../node/index.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { ballotId } from '../../../../../core/election/ballots/tracker.ts'
+import { computeDigits, type DigitsContext } from '../../../../../core/election/return-codes/digits.ts'
+import {
+  type EnvelopeSubject,
+  openEnvelopes,
+  verifyEnvelopes,
+} from '../../../../../core/election/return-codes/envelopes.ts'
+import { linesOf } from '../../../../../core/election/return-codes/lines.ts'
+import type { Ballot } from '../../../../../core/election/types.ts'
+import { returnKeyBody } from '../../../../../core/ledger/drafts/return-key.ts'
+import type { TransactionOf } from '../../../../../core/ledger/transactions/transaction.ts'
+import { NetworkError } from '../../../../../network/network-error.ts'
 import { LocalEnvelopeHolder } from '../../../../../node/keys/trustee/envelopes.ts'
 import { createInlineEnvelopeSealer, type SealJob } from '../../../../../node/keys/trustee/sealer.ts'
+import { SILENT } from '../../../../../node/system/log/logger.ts'
 import { EnvelopeHandler } from '../../../../../node/trustee/envelopes.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
@@ -113,27 +121,23 @@ function glanceAt(
 }
 
 const printed = memoizeByKey(
-  (sheet: codes.DigitsContext): Glance['letter'] => {
-    const digits = codes.computeDigits(RETURN_SECRET, sheet)
-    return codes.linesOf(sheet.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
+  (sheet: DigitsContext): Glance['letter'] => {
+    const digits = computeDigits(RETURN_SECRET, sheet)
+    return linesOf(sheet.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
   },
   ({ networkId, uuid, name, credential }) => [toHex(networkId), uuid, name, toHex(credential)].join(),
 )
 
 /** Opens the envelopes of the wanted answers, whatever the ballot encrypts. */
 const opened = memoizeByKey(
-  (
-    asked: codes.EnvelopeSubject,
-    answers: readonly Uint8Array[],
-    opening: Parameters<typeof codes.openEnvelopes>[2],
-  ) => {
+  (asked: EnvelopeSubject, answers: readonly Uint8Array[], opening: Parameters<typeof openEnvelopes>[2]) => {
     const verified = answers
-      .map((answer) => codes.verifyEnvelopes(asked, answer))
+      .map((answer) => verifyEnvelopes(asked, answer))
       .flatMap((one) => (one.ok ? [one.value] : []))
     const threshold = asked.key.coefficients.length
     return verified.length < threshold
       ? undefined
-      : codes.openEnvelopes(asked, verified.slice(0, threshold), opening)
+      : openEnvelopes(asked, verified.slice(0, threshold), opening)
   },
   ({ ballot, key }, answers, opening) =>
     [opening.answers, ...[ballotId(ballot), ...key.coefficients, ...answers].map((one) => toHex(one))].join(),

@@ -1,24 +1,23 @@
 /** The trustees run the product's `Trustee`: in a node, or as a client if they have no validator. */
 
-import { createRecount } from '../../../../../client/index.ts'
-import { toHex, unwrap } from '../../../../../core/base/index.ts'
-import {
-  decodeTransaction,
-  type ElectionWithCeremony,
-  type TransactionOf,
-} from '../../../../../core/ledger/index.ts'
-import type { HttpResponder } from '../../../../../network/index.ts'
+import { createRecount } from '../../../../../client/archive/recount.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../../core/base/result.ts'
+import type { TransactionOf } from '../../../../../core/ledger/transactions/transaction.ts'
+import { decodeTransaction } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionWithCeremony } from '../../../../../core/ledger/types.ts'
+import type { HttpResponder } from '../../../../../network/http/responses.ts'
 import { CountReviewer } from '../../../../../node/chain/count-reviewer.ts'
-import { SILENT } from '../../../../../node/index.ts'
 import { createLocalKeyHolder } from '../../../../../node/keys/local-key-holder.ts'
 import type { TrusteeIdentity } from '../../../../../node/keys/trustee/transactions.ts'
 import { createMemoryDecryptionRecords } from '../../../../../node/safety/trustee-decryptions.ts'
 import { withMemoryScratch } from '../../../../../node/system/files/scratch.ts'
+import { SILENT } from '../../../../../node/system/log/logger.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
 import { createShuffleVerifier } from '../../../../../node/trustee/shuffle-verifier.ts'
 import { createClientBoard } from '../../../../../node/trustee/standalone/client-board.ts'
 import type { Trustee } from '../../../../../node/trustee/trustee.ts'
-import { createMemoryLastSigned } from '../../../../../storage/index.ts'
+import { createMemoryLastSigned } from '../../../../../storage/last-signed.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
 import { createTrustee } from '../../../../support/trustees/create.ts'
 import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'

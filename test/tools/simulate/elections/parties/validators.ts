@@ -1,11 +1,10 @@
 /** The operators of the validators decide on the upgrade, and on a validator that leaves. */
-import {
-  atStep,
-  governance,
-  type Measure,
-  motionStep,
-  transactionId,
-} from '../../../../../core/ledger/index.ts'
+
+import { motionStep } from '../../../../../core/ledger/governance/governance.ts'
+import type { Measure } from '../../../../../core/ledger/state/measure.ts'
+import { governance } from '../../../../../core/ledger/state/state.ts'
+import { atStep } from '../../../../../core/ledger/transactions/steps.ts'
+import { transactionId } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
 import { keyOf } from '../../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
 import { VALIDATORS } from '../world/cast.ts'

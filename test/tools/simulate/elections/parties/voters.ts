@@ -3,11 +3,16 @@
  * only then the next.
  */
 
-import { toHex } from '../../../../../core/base/index.ts'
-import { proveLimits } from '../../../../../core/election/budgets/index.ts'
-import { type AnyBallot, type AnyElection, ballotId, recorded } from '../../../../../core/election/index.ts'
-import { createAnyBallot, createExchangeBallot } from '../../../../../core/election/internal.ts'
-import { electionOf, provedLimitsOf, type Transaction } from '../../../../../core/ledger/index.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { createAnyBallot } from '../../../../../core/election/ballots/create-ballot.ts'
+import { recorded } from '../../../../../core/election/ballots/opening.ts'
+import { ballotId } from '../../../../../core/election/ballots/tracker.ts'
+import { proveLimits } from '../../../../../core/election/budgets/prove-limits.ts'
+import { createExchangeBallot } from '../../../../../core/election/exchange/ballot.ts'
+import type { AnyBallot, AnyElection } from '../../../../../core/election/question-types.ts'
+import { provedLimitsOf } from '../../../../../core/ledger/record/ballot-limits.ts'
+import { electionOf } from '../../../../../core/ledger/record/belenios-election.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { named } from '../../../../support/ledger/replacements.ts'

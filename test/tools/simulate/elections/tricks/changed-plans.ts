@@ -1,11 +1,9 @@
 /** Attacks on elections whose plans change. */
-import {
-  type ChangeRequest,
-  type Request,
-  requestId,
-  type Transaction,
-} from '../../../../../core/ledger/index.ts'
+
+import { requestId } from '../../../../../core/ledger/record/requests-ssz.ts'
 import { findWaitingRequest } from '../../../../../core/ledger/requests/waiting.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { ChangeRequest, Request } from '../../../../../core/ledger/types.ts'
 import * as acts from '../parties/acts.ts'
 import type { Play } from '../types.ts'
 import type { Trick, TrickScene } from './trick.ts'

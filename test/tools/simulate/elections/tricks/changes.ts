@@ -2,11 +2,13 @@
  * Changes one value anywhere in a transaction and signs it again. It knows no kind of transaction, so it
  * covers new ones.
  */
-import { equalBytes, unwrap } from '../../../../../core/base/index.ts'
-import { sha256 } from '../../../../../core/crypto/index.ts'
-import { decodeAnyBallot, encodeAnyBallot, signReplacement } from '../../../../../core/election/index.ts'
-import { signAnyBallot } from '../../../../../core/election/internal.ts'
-import type { Transaction, TransactionOf } from '../../../../../core/ledger/index.ts'
+import { equalBytes } from '../../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../../core/base/result.ts'
+import { sha256 } from '../../../../../core/crypto/hash.ts'
+import { signAnyBallot } from '../../../../../core/election/ballots/create-ballot.ts'
+import { signReplacement } from '../../../../../core/election/ballots/replacement.ts'
+import { decodeAnyBallot, encodeAnyBallot } from '../../../../../core/election/formats/ballot-bytes.ts'
+import type { Transaction, TransactionOf } from '../../../../../core/ledger/transactions/transaction.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { encodeWithId } from '../../../../support/ledger/plain-transactions.ts'
 import { ballotIdIn } from '../checkers/chain.ts'

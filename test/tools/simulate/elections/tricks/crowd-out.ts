@@ -1,4 +1,4 @@
-import { modOrder } from '../../../../../core/crypto/index.ts'
+import { modOrder } from '../../../../../core/crypto/group.ts'
 import type { Trick } from './trick.ts'
 
 /** More than the pool keeps of one voter. */

@@ -1,4 +1,4 @@
-import { ORDER } from '../../../../../core/crypto/index.ts'
+import { ORDER } from '../../../../../core/crypto/group.ts'
 import { changing } from './changes.ts'
 import type { Trick } from './trick.ts'
 

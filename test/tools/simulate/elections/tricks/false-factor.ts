@@ -1,26 +1,22 @@
 import { invert } from '@noble/curves/abstract/modular.js'
-import { unwrap } from '../../../../../core/base/index.ts'
+import { unwrap } from '../../../../../core/base/result.ts'
 import {
   encodePoint,
   GENERATOR,
-  hashToScalar,
   modOrder,
-  multiplySecret,
   ORDER,
   pointsToHex,
   pointToHex,
-  randomScalar,
-  sha256,
-} from '../../../../../core/crypto/index.ts'
-import {
-  decodeTally,
-  type EncryptedTally,
-  encodePartialDecryption,
-  type PartialDecryption,
-  proveFactors,
-} from '../../../../../core/election/index.ts'
-import { encodeLongDecryption } from '../../../../../core/election/internal.ts'
-import { electionOf } from '../../../../../core/ledger/index.ts'
+} from '../../../../../core/crypto/group.ts'
+import { hashToScalar, sha256 } from '../../../../../core/crypto/hash.ts'
+import { randomScalar } from '../../../../../core/crypto/random.ts'
+import { multiplySecret } from '../../../../../core/crypto/secrets.ts'
+import { encodePartialDecryption } from '../../../../../core/election/formats/decryption-ssz.ts'
+import { encodeLongDecryption } from '../../../../../core/election/mixnet/bytes.ts'
+import { proveFactors } from '../../../../../core/election/proofs/factor-proof.ts'
+import { decodeTally } from '../../../../../core/election/tally/encrypted-tally.ts'
+import type { EncryptedTally, PartialDecryption } from '../../../../../core/election/types.ts'
+import { electionOf } from '../../../../../core/ledger/record/belenios-election.ts'
 import { findDueTrusteeDuty } from '../../../../../node/keys/trustee/duty.ts'
 import { deriveDecryptionKey } from '../../../../../node/keys/trustee/transactions.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'

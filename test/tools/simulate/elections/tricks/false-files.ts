@@ -1,5 +1,5 @@
 /** A registrar gives the others files in which the numbers are right and the people are not. */
-import { toHex } from '../../../../../core/base/index.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
 import { signedStrike } from '../parties/requests.ts'
 import { aPerson } from '../world/contests.ts'
 import type { Trick } from './trick.ts'

@@ -1,4 +1,4 @@
-import type { Transaction } from '../../../../../core/ledger/index.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
 import { encodeWithId } from '../../../../support/ledger/plain-transactions.ts'
 import { WAITING_MS } from '../world/cast.ts'
 import type { Trick } from './trick.ts'

@@ -1,5 +1,5 @@
-import { sha256Hex } from '../../../../../core/crypto/index.ts'
-import { isUuid } from '../../../../../core/election/index.ts'
+import { sha256Hex } from '../../../../../core/crypto/hash.ts'
+import { isUuid } from '../../../../../core/election/setup/election.ts'
 import type { Trick } from './trick.ts'
 
 const markAt = (place: number): string => sha256Hex(`psephos mark of point ${place}`)

@@ -1,4 +1,4 @@
-import type { ElectionDraft } from '../../../../../core/ledger/index.ts'
+import type { ElectionDraft } from '../../../../../core/ledger/types.ts'
 import { keyOf } from '../../../../support/basics/parties.ts'
 import { aSideDraft, signedDraft } from '../parties/administrator.ts'
 import type { Play } from '../types.ts'

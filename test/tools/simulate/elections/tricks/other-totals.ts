@@ -1,4 +1,4 @@
-import { agreedTotals } from '../../../../../core/ledger/index.ts'
+import { agreedTotals } from '../../../../../core/ledger/paper/paper-totals.ts'
 import { signedTotals } from '../parties/requests.ts'
 import type { Trick } from './trick.ts'
 

@@ -1,5 +1,8 @@
 /** A voter and a proposer try to get a ballot on the board that is one cent over a budget's limit. */
-import { electionOf, provedLimitsOf, type TransactionOf } from '../../../../../core/ledger/index.ts'
+
+import { provedLimitsOf } from '../../../../../core/ledger/record/ballot-limits.ts'
+import { electionOf } from '../../../../../core/ledger/record/belenios-election.ts'
+import type { TransactionOf } from '../../../../../core/ledger/transactions/transaction.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { forgeWithFalseSum, forgeWithLargeDigit } from '../../../../support/election/limit-proofs.ts'
 import { ballotIdIn } from '../checkers/chain.ts'

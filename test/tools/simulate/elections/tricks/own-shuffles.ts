@@ -1,14 +1,11 @@
-import { unwrap } from '../../../../../core/base/index.ts'
-import { encodeShuffle } from '../../../../../core/election/internal.ts'
-import {
-  decodeTransaction,
-  electionOf,
-  rowsToShuffle,
-  splitMixing,
-  withStep,
-} from '../../../../../core/ledger/index.ts'
+import { unwrap } from '../../../../../core/base/result.ts'
+import { encodeShuffle } from '../../../../../core/election/mixnet/bytes.ts'
+import { rowsToShuffle, splitMixing } from '../../../../../core/ledger/mixing/mixing-work.ts'
+import { electionOf } from '../../../../../core/ledger/record/belenios-election.ts'
 import { updateRoots, withElectionRecordFields } from '../../../../../core/ledger/state/election-state.ts'
 import { requireElectionLists, withElection } from '../../../../../core/ledger/state/state.ts'
+import { withStep } from '../../../../../core/ledger/transactions/steps.ts'
+import { decodeTransaction } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
 import { archiveOf, type PeerView } from '../../../../support/client/certified-peers.ts'
 import { createShuffle } from '../../../../support/election/plain-mixing.ts'
 import {

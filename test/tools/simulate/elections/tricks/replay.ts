@@ -1,4 +1,4 @@
-import { checkTransaction } from '../../../../../core/ledger/index.ts'
+import { checkTransaction } from '../../../../../core/ledger/kinds/check.ts'
 import type { Trick } from './trick.ts'
 
 /** Maximum times that one transaction is sent again. */

@@ -1,6 +1,8 @@
 /** Attacks on elections with return codes, by a voter's device, a trustee and a registrar. */
-import { returnKeyBody, type Transaction, withStep } from '../../../../../core/ledger/index.ts'
-import { NetworkError } from '../../../../../network/index.ts'
+import { returnKeyBody } from '../../../../../core/ledger/drafts/return-key.ts'
+import { withStep } from '../../../../../core/ledger/transactions/steps.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import { NetworkError } from '../../../../../network/network-error.ts'
 import { keyOf, seededRandom } from '../../../../support/basics/parties.ts'
 import { ballotIdIn } from '../checkers/chain.ts'
 import { isKeyDue } from '../parties/return-codes.ts'

@@ -1,4 +1,4 @@
-import type { Transaction } from '../../../../../core/ledger/index.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
 import type { Trick } from './trick.ts'
 
 const MAX_REPLAYS = 2

@@ -1,5 +1,5 @@
-import { fromHex } from '../../../../../core/base/index.ts'
-import { encodePoint, GENERATOR, IDENTITY, modOrder, POINT_BYTES } from '../../../../../core/crypto/index.ts'
+import { fromHex } from '../../../../../core/base/bytes.ts'
+import { encodePoint, GENERATOR, IDENTITY, modOrder, POINT_BYTES } from '../../../../../core/crypto/group.ts'
 import type { Dice } from '../../types.ts'
 import { changing } from './changes.ts'
 import type { Trick } from './trick.ts'

@@ -1,5 +1,5 @@
 /** The interface of a trick, and the scene in which a faulty party plays it. */
-import type { ElectionDraft } from '../../../../../core/ledger/index.ts'
+import type { ElectionDraft } from '../../../../../core/ledger/types.ts'
 import type { Dice } from '../../types.ts'
 import type { ElectionRunSetting, PartyRole, Play } from '../types.ts'
 import type { ElectionWorld } from '../world/world.ts'

@@ -1,4 +1,4 @@
-import { electionOf } from '../../../../../core/ledger/index.ts'
+import { electionOf } from '../../../../../core/ledger/record/belenios-election.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
 import { DESKS } from '../world/cast.ts'
 import { aPerson, GROUPS } from '../world/contests.ts'

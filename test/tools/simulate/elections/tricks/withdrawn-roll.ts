@@ -1,6 +1,9 @@
 /** A registrar replaces its own roll. */
-import { type RollEntry, rollEntries } from '../../../../../core/election/index.ts'
-import { type TransactionOf, type Unsigned, withStep } from '../../../../../core/ledger/index.ts'
+import type { RollEntry } from '../../../../../core/election/types.ts'
+import { rollEntries } from '../../../../../core/election/voters/roll.ts'
+import { withStep } from '../../../../../core/ledger/transactions/steps.ts'
+import type { TransactionOf } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
 import { keyOf } from '../../../../support/basics/parties.ts'
 import { splitRoll } from '../../../../support/ledger/plain-transactions.ts'
 import { rollOf } from '../parties/registrars.ts'

@@ -2,9 +2,13 @@
  * The parties of every run, and their keys. All runs have the same ones, so that they can share computations
  * (`memoized.ts`).
  */
-import { sign } from '../../../../../core/crypto/index.ts'
-import type { Genesis, Transaction, Unsigned } from '../../../../../core/ledger/index.ts'
-import { encodeTransactionForSigning } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
+import { sign } from '../../../../../core/crypto/signatures.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import {
+  encodeTransactionForSigning,
+  type Unsigned,
+} from '../../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { Genesis } from '../../../../../core/ledger/types.ts'
 import { deriveTrusteeSigningKey } from '../../../../../node/keys/trustee-secrets.ts'
 import { aGenesis, privateKeyOf } from '../../../../support/ledger/ledger-builders.ts'
 import { seedOf, trusteeNamed } from '../../../../support/trustees/material.ts'

@@ -1,22 +1,18 @@
 /** The elections of a run, their voters, and how these want to vote. */
 
+import { exchangeUuid, groupOf } from '../../../../../core/election/exchange/exchange.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../../core/election/question-types.ts'
+import type { Provisions } from '../../../../../core/election/rules/provisions.ts'
+import type { QuestionRule } from '../../../../../core/election/rules/types.ts'
+import { choiceCount } from '../../../../../core/election/setup/questions.ts'
 import {
-  type AnyQuestion,
-  choiceCount,
   createCredential,
   credentialSecret,
-  isLists,
-  isNumbers,
   publicCredential,
-} from '../../../../../core/election/index.ts'
-import { exchangeUuid, groupOf } from '../../../../../core/election/internal.ts'
-import type { Provisions, QuestionRule } from '../../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  type ElectionDraft,
-  type PaperTotals,
-  pollDrafts,
-} from '../../../../../core/ledger/index.ts'
+} from '../../../../../core/election/voters/credentials.ts'
+import type { AccompaniedDraft } from '../../../../../core/ledger/record/companion.ts'
+import { pollDrafts } from '../../../../../core/ledger/record/verify-poll.ts'
+import type { ElectionDraft, PaperTotals } from '../../../../../core/ledger/types.ts'
 import { aDraftWith } from '../../../../support/ledger/companions.ts'
 import { groupedExchanges } from '../../../../support/ledger/exchanges.ts'
 import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../../support/ledger/ledger-builders.ts'

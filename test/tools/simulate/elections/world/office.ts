@@ -8,15 +8,11 @@ import { join } from 'node:path'
 import type { Prompter } from '../../../../../apps/cli/prompter.ts'
 import { isFailure } from '../../../../../apps/office/base/error.ts'
 import type { ConnectionOptions } from '../../../../../apps/office/network/connection.ts'
-import { concatAll } from '../../../../../core/base/index.ts'
-import { genesisFile } from '../../../../../core/ledger/index.ts'
-import {
-  buildProtocolUrlPath,
-  decodeForm,
-  encodeStreamedHttpBody,
-  RESPONSE_TYPE,
-  WEB_PROTOCOLS,
-} from '../../../../../network/index.ts'
+import { concatAll } from '../../../../../core/base/bytes.ts'
+import { genesisFile } from '../../../../../core/ledger/genesis.ts'
+import { decodeForm, RESPONSE_TYPE } from '../../../../../network/http/form.ts'
+import { encodeStreamedHttpBody, WEB_PROTOCOLS } from '../../../../../network/http/responses.ts'
+import { buildProtocolUrlPath } from '../../../../../network/protocol-ids.ts'
 import { inTemporaryDirectory } from '../../../../support/basics/temporary-directory.ts'
 import type { SimulatedSite } from './site.ts'
 import type { ElectionWorld } from './world.ts'

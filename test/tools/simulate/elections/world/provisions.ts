@@ -1,7 +1,10 @@
 /** The elections of a run whose plans change. */
-import { base58Digits } from '../../../../../core/election/index.ts'
-import type { Provisions } from '../../../../../core/election/rules/index.ts'
-import { type ElectionDraft, memberUuid, pollDrafts, seriesId } from '../../../../../core/ledger/index.ts'
+
+import type { Provisions } from '../../../../../core/election/rules/provisions.ts'
+import { base58Digits } from '../../../../../core/election/voters/base58.ts'
+import { memberUuid, seriesId } from '../../../../../core/ledger/record/series.ts'
+import { pollDrafts } from '../../../../../core/ledger/record/verify-poll.ts'
+import type { ElectionDraft } from '../../../../../core/ledger/types.ts'
 import { aDraftWith } from '../../../../support/ledger/companions.ts'
 import { GENESIS_TIME, keyOf } from '../../../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../../types.ts'

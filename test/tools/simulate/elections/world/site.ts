@@ -3,36 +3,37 @@
  * the API and operators ask this node through the product's own handlers.
  */
 
+import { wrapReader } from '../../../../../client/connection/client.ts'
 import { createReader } from '../../../../../client/connection/connect.ts'
-import { type TrustRoot, wrapReader } from '../../../../../client/index.ts'
-import { fromUtf8, quorum, unwrap } from '../../../../../core/base/index.ts'
+import type { TrustRoot } from '../../../../../client/types.ts'
+import { fromUtf8 } from '../../../../../core/base/bytes.ts'
+import { quorum } from '../../../../../core/base/quorum.ts'
+import { unwrap } from '../../../../../core/base/result.ts'
+import { genesisFile, networkIdOf } from '../../../../../core/ledger/genesis.ts'
+import { RELEASE } from '../../../../../core/ledger/kinds/release.ts'
+import type { Release } from '../../../../../core/ledger/protocol-version.ts'
+import { genesisAt } from '../../../../../core/ledger/state/amendments.ts'
 import {
-  type Decoded,
-  type ElectionWithCeremony,
   electionCeremony,
   elections,
-  type Genesis,
-  genesisAt,
-  genesisFile,
   listElectionBriefs,
-  networkIdOf,
-  RELEASE,
-  type Release,
   type State,
-} from '../../../../../core/ledger/index.ts'
-import {
-  type HttpResponder,
-  NetworkError,
-  type Transport,
-  withHttpResponder,
-} from '../../../../../network/index.ts'
-import { type Clock, SILENT } from '../../../../../node/index.ts'
+} from '../../../../../core/ledger/state/state.ts'
+import type { Decoded } from '../../../../../core/ledger/transactions/decoded.ts'
+import type { ElectionWithCeremony, Genesis } from '../../../../../core/ledger/types.ts'
+import { type HttpResponder, withHttpResponder } from '../../../../../network/http/responses.ts'
+import { NetworkError } from '../../../../../network/network-error.ts'
+import type { Transport } from '../../../../../network/types.ts'
 import { createOperatorEndpoints } from '../../../../../node/monitoring/api/endpoints.ts'
 import { Instruments } from '../../../../../node/monitoring/metrics/instruments.ts'
 import { createGaugeUpdater } from '../../../../../node/monitoring/metrics/readings.ts'
+import { SILENT } from '../../../../../node/system/log/logger.ts'
+import type { Clock } from '../../../../../node/system/time/clock.ts'
 import { ApiError, type ApiReader } from '../../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createPublicApiHandler } from '../../../../../node/web/api/routes.ts'
-import { createMemoryLastSigned, createMemoryWal, openChainStore } from '../../../../../storage/index.ts'
+import { openChainStore } from '../../../../../storage/chain-store.ts'
+import { createMemoryLastSigned } from '../../../../../storage/last-signed.ts'
+import { createMemoryWal } from '../../../../../storage/wal.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { aCertificate } from '../../../../support/ledger/forged-blocks.ts'
 import { loadStateFrom } from '../../../../support/ledger/whole-state.ts'

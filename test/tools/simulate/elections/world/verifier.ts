@@ -3,15 +3,16 @@
  * computed once in a process.
  */
 
-import { toHex, unwrap } from '../../../../../core/base/index.ts'
-import { arithmetic } from '../../../../../core/crypto/index.ts'
+import { toHex } from '../../../../../core/base/bytes.ts'
+import { unwrap } from '../../../../../core/base/result.ts'
+import { arithmetic } from '../../../../../core/crypto/points.ts'
+import { verifyAnyBallots } from '../../../../../core/election/ballots/verify-ballot.ts'
 import {
   type BallotOutcome,
-  decodeAnyBallot,
-  isHomomorphic,
-  verifyAnyBallots,
   verifySentBallots,
-} from '../../../../../core/election/index.ts'
+} from '../../../../../core/election/batch-verification/verify-accelerated.ts'
+import { decodeAnyBallot } from '../../../../../core/election/formats/ballot-bytes.ts'
+import { isHomomorphic } from '../../../../../core/election/question-types.ts'
 import type { BallotJob, BallotVerifier } from '../../../../../node/chain/verifier/verifier.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'

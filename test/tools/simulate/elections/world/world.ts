@@ -1,20 +1,19 @@
 /** What the parties of a run share: the time, the node, and the way from a party to the node's pool. */
 import { createHash } from 'node:crypto'
+import { type Client, wrapReader } from '../../../../../client/connection/client.ts'
 import { createReader } from '../../../../../client/connection/connect.ts'
-import { type Client, wrapReader } from '../../../../../client/index.ts'
 import {
-  type Decoded,
-  type ElectionRecord,
-  type ElectionWithCeremony,
   electionCeremony,
   electionRecord,
   protocolVersionAt,
   type State,
-  type Transaction,
-  type Unsigned,
-} from '../../../../../core/ledger/index.ts'
-import type { SubmitOutcome } from '../../../../../network/index.ts'
-import type { Clock } from '../../../../../node/index.ts'
+} from '../../../../../core/ledger/state/state.ts'
+import type { Decoded } from '../../../../../core/ledger/transactions/decoded.ts'
+import type { Transaction } from '../../../../../core/ledger/transactions/transaction.ts'
+import type { Unsigned } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
+import type { ElectionRecord, ElectionWithCeremony } from '../../../../../core/ledger/types.ts'
+import type { SubmitOutcome } from '../../../../../network/messages/transactions.ts'
+import type { Clock } from '../../../../../node/system/time/clock.ts'
 import type { TrusteeBoard } from '../../../../../node/trustee/board.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { encodeWithId } from '../../../../support/ledger/plain-transactions.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createElection } from '../../../../../core/election/index.ts'
+import { createElection } from '../../../../../core/election/setup/election.ts'
 import { VerifierElectionCache } from '../../../../../node/chain/verifier/election-cache.ts'
 import { anElection, aQuestion } from '../../../../support/election/builders.ts'
 

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { ACCELERATED_BATCH_BYTES } from '../../../../../node/chain/verifier/limits.ts'
 import type { BallotVerifier } from '../../../../../node/chain/verifier/verifier.ts'
 import { createVerifierPool } from '../../../../../node/chain/verifier/verifier-pool.ts'
-import { SILENT } from '../../../../../node/index.ts'
+import { SILENT } from '../../../../../node/system/log/logger.ts'
 import { type Meter, NO_METER } from '../../../../../node/system/meter.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf } from '../../../../support/node/ballot-jobs.ts'
 

@@ -11,7 +11,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { openRedirectServer } from '../../../../../apps/cli/credentials/redirect-server.ts'
 import { startDesk } from '../../../../../apps/desk/server.ts'
 import { startServer } from '../../../../../apps/enrolment/server.ts'
-import { createLibp2pTransport } from '../../../../../network/index.ts'
+import { createLibp2pTransport } from '../../../../../network/hosts/libp2p-transport.ts'
 import { startOperatorHttpServer } from '../../../../../node/monitoring/api/server.ts'
 import { startHttpListener } from '../../../../../node/web/listener.ts'
 

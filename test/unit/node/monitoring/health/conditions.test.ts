@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import type { HeightReport } from '../../../../../consensus/index.ts'
+import type { HeightReport } from '../../../../../consensus/types.ts'
 import {
   type ConditionInputs,
   listNodeProblems,

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { genesisFile } from '../../../../../core/ledger/index.ts'
+import { genesisFile } from '../../../../../core/ledger/genesis.ts'
 import { MAX_DAMAGED_BLOCKS } from '../../../../../node/chain/limits.ts'
 import { homeKeyFiles, type PublicHome } from '../../../../../node/home/home.ts'
 import {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { taskLines } from '../../../../../apps/cli/operating/report-text.ts'
-import { NEWEST_VERSION } from '../../../../../core/ledger/index.ts'
+import { NEWEST_VERSION } from '../../../../../core/ledger/protocol-version.ts'
 import { buildPackageInstallCommand } from '../../../../../node/home/service.ts'
 import {
   BACKUP_AGE_MS,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { quorum } from '../../../../../core/base/index.ts'
+import { quorum } from '../../../../../core/base/quorum.ts'
 import {
   canSpareForBlocks,
   computeTolerance,

@@ -1,0 +1,32 @@
+/**
+ * Says whether an officer can do an act now. Each act has one *check*, which returns the act's scope or throws a
+ * `Refusal`. Its plan begins with that check, so a screen offers exactly what a plan takes.
+ */
+
+import type { Member } from '../../../client/group/member.ts'
+import { ok, type Result } from '../../../core/base/result.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
+/** The public keys of the person who asks; undefined for an office that this person lacks. */
+export interface Asker {
+  readonly administrator?: Uint8Array | undefined
+  readonly registrar?: Uint8Array | undefined
+  readonly now: number
+}
+
+/** What an act can be about. A check can add its range and its suggested values. */
+export interface Scope {
+  readonly members: readonly Member[]
+}
+
+/** The scope of an act that is possible, or else the reason why it is not. */
+export type Offer<S = Scope> = Result<S, Refusal>
+
+/** Runs an act's check, and returns its refusal instead of throwing it. */
+export function offerOf<S>(check: () => S): Offer<S> {
+  try {
+    return ok(check())
+  } catch (error) {
+    if (error instanceof Refusal) return { ok: false, error }
+    throw error
+  }
+}

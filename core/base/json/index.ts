@@ -1,2 +1,0 @@
-/** Exports the strict readers of untrusted JSON. */
-export * from './strict.ts'

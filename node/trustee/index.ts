@@ -1,3 +1,0 @@
-/** Exports the trustee that runs without a validator. */
-
-export * from './standalone/standalone.ts'

@@ -1,2 +1,0 @@
-/** Lets a command write files without loading the database, the WAL and their compression. */
-export { createDirectoryDurably, createPrivateDirectory, removeRecursively, writeAllBytes } from './files.ts'

@@ -7,6 +7,7 @@
 import type { ChangeLocale } from '../../../client/changes/texts.ts'
 import type { CustodyLocale } from '../../../client/custody/texts.ts'
 import type { Drawing } from '../../../client/drawing/tree.ts'
+import type { Member } from '../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import type { ChartLimit } from '../../../client/verdict/chart.ts'
 import type { VerdictLocale } from '../../../client/verdict/texts.ts'
@@ -60,7 +61,7 @@ export interface View {
   /** A shorter text for the button. */
   readonly button?: Text
   /** The elections, or the name of their group. The desk has them in its frame. */
-  readonly subject?: readonly (ElectionRecord | string)[]
+  readonly subject?: readonly (Member | ElectionRecord | string)[]
   readonly parts: Part
   /** The desk puts these parts below its button. */
   readonly details?: Part
@@ -140,7 +141,10 @@ export function joinTexts(texts: readonly (Text | false | undefined)[], separato
 }
 
 export function wordView(view: View, viewer: Viewer, locale: ViewLocale): WordedView {
-  const { title, action = title, button = action, subject = [], ways = [] } = view
+  const { title, action = title, button = action, ways = [] } = view
+  const subject = (view.subject ?? []).map((one) =>
+    typeof one === 'object' && 'record' in one ? one.record : one,
+  )
   const [first] = subject
   const named = subject.map((one) => (typeof one === 'string' ? `"${one}"` : electionName(one))).join(', ')
   return {
@@ -223,11 +227,11 @@ function wordSigning(
 }
 
 /** Returns the zone in which officers see and type an election's times. */
-export function zoneOfElection(election: WithCompanion, fallback?: string): string {
-  const { timeZone } = companionOf(election)
+export function zoneOfElection(election: Member | WithCompanion, fallback?: string): string {
+  const { timeZone } = 'record' in election ? companionOf(election.record) : companionOf(election)
   return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : (fallback ?? machineTimeZone())
 }
 
-export function inZoneOf<L extends ChangeLocale>(election: WithCompanion, locale: L): L {
+export function inZoneOf<L extends ChangeLocale>(election: Member | WithCompanion, locale: L): L {
   return { ...locale, timeZone: zoneOfElection(election) }
 }

@@ -24,6 +24,12 @@ export class Refusal extends OfficeError {
     this.values = { ...this.words?.values, ...values }
     this.remedy = remedy
   }
+
+  /** Notes the error behind the refusal. */
+  causedBy(cause: unknown): this {
+    this.cause = cause
+    return this
+  }
 }
 
 export type RefusalWords = [
@@ -46,6 +52,6 @@ export function refusal<C extends string>(
 }
 
 /** Refuses the value of a setting, such as `timeZone`. */
-export function wrongSetting(setting: string, message: string): Refusal {
+export function wrongSetting(setting: string, message: TranslatableMessage | string): Refusal {
   return new Refusal('usage', message, 'correct-setting', { setting })
 }

@@ -71,6 +71,11 @@ export class OfficeError extends Error {
     super(message, cause === undefined ? undefined : { cause })
     this.code = code
   }
+
+  /** Adds the way on, and the values that it needs. */
+  withRemedy(remedy: string | undefined, values: object = {}): this {
+    return Object.assign(this, { remedy, values })
+  }
 }
 
 export function usageError(message: string): OfficeError {

@@ -1,5 +1,6 @@
 /** Gives each complete poll, series and meeting one entry in the network's list of elections. */
 
+import { STATUS_ORDER } from '../../../client/group/model.ts'
 import type { ElectionGroup } from '../../../client/queries/group.ts'
 import { pollsAmong, seriesAmong } from '../../../client/queries/listed-groups.ts'
 import { groupBy } from '../../../core/base/collections.ts'
@@ -13,7 +14,7 @@ import {
   statusOf,
 } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { firstRecordOf, PROGRESS } from './members.ts'
+import { firstRecordOf } from './members.ts'
 import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
 
 /** The parts of a complete group that its drafts fix. A meeting may have further motions by now. */
@@ -39,7 +40,7 @@ const failuresIn = memoize((_: NetworkCache) => new Map<string, number>())
 
 /** A poll shows the electorate whose status has the lowest number. */
 const POLL_ORDER: Readonly<Record<ElectionStatus, number>> = {
-  ...PROGRESS,
+  ...STATUS_ORDER,
   open: -2,
   'on-hold': -1,
   closed: -1,
@@ -96,7 +97,7 @@ export function entriesOf(
     const { id, kind, name, members } = group
     if (kind === 'meeting') return meetingRow(group, listed) ?? []
 
-    const order = kind === 'poll' ? POLL_ORDER : PROGRESS
+    const order = kind === 'poll' ? POLL_ORDER : STATUS_ORDER
     const [first] = sortBy(listed, (election) => order[statusOf(election)])
     return first ? { id, name, first, ...(kind === 'poll' && { electorates: members }) } : []
   })

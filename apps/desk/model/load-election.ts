@@ -3,6 +3,7 @@
  * registrar).
  */
 
+import type { Member } from '../../../client/group/member.ts'
 import type { CertifiedElection } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { intersect } from '../../../core/base/lists.ts'
@@ -195,8 +196,12 @@ export function whyNoRecord({ texts }: { readonly texts: Texts }, { reading }: D
 }
 
 /** Returns the zone of the published draft, or else that of this desk's draft or of this machine. */
-export async function electionZone({ folder }: Desk, uuid: string, record?: WithCompanion): Promise<string> {
-  const published = record && companionOf(record).timeZone
+export async function electionZone(
+  { folder }: Desk,
+  uuid: string,
+  record?: WithCompanion | Member,
+): Promise<string> {
+  const published = record && ('draft' in record ? companionOf(record) : record).timeZone
   const zone = published ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
   return canShowTimesIn(zone) ? zone : machineTimeZone()
 }

@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { type CertifiedMember, type Member, memberOf } from '../../../client/group/member.ts'
-import { type GroupModel, modelOf } from '../../../client/group/model.ts'
+import { type GroupModel, jointOf, modelOf } from '../../../client/group/model.ts'
 import {
   allRecords,
   type ElectionGroup,
@@ -17,22 +17,17 @@ import { collect } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
 import { sha256Hex } from '../../../core/crypto/hash.ts'
 import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
-import { closingOf, provisionsOf, votersOnPaper } from '../../../core/ledger/record/course.ts'
+import { provisionsOf, votersOnPaper } from '../../../core/ledger/record/course.ts'
 import { listOriginals } from '../../../core/ledger/record/group.ts'
 import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
 import { isRoster } from '../../../core/ledger/record/series.ts'
-import {
-  type ElectionStatus,
-  hasEnded,
-  hasEndedWithoutResult,
-  statusOf,
-} from '../../../core/ledger/record/status.ts'
+import { hasEnded, statusOf, type WithStatus } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord, ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import { hexSchema } from '../../../node/system/files/json-files.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { includesBytes } from '../../office/base/lists.ts'
 import { isPaperGroup, type PaperGroup } from '../../office/network/queries/papers.ts'
-import { recordsIn } from '../../office/network/queries/records.ts'
+import { canHaveResult, recordsIn } from '../../office/network/queries/records.ts'
 import { isTooOld } from '../../office/network/require-version.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { electionFile, fileSchema, STRINGS_BY_NAME } from '../store/json-file.ts'
@@ -54,6 +49,8 @@ export interface GroupSelection<E = Member & ElectionWithCeremony> {
   readonly members: readonly E[]
   /** The member that is furthest behind. Its uuid, name, roll and counts are only its own. */
   readonly slowest: E | undefined
+  /** The election with exactly this id. Ballot papers have no common election, and so no common result. */
+  readonly single: E | undefined
   /** The accepted roll, or else those that wait for signatures. */
   readonly rolls: readonly SignedRoll[]
   /** The hash of the accepted roll. */
@@ -71,10 +68,11 @@ export interface PublishedElection extends GroupSelection<CertifiedMember> {
   /** The elections that are released and declared with this id: the whole group, or a group of one. */
   readonly joint?: GroupModel | undefined
   /** The members with their originals and their copies. An original comes before its copy. */
+  readonly versions: readonly CertifiedMember[]
   readonly lineage: readonly ElectionRecord[]
   readonly folder: ElectionFolder
   readonly reading: Omit<CachedRead<unknown>, 'value'>
-  readonly papers?: PaperGroup | undefined
+  readonly papers?: (GroupModel & PaperGroup) | undefined
 }
 
 /** Reads the group of a folder's id. Ballot papers count as published when all of them are drafted. */
@@ -92,7 +90,7 @@ export async function resolveElection(
   const { read, ...known } = position
   const { group } = position
   if (read !== undefined)
-    return { ...known, ...singleMember(read), joint: modelOf(jointGroup(group, read)), folder, reading }
+    return { ...known, ...singleMember(read), joint: jointOf(group, read), folder, reading }
 
   const papers = isPaperGroup(group) ? group : undefined
   const { sets } = await rollSetsFile(folder).read()
@@ -100,18 +98,20 @@ export async function resolveElection(
 }
 
 /** Where an id stands in its group. */
-interface GroupPosition extends Pick<PublishedElection, 'voteId' | 'holderId' | 'lineage'> {
+interface GroupPosition extends Pick<PublishedElection, 'voteId' | 'holderId' | 'lineage' | 'versions'> {
   readonly group: GroupModel
   /** The election with this id; undefined if the id is that of all ballot papers. */
-  readonly read?: CertifiedElection
+  readonly read?: CertifiedMember
 }
 
 /** Reads the place of an election or of complete ballot papers. The reading has no value for other ids. */
 export async function readPlace(network: NetworkCache, id: string): Promise<CachedRead<GroupPosition>> {
-  const { value: whole, ...reading } = await network.wholeGroup(id)
-  const group = whole && modelOf(whole)
+  const { value: group, ...reading } = await network.wholeGroup(id)
   if (group?.id === id && group.kind === 'papers' && group.missing.length === 0)
-    return { ...reading, value: { group, voteId: id, holderId: id, lineage: allRecords(group) } }
+    return {
+      ...reading,
+      value: { group, voteId: id, holderId: id, lineage: allRecords(group), versions: group.lineage },
+    }
   const read = group?.selected.find(({ record }) => record.draft.uuid === id)
   if (group === undefined || read === undefined) return reading
 
@@ -119,10 +119,12 @@ export async function readPlace(network: NetworkCache, id: string): Promise<Cach
     const originals = await readOriginals(source, read.record)
     const [first = read] = originals
     const { corrected, read: holder } = await followCopies(source, first)
-    const records = recordsIn([...corrected, holder, ...originals, read])
-    const lineage = [...indexBy(records, (record) => record.draft.uuid).values()]
+    const versions = [
+      ...indexBy([...corrected, holder, ...originals, read].map(memberOf), ({ uuid }) => uuid).values(),
+    ]
+    const lineage = recordsIn(versions)
     const voteId = group.kind === 'papers' ? group.id : first.record.draft.uuid
-    return { group, read, voteId, holderId: holder.record.draft.uuid, lineage }
+    return { group, read, voteId, holderId: holder.record.draft.uuid, lineage, versions }
   })
   return { ...reading, ...present({ value, problem }) }
 }
@@ -150,16 +152,10 @@ export function unpublished(
     voteId: folder.uuid,
     holderId: folder.uuid,
     lineage: [],
+    versions: [],
     folder,
     reading,
   }
-}
-
-function jointGroup(group: ElectionGroup, read: CertifiedElection): ElectionGroup {
-  if (isRoster(read.record) || group.kind === 'poll') return group
-  const { uuid: id, name } = read.record.draft
-  const members = [{ number: 0, name, read, corrected: [] }]
-  return { id, name, kind: 'election', members, missing: [], selected: [read] }
 }
 
 /** Returns the election that a record of the lineage corrects, then the one which that corrects, and so on. */
@@ -177,6 +173,7 @@ export function singleMember<E extends ElectionWithCeremony>(read?: E): GroupSel
     kind: election && isRoster(election.record) ? 'meeting' : 'election',
     members: election ? [election] : [],
     slowest: election,
+    single: election,
     rolls: (roll ? [roll] : rolls).map(signedRoll),
     acceptedRoll: roll && toHex(roll.hash),
   }
@@ -204,8 +201,8 @@ export function firstRecordOf({ corrected, read }: GroupMember): ElectionRecord 
 }
 
 /** Leaves out the elections that have ended without a result. */
-export function liveAmong(records: readonly ElectionRecord[]): ElectionRecord[] {
-  return records.filter((record) => !hasEndedWithoutResult(record))
+export function liveAmong<T extends WithStatus>(elections: readonly T[]): T[] {
+  return elections.filter(canHaveResult)
 }
 
 /** For the hash of each roll of all voters, the hashes of the papers' rolls by uuid. */
@@ -236,27 +233,9 @@ export async function noteRolls(
   })
 }
 
-/** How far a paper has come in each status. */
-export const PROGRESS: Readonly<Record<ElectionStatus, number>> = {
-  draft: 0,
-  frozen: 1,
-  open: 2,
-  'on-hold': 3,
-  closed: 3,
-  sorting: 4,
-  decrypting: 5,
-  tallied: 6,
-  declared: 7,
-  cancelled: 8,
-  abandoned: 8,
-  failed: 8,
-}
-
 export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelection<CertifiedMember> {
   const papers = group.members.map(({ read }) => memberOf(read))
-  const rank = ({ record, ceremony }: CertifiedElection): number =>
-    2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
-  const [slowest] = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))
+  const slowest = modelOf(group).slowest.read
 
   const records = recordsIn(papers)
   // A corrected copy has a roll of its own.
@@ -267,6 +246,7 @@ export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelecti
     kind: 'papers',
     members: papers,
     slowest,
+    single: undefined,
     ...joinRolls([sharing, ended].find(({ length }) => length > 0) ?? records, sets),
   }
 }

@@ -6,17 +6,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from '../../../client/connection/client.ts'
 import { asResult, PsephosError, unlessUnknown } from '../../../client/error.ts'
+import type { CertifiedMember } from '../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import { ReachedHeights } from '../../../client/light/reached-heights.ts'
-import type { CertifiedExchange } from '../../../client/queries/exchanges.ts'
-import {
-  type ElectionGroup,
-  type GroupSource,
-  readGroup,
-  readWholeGroup,
-} from '../../../client/queries/group.ts'
+import { type GroupSource, readGroup, readWholeGroup } from '../../../client/queries/group.ts'
 import { followMeeting, type MeetingProceedings } from '../../../client/queries/motions.ts'
 import type {
-  CertifiedElection,
   CertifiedGenesis,
   CertifiedGovernance,
   CertifiedVoter,
@@ -40,6 +35,7 @@ import {
   withClient,
 } from '../../office/network/connection.ts'
 import { foundersOf } from '../../office/network/party-names.ts'
+import { fetchExchangesOf, fetchMember, type MemberExchange } from '../../office/network/queries/members.ts'
 import { isTooOld, versionIn } from '../../office/network/require-version.ts'
 import {
   MEETING_FRESH_MS,
@@ -91,7 +87,7 @@ export class NetworkCache {
   readonly #earlier: ReturnType<typeof openClient>[] = []
   readonly #entries = new Map<string, CachedReading>()
   /** The poll or series that was read last. A page asks for it once for each member, and verifying it is slow. */
-  #lastGroup: { readonly group: ElectionGroup; readonly readAt: number; readonly until: number } | undefined
+  #lastGroup: { readonly group: GroupModel; readonly readAt: number; readonly until: number } | undefined
   readonly #stop = new AbortController()
   readonly #quiet: Pick<Reporter, 'signal' | 'warn'> = { warn: () => {}, signal: () => this.#stop.signal }
   /** All connections share what they have verified, so that none shows an older state than another. */
@@ -183,8 +179,18 @@ export class NetworkCache {
     return value.map(({ record }) => record)
   }
 
-  election(uuid: string): Promise<CachedRead<CertifiedElection>> {
-    return this.#read(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
+  election(uuid: string): Promise<CachedRead<CertifiedMember>> {
+    return this.#read(`election ${uuid}`, (client) => unlessUnknown(fetchMember(client, uuid)))
+  }
+
+  /** Returns an election; undefined if it is unknown, or the network has never answered. */
+  async member(uuid: string): Promise<CertifiedMember | undefined> {
+    return (await this.election(uuid)).value
+  }
+
+  /** Returns those elections that are known. */
+  async knownMembers(uuids: readonly string[]): Promise<CertifiedMember[]> {
+    return compact(await mapAsync(uuids, (uuid) => this.member(uuid)))
   }
 
   /** Returns an election's record; undefined if it is unknown, or the network has never answered. */
@@ -202,24 +208,22 @@ export class NetworkCache {
   }
 
   /** Reads what an id names: a whole poll or series, or exactly that election as a group of one. */
-  group(id: string): Promise<CachedRead<ElectionGroup>> {
-    return this.#readGroup((source) => readGroup(source, id))
+  group(id: string): Promise<CachedRead<GroupModel>> {
+    return this.#readGroup(readGroup, id)
   }
 
   /** Reads the whole group to which an id belongs, with the corrected copies of its members. */
-  wholeGroup(id: string): Promise<CachedRead<ElectionGroup>> {
+  wholeGroup(id: string): Promise<CachedRead<GroupModel>> {
     const { group, readAt = 0, until = 0 } = this.#lastGroup ?? {}
-    const member = group?.members.find(({ read }) => read.record.draft.uuid === id)
+    const member = group?.members.find(({ uuid }) => uuid === id)
     if (group === undefined || member === undefined || Date.now() >= until)
-      return this.#readGroup((source) => readWholeGroup(source, id))
+      return this.#readGroup(readWholeGroup, id)
     return Promise.resolve({ value: { ...group, selected: [member.read] }, readAt })
   }
 
-  async #readGroup(
-    read: (source: GroupSource) => Promise<ElectionGroup>,
-  ): Promise<CachedRead<ElectionGroup>> {
+  async #readGroup(read: typeof readGroup, id: string): Promise<CachedRead<GroupModel>> {
     const begun = Date.now()
-    const reading = await this.combine(read)
+    const reading = await this.combine(async (source) => modelOf(await read(source, id)))
     const { value: group, readAt = 0, problem } = reading
     // The time of reading does not count, because a large poll would be outdated at once.
     const until = readAt + (Date.now() - begun) + READING_FRESH_MS
@@ -245,7 +249,9 @@ export class NetworkCache {
       networkId: this.trust.networkId,
       position: (uuid) => readPart(`position ${uuid}`, (client) => client.position(uuid)),
       election: async (uuid) => {
-        const election = await readPart(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
+        const election = await readPart(`election ${uuid}`, (client) =>
+          unlessUnknown(fetchMember(client, uuid)),
+        )
         if (election === undefined) throw new PsephosError('unknown-election', `there is no election ${uuid}`)
         return election
       },
@@ -257,8 +263,8 @@ export class NetworkCache {
   }
 
   /** Reads the exchanges in which voters get credentials for an election. */
-  exchanges(election: CertifiedElection): Promise<CachedRead<readonly CertifiedExchange[]>> {
-    return this.#read(`exchanges ${election.record.draft.uuid}`, (client) => client.exchanges(election))
+  exchanges(election: CertifiedMember): Promise<CachedRead<readonly MemberExchange[]>> {
+    return this.#read(`exchanges ${election.uuid}`, (client) => fetchExchangesOf(client, election))
   }
 
   /**

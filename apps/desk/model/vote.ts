@@ -1,5 +1,6 @@
 /** Loads a whole vote by any of its ids: that of the series, of a ballot paper, or of a corrected copy. */
 
+import { memberFor } from '../../../client/group/member.ts'
 import { compact, mapAsync } from '../../../core/base/lists.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
 import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
@@ -42,6 +43,7 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
     const last = ofOriginal[0]?.record
     return {
       original,
+      faulty: memberFor(original),
       edit: ofOriginal.find(({ record }) => record === undefined)?.uuid,
       copy: pending && (await loadElection(desk, pending.draft.uuid)),
       hasLapsed: last !== undefined && statusOf(last) === 'abandoned',

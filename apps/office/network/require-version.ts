@@ -3,6 +3,8 @@
  * version 6, so older networks and elections are refused here. An election keeps the rules under which it was
  * drafted.
  */
+
+import type { Member } from '../../../client/group/member.ts'
 import type { CertifiedGovernance } from '../../../client/types.ts'
 import { applies } from '../../../core/ledger/protocol-version.ts'
 import { hasEnded } from '../../../core/ledger/record/status.ts'
@@ -23,10 +25,9 @@ export function lacksSecrecy(read: CertifiedGovernance): boolean {
 }
 
 /** Whether a network's version, or the one under which an election was drafted, is below 6. */
-export function isTooOld(subject: number | ElectionRecord): boolean {
-  return !(typeof subject === 'number'
-    ? applies('reconciliation', subject)
-    : applies('reconciliation', subject))
+export function isTooOld(subject: number | ElectionRecord | Member): boolean {
+  if (typeof subject === 'number') return !applies('reconciliation', subject)
+  return !applies('reconciliation', 'record' in subject ? subject.record : subject)
 }
 
 /** Fails with `wrong-version` on an older network. */

@@ -3,6 +3,7 @@
  * ballot, the administrator publishes the copy, and the registrars sign its roll. The clerk edits before all that.
  */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { closingOf, madeChanges } from '../../../../core/ledger/record/course.ts'
@@ -24,6 +25,7 @@ export const GIVEN_UP = 'correction'
 
 export interface PendingCorrection {
   /** The election or ballot paper with the mistake. */
+  readonly faulty: Member
   readonly original: ElectionRecord
   /** The uuid of this desk's unpublished draft. */
   readonly edit?: string | undefined
@@ -63,7 +65,7 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
 export function cancellationsOf(
-  { original, edit }: PendingCorrection,
+  { original, edit }: Pick<PendingCorrection, 'original' | 'edit'>,
   now: number,
 ): readonly SignatureRequest[] {
   return requestsOf([original], now).filter(

@@ -3,6 +3,7 @@
  * from its snapshot.
  */
 
+import type { Member } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import { currentRecords } from '../../../../client/queries/group.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
@@ -89,7 +90,7 @@ export interface ElectionSnapshot extends GroupSelection {
   /** The current time, in milliseconds since 1970. */
   readonly now: number
   /** The certified records of the election's exchanges, if it has any. */
-  readonly exchanges?: readonly ElectionWithCeremony[]
+  readonly exchanges?: readonly (Member & ElectionWithCeremony)[]
   /** The elections that are released and declared together: a poll, a meeting, or else the members. */
   readonly joint?: GroupModel | undefined
   /** Whether a provisional result has a tie that only a lot can decide. */
@@ -192,6 +193,14 @@ export function jointRecords(
   snapshot: GroupSelection & Pick<ElectionSnapshot, 'joint'>,
 ): readonly ElectionRecord[] {
   return snapshot.joint ? currentRecords(snapshot.joint) : recordsOf(snapshot)
+}
+
+/** Returns the elections that are released and declared together, as this desk has last read them. */
+export function jointMembers({
+  joint,
+  members,
+}: GroupSelection & Pick<ElectionSnapshot, 'joint'>): readonly Member[] {
+  return joint?.members ?? members
 }
 
 /** Returns all requests, or those of one kind that lack signatures. */

@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { Client } from '../../../../client/connection/client.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import {
   currentRecords,
   type ElectionGroup,
@@ -38,6 +39,7 @@ import { oneLine } from '../../base/format/text.ts'
 import { findLookalike } from '../../importing/drafts/labels.ts'
 import { isYes } from '../../importing/drafts/provisions.ts'
 import { loadShown } from '../../importing/tables/election-json.ts'
+import { fetchModel } from './members.ts'
 import { canHaveResult, draftNames, recordsIn, recordsRead, uuidsOf } from './records.ts'
 
 /** What a registrar must know of a series to make its codes. A saved file has it, too. */
@@ -51,12 +53,12 @@ export interface PapersPlan {
 /** A group of the kind `papers`. */
 export type PaperGroup = ElectionGroup & { readonly series: PaperSeries }
 
-export function isPaperGroup(group: ElectionGroup): group is PaperGroup {
+export function isPaperGroup<G extends ElectionGroup>(group: G): group is G & PaperGroup {
   return group.kind === 'papers'
 }
 
 /** Returns the group if it has ballot papers and all of them are drafted. Throws `unknown-election` otherwise. */
-export function requirePapers(group: ElectionGroup): PaperGroup {
+export function requirePapers<G extends ElectionGroup>(group: G): G & PaperGroup {
   const { id, kind, members, missing } = group
   if (kind === 'meeting')
     throw new Refusal('unknown-election', `${id} is a meeting`, 'use-meeting', { roster: memberUuid(id, 0) })
@@ -70,8 +72,8 @@ export function requirePapers(group: ElectionGroup): PaperGroup {
 }
 
 /** Reads the elections that share one set of codes: all ballot papers of a series, or exactly one election. */
-export async function fetchCodeGroup(client: Pick<Client, 'group'>, id: string): Promise<ElectionGroup> {
-  const group = await client.group(id)
+export async function fetchCodeGroup(client: Pick<Client, 'group'>, id: string): Promise<GroupModel> {
+  const group = await fetchModel(client, id)
   if (group.kind === 'poll')
     throw new OfficeError('unknown-election', `${id} is a poll; give the uuid of one electorate`)
   return group.kind === 'election' ? group : requirePapers(group)
@@ -101,11 +103,11 @@ export function findMember({ members }: ElectionGroup, { draft }: ElectionRecord
 export async function fetchPapersAround(
   client: Pick<Client, 'election' | 'group'>,
   record: ElectionRecord,
-): Promise<PaperGroup | undefined> {
+): Promise<(GroupModel & PaperGroup) | undefined> {
   const [first] = await readOriginals(client, record)
   const membership = membershipOf(first?.record ?? record)
   if (membership?.series.kind !== 'papers') return undefined
-  const group = await client.group(membership.id)
+  const group = await fetchModel(client, membership.id)
   return isPaperGroup(group) ? group : undefined
 }
 
@@ -219,6 +221,12 @@ export async function loadPapers(file: string): Promise<ShownPapers | undefined>
 }
 
 /** Returns the elections that have held a member's place, the first one first. */
-export function versionsOf({ corrected, read }: GroupMember): readonly CertifiedElection[] {
+export function versionsOf<R>({
+  corrected,
+  read,
+}: {
+  readonly corrected: readonly R[]
+  readonly read: R
+}): readonly R[] {
   return [...corrected, read]
 }

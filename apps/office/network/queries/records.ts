@@ -1,16 +1,19 @@
 /** Picks the records of elections out of what holds them. */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import type { CertifiedExchange } from '../../../../client/queries/exchanges.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { hasEndedWithoutResult, type WithStatus } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { fetchExchangesOf, type MemberExchange } from './members.ts'
 
 export function recordsIn(holders: readonly { readonly record: ElectionRecord }[] = []): ElectionRecord[] {
   return holders.map(({ record }) => record)
 }
 
-export function uuidsOf(records: readonly Pick<ElectionRecord, 'draft'>[]): string[] {
-  return records.map(({ draft }) => draft.uuid)
+export function uuidsOf(
+  elections: readonly (Pick<Member, 'uuid'> | Pick<ElectionRecord, 'draft'>)[],
+): string[] {
+  return elections.map((election) => ('draft' in election ? election.draft : election).uuid)
 }
 
 export function draftNames(records: readonly Pick<ElectionRecord, 'draft'>[]): string[] {
@@ -23,8 +26,8 @@ export function canHaveResult(record: WithStatus): boolean {
 }
 
 /** Reads the exchanges of the election with this uuid. */
-export async function fetchExchanges(client: Client, uuid: string): Promise<readonly CertifiedExchange[]> {
-  return client.exchanges(await client.election(uuid))
+export async function fetchExchanges(client: Client, uuid: string): Promise<readonly MemberExchange[]> {
+  return fetchExchangesOf(client, await client.election(uuid))
 }
 
 /** Returns the records of exchanges, or of the members of a group. */

@@ -3,6 +3,7 @@
  * records alone, so all desks and commands agree on them.
  */
 
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { compact, sortDescending } from '../../../../core/base/lists.ts'
 import { findActStatusError } from '../../../../core/ledger/changes/allowed.ts'
 import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
@@ -36,6 +37,7 @@ import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ChangeRequest, ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { includesBytes } from '../../base/lists.ts'
 import { isTooOld } from '../require-version.ts'
+import { recordsIn } from './records.ts'
 import {
   type AnyStatus,
   countDeadline,
@@ -68,6 +70,7 @@ export interface SignatureRequest extends SignatureProgress {
   /** A waiting request has the id by which people sign it. An equal change has the same one in every election. */
   readonly id: string
   readonly record: ElectionRecord
+  readonly member: Member
   /** Set for a change of plans. */
   readonly asked?: ChangeRequest
   /** Set if the request waits in the record, so that registrars can sign it by its id, or retract from it. */
@@ -100,6 +103,15 @@ export function requestsOf(
           ]),
     )
     .filter((request) => request.missing > 0 || (request.follows && isCurrent(request, now)))
+}
+
+/** Like {@link requestsOf}, for members. */
+export function listRequests(
+  members: readonly Member[],
+  now: number,
+  group: readonly Member[] = members,
+): readonly SignatureRequest[] {
+  return requestsOf(recordsIn(members), now, recordsIn(group))
 }
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
@@ -143,6 +155,7 @@ function findRollRequest(record: ElectionRecord): SignatureRequest | undefined {
     kind: isMeetingMotion(record) ? 'motion' : 'roll',
     id: `roll-${draft.uuid}`,
     record,
+    member: memberFor(record),
     ...signaturesOf(record, indexes, requestDeadline('roll', [record])),
     ...(lacksMakerSignature(record) && { awaited: [findNamedCodeMaker(record)!] }),
     follows: companionOf(record).corrects === undefined ? undefined : 'tell-voters',
@@ -155,6 +168,7 @@ function findKeyRequest(record: ElectionRecord): SignatureRequest | undefined {
     kind: 'return-key',
     id: `return-key-${record.draft.uuid}`,
     record,
+    member: memberFor(record),
     signed: [],
     awaited: [printerOf(buildCurrentDraft(record))],
     missing: 1,
@@ -167,7 +181,14 @@ function findStrikesRequest(record: ElectionRecord, now: number): SignatureReque
   if (!canStrikeVotersOff(record) || undecidedStrikes(record) === 0) return undefined
   const lapse = record.requests?.strikes.find((strike) => now < strike.lapsesAt)?.lapsesAt
   const signatures = signaturesOf(record, [], earliest([requestDeadline('strikes', [record]), lapse]))
-  return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
+  return {
+    kind: 'strikes',
+    id: `strikes-${record.draft.uuid}`,
+    record,
+    member: memberFor(record),
+    ...signatures,
+    missing: 1,
+  }
 }
 
 function listChangeRequests(
@@ -182,6 +203,7 @@ function listChangeRequests(
         : 'change',
     id: requestId(asked),
     record,
+    member: memberFor(record),
     asked,
     ...signaturesOf(record, signers, requestDeadline(asked, [record])),
     follows: followUpOf(record, asked.change, group),
@@ -220,7 +242,13 @@ function listEndingRequests(
     ...asked,
     ...due.map((kind) => {
       const deadline = kind === 'release' ? countDeadline(record, true) : undefined
-      return { kind, id: `${kind}-${record.draft.uuid}`, record, ...signaturesOf(record, [], deadline) }
+      return {
+        kind,
+        id: `${kind}-${record.draft.uuid}`,
+        record,
+        member: memberFor(record),
+        ...signaturesOf(record, [], deadline),
+      }
     }),
   ]
 }
@@ -230,7 +258,14 @@ function listWaitingActs(record: ElectionRecord, now: number): readonly Signatur
     .filter((waiting) => !isChange(waiting))
     .map((waiting) => {
       const kind = waiting.request.change.kind as EndingKind
-      return { kind, id: idOf(waiting), record, waiting, ...lackingIn(waiting, now) }
+      return {
+        kind,
+        id: idOf(waiting),
+        record,
+        member: memberFor(record),
+        waiting,
+        ...lackingIn(waiting, now),
+      }
     })
 }
 

@@ -102,7 +102,7 @@ export async function runCheck(
 /** Prints what the check of a file has found, and returns the same for `--json`. */
 function printSoundRoll(
   file: string,
-  checked: Omit<CheckedRoll, 'record' | 'terms'>,
+  checked: Omit<CheckedRoll, 'record' | 'member' | 'terms'>,
   context: CommandContext,
 ): object {
   const { roll, weights, compared, isExchanged } = checked

@@ -5,6 +5,7 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
+import { memberOf } from '../../../../client/group/member.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { rollEntries } from '../../../../core/election/voters/roll.ts'
@@ -22,7 +23,6 @@ import { say } from '../../base/diagnostics/message.ts'
 import { listProblems, type Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
-import { nameOf } from '../../network/party-names.ts'
 import { pollRecord } from '../../network/transactions.ts'
 import { credentialsIn } from '../../register/codes/credentials-file.ts'
 import {
@@ -34,6 +34,7 @@ import {
 import type { RollFile } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
+import { otherMakerRefusal } from './checks.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 
 /** An election that names a maker, and what a registrar is about to do in it. */
@@ -73,20 +74,18 @@ export function hasOneLineEach(lines: readonly RegisterEntry[], roll: RollFile):
 }
 
 /** Fails unless a registrar may publish or sign this roll. `id` is the election or series that it names. */
-export async function requireMakerFirst(
+export function requireMakerFirst(
   election: MakersElection,
   roll: RollFile,
   { id, publishes }: { readonly id: string; readonly publishes?: boolean | undefined },
-): Promise<void> {
+): void {
   const { record, registrar, series } = election
   if (registrar === undefined || record.roll !== undefined) return
 
   // A new roll drops signatures. Papers that are signed one by one could end up with different codes.
   if (series !== undefined && id !== series)
     throw usageError(`these ballot papers name a maker, so give their common id ${series} and registers.zip`)
-  if (!publishes) return
-  if (!isNamedCodeMaker(record, registrar)) throw await fetchNotMakerError(election)
-  if (isNewRoll(record, roll) && rollsLeft(record) === 0)
+  if (publishes && isNewRoll(record, roll) && rollsLeft(record) === 0)
     throw new Refusal('refused', say.roll.errors.rollsUsed({ count: MAX_ROLL_REPLACEMENTS }))
 }
 
@@ -125,14 +124,10 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
     ? await pollRecord(client, record.draft.uuid, (latest) => !lacksMakerSignature(latest))
     : record
 
-  if (lacksMakerSignature(now)) throw await fetchNotMakerError(election)
+  if (lacksMakerSignature(now))
+    throw otherMakerRefusal(memberOf(election), { genesis: await client.genesis() })
   if (isAsMakerSigned(now, roll)) return
   throw new Refusal('register-differs', say.roll.errors.otherRegister)
-}
-
-async function fetchNotMakerError({ client, record }: MakersElection): Promise<OfficeError> {
-  const name = nameOf(await client.genesis(), 'registrar', findNamedCodeMaker(record)!)
-  return new Refusal('not-maker', say.roll.errors.notMaker({ name }))
 }
 
 /** Whether the maker has not begun to publish this roll, or has replaced it. */

@@ -5,6 +5,7 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
+import { memberOf } from '../../../../client/group/member.ts'
 import type { CertifiedElection } from '../../../../client/types.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
@@ -21,7 +22,6 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { returnCodesError } from '../../importing/drafts/return-codes.ts'
-import { namesOf } from '../../network/party-names.ts'
 import { recordsRead } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { type SigningSession, signAs } from '../../network/session.ts'
@@ -37,6 +37,7 @@ import {
 import type { RollFile } from '../../register/codes/roll.ts'
 import { type ActPlan, type ApprovedPlan, type ApprovedSession, coveredBy } from '../plan.ts'
 import type { UnreportedAct } from '../view.ts'
+import { checkReturnKey, otherMakerRefusal } from './checks.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 import { testTrustees } from './trustees-test.ts'
 
@@ -106,7 +107,7 @@ export async function requirePrintersRoll(
 ): Promise<void> {
   if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
 
-  const { uuid, registrars } = record.draft
+  const { uuid } = record.draft
   if (isPrinter(record, publicKey)) {
     const returnSecret = (await loadReturnSecrets(directory)).find(({ election }) => election === uuid)
     if (returnSecret && (await belongsTo(returnSecret, roll.hash)))
@@ -122,8 +123,7 @@ export async function requirePrintersRoll(
     rollStatusOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
   // The printer's signature follows its roll, and may not have reached these peers yet.
   if (rollStatusOf(record, roll) && hasSigned(await pollRecord(client, uuid, hasSigned))) return
-  const [printer] = namesOf(await client.genesis(), 'registrar', registrars)
-  throw new Refusal('not-printer', say.roll.errors.notPrinter({ name: printer! }))
+  throw otherMakerRefusal(memberOf({ record }), { genesis: await client.genesis() })
 }
 
 /** Finds the return keys that are due for the codes in a directory. */
@@ -201,11 +201,7 @@ async function sendKey(
 ): Promise<void> {
   const { uuid, name } = read.record.draft
   session.reporter.progress(`sending the return key of "${oneLine(name)}"`)
-  if (!isPrinter(read.record, session.key.publicKey))
-    throw new OfficeError(
-      'not-printer',
-      `only the first registrar of ${uuid} can send its return key; use that registrar's key`,
-    )
+  checkReturnKey({ selected: [memberOf(read)] }, { registrar: session.key.publicKey })
 
   const secret = secretOf(returnSecret, session.key)
   const key = signAs(session, returnKeyBody(session.trust.networkId, read, secret, systemRandom))

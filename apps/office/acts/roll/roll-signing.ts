@@ -6,10 +6,11 @@
 import { dirname, resolve } from 'node:path'
 import type { Custody } from '../../../../client/api/custody.ts'
 import type { Client } from '../../../../client/connection/client.ts'
+import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { allRecords, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { eligibleOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
@@ -19,7 +20,6 @@ import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../base/error.ts'
 import { includesBytes } from '../../base/lists.ts'
 import { requiredScale, requireScale, rescale, scaleOf } from '../../importing/voters/scale.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
@@ -65,6 +65,7 @@ import { custodyProblems } from '../draft/custody.ts'
 import { fetchTerms, type PublishedTerms } from '../draft/terms.ts'
 import { type ActPlan, type ApprovedPlan, toProblems } from '../plan.ts'
 import { saveNote } from '../release/carried-notes.ts'
+import { acceptedRefusal, checkRollPublication, checkRollSignature, takesRoll } from './checks.ts'
 import { acceptsDisclosure, peopleOn, planRollSecrecy, type WeighedRoll } from './disclosure.ts'
 import { requireUnchosen } from './enrolled-papers.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
@@ -98,6 +99,7 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
 /** A roll that has passed the checks for its election. */
 export interface CheckedRoll extends RollComparison {
   readonly record: ElectionRecord
+  readonly member: Member
   readonly terms: PublishedTerms
   readonly weights: WeightReport
   /** True if the roll was compared with the result of the election's exchanges and matched it. */
@@ -284,13 +286,14 @@ async function checkMemberRoll(
   )
 
   const accepted = { ...offered, ...asAccepted(offered, record) }
-  requireTakes(record, accepted, input)
+  const member = memberOf({ record })
+  await requireTakes(client, member, accepted, input)
   const roll = await withScale(client, record, accepted, input)
 
   const directory = dirname(roll.file)
   const papers = isCorrectedElectionCopy(record) ? undefined : input.around
   const makersElection = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
-  if (makersElection) await requireMakerFirst(makersElection, roll, input)
+  if (makersElection) requireMakerFirst(makersElection, roll, input)
   requireEnoughVoters(record, rollOfPeople(roll).voters)
   await requireFitForReturnCodes(client, record)
 
@@ -315,7 +318,7 @@ async function checkMemberRoll(
   }
 
   const weights = weightReport(rollOfPeople(roll).weights)
-  return { ...comparison, roll: fingerprinted, record, terms, weights, isExchanged }
+  return { ...comparison, roll: fingerprinted, record, member, terms, weights, isExchanged }
 }
 
 /** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */
@@ -332,41 +335,37 @@ async function withScale(
 }
 
 /** Fails unless the election has accepted this roll, or can still get the registrar's signature for it. */
-function requireTakes(
-  record: ElectionRecord,
+async function requireTakes(
+  client: Client,
+  member: Member,
   roll: NamedRoll,
   { id, registrar, publishes, isRepeatable }: MemberInput,
-): void {
-  const { uuid } = record.draft
-  const isKnown = rollStatusOf(record, roll) !== undefined
-  if (isRepeatable && isKnown && record.roll !== undefined && !hasEndedWithoutResult(record)) return
+): Promise<void> {
+  const { uuid, terms } = member
+  const isKnown = rollStatusOf(member.record, roll) !== undefined
+  if (registrar === undefined) {
+    if (member.roll && !isKnown) throw acceptedRefusal(member, id === uuid ? 'roll-differs' : 'roll-exists')
+    return
+  }
 
-  const cosigns = registrar !== undefined && !publishes
-  if (hasEndedWithoutResult(record) && (cosigns || (publishes && record.roll === undefined)))
-    throw new Refusal(
-      cosigns ? 'refused' : 'wrong-phase',
-      say.roll.errors.abandoned({ name: record.draft.name, reason: record.reason ?? '–' }),
-    )
-  // After an interruption, some ballot papers may have accepted their rolls already.
-  if (record.roll !== undefined && (!isKnown || (publishes && id === uuid)))
-    throw new OfficeError(
-      registrar === undefined && id === uuid ? 'roll-differs' : 'roll-exists',
-      `election ${uuid} ${publishes ? 'already has an accepted roll' : 'has accepted another roll,'} of ` +
-        `${eligibleOf(record)!.voters} voters, with hash ${toHex(record.roll.hash)}. ` +
-        'An accepted roll cannot be replaced',
-    )
+  // A registrar can still keep the register. After an interruption, some papers may have their rolls already.
+  const mayRepeat = isRepeatable || !publishes || id !== uuid
+  if (member.roll && isKnown && mayRepeat && !hasEndedWithoutResult(member)) return
 
-  const unknown = `this roll (hash ${toHex(roll.hash)}) for election ${uuid}`
-  if (cosigns && !isKnown)
-    throw provisionsOf(record).maker
-      ? new Refusal(
-          'roll-unknown',
-          `the maker has not published ${unknown}, or has replaced it; ask for its newest roll and register`,
-        )
-      : new Refusal('roll-unknown', `nobody has published ${unknown}`, 'publish-roll', {
+  if (!publishes && !isKnown && takesRoll(member)) {
+    const values = { hash: toHex(roll.hash), election: uuid }
+    throw terms.maker
+      ? new Refusal('roll-unknown', say.roll.errors.replaced(values))
+      : new Refusal('roll-unknown', say.roll.errors.unpublished(values), 'publish-roll', {
           id,
           file: roll.file,
         })
+  }
+
+  // Publishing the printer's roll once more only signs it.
+  const isNew = publishes && !(isKnown && terms.returnCodes && !terms.maker)
+  const check = isNew ? checkRollPublication : checkRollSignature
+  check({ selected: [member] }, { registrar, genesis: await client.genesis() })
 }
 
 /**
@@ -429,7 +428,7 @@ export async function fetchSignedRolls(
     const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
     const isSigned = includesBytes(signers, key.publicKey)
     if (!isSigned || isKeyDue || hasEndedWithoutResult(record)) return undefined
-    rolls.push({ ...checked, record })
+    rolls.push({ ...checked, record, member: memberOf({ record }) })
   }
 
   await noteRegisters(plan, session)
@@ -461,5 +460,5 @@ export async function signRolls(
   if (signed.some(isOverruled)) warn(reporter, say.weights.notAll)
 
   const now = await sendDueReturnKeys(signed, plan.directory, { ...session, approved: plan })
-  return rolls.map((checked, i) => ({ ...checked, record: now[i]! }))
+  return rolls.map((checked, i) => ({ ...checked, record: now[i]!, member: memberOf({ record: now[i]! }) }))
 }

@@ -2,7 +2,7 @@
 import { assert } from '../../core/base/assert.ts'
 import { MIB } from '../system/limits.ts'
 
-/** How far a block's time may be ahead of this validator's clock (design, section 4). */
+/** How far a block's time may be ahead of this validator's clock. */
 export const MAX_CLOCK_LEAD_MS = 2000
 /**
  * Maximum age of a newly proposed block when it arrives in round 0. The limit applies only if the block's old

@@ -37,7 +37,7 @@ export interface HomeOfNoNetwork {
   readonly settings: NodeSettings
   /** The warnings about `node.yaml`, if it has any. */
   readonly warnings?: readonly string[]
-  /** Undefined in homes created by release 0.1, which have no `peer-id` file. */
+  /** Undefined if the file `peer-id` is missing. */
   readonly peerId?: string
 }
 

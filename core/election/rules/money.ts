@@ -15,11 +15,6 @@ export function costOf({ costs }: Amounts, projects: readonly number[]): number 
   return addExactly(projects.map((project) => costs[project]!))
 }
 
-/** Returns the money that is left after these projects. */
-export function leftAfter(rule: Amounts, projects: readonly number[]): number {
-  return addExactly([rule.amount, -costOf(rule, projects)])
-}
-
 /** Returns the projects from the cheapest on. Those with the same cost keep their order. */
 export function sortByCost({ costs }: Pick<Amounts, 'costs'>): readonly number[] {
   return [...costs.keys()].sort((a, b) => costs[a]! - costs[b]!)

@@ -104,7 +104,7 @@ export async function createObserverHome(
   await createDirectoryAtomically(path, 'home-exists', (draft) => createHome(draft, { ...content, keys }))
 }
 
-export async function savePeerId(directory: string, networkKey: Uint8Array): Promise<string> {
+async function savePeerId(directory: string, networkKey: Uint8Array): Promise<string> {
   const peerId = derivePeerName(networkKey)
   await createFileAtomically(peerIdPath(directory), utf8(`${peerId}\n`), 0o644)
   return peerId

@@ -14,7 +14,6 @@ import {
 import { deleteTemporaryKeyFiles, withKeyFilesLock } from '../../home/key-lock.ts'
 import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
 import { readKeyFile } from '../private-file.ts'
-import { savePeerId } from './home-keys.ts'
 import {
   decodeKeyFile,
   encodeKeyFile,
@@ -37,15 +36,10 @@ export async function setHomeKeysPassphrase(
   protection: KeyProtection | undefined,
   ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
-  const { peerId } = await readPartialHome(directory)
+  await readPartialHome(directory)
   return withKeyFilesLock(directory, async () => {
     const files = [homeKeyFiles(directory).network, ...(await listKeySetFiles(directory))]
     const opened = await unlockKeyFiles(files, protection, ask)
-    const network = opened.find(({ purpose }) => purpose === 'network')
-    // Homes created by release 0.1 have no `peer-id` file, so add it. Without that file, a client on this
-    // machine would need the passphrase just to learn the node's address.
-    if (peerId === undefined && network !== undefined) await savePeerId(directory, network.key)
-
     await deleteTemporaryKeyFiles(directory)
     return rewriteKeyFiles(opened, protection)
   })

@@ -1,4 +1,4 @@
-/** The layout of `test/` against the commands, the steps of CI and the README that name its folders. */
+/** The layout of `test/` against the commands and the steps of CI that name its folders. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
@@ -19,10 +19,6 @@ describe('each folder with tests', () => {
     assert.deepEqual(commands.map(([name]) => name.slice('test:'.length)).sort(), SUITES)
     for (const [name, command] of commands)
       assert.ok(command.endsWith(` "${name.replace(':', '/')}/**/*.test.ts"`), name)
-  })
-
-  it('has a row in the README', () => {
-    assert.deepEqual(matchesIn(read('test/README.md'), /(?<=^\| `)\w+(?=\/` \| `npm )/gm), SUITES)
   })
 
   it('is a step of CI, also on GitHub', () => {

@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert'
 import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/genesis.ts'
-import { readHome } from '../../../../node/home/home.ts'
 import { createHome, loadHomeWithKeys } from '../../../../node/keys/files/home-keys.ts'
 import { generateNodeKeys, saveKey } from '../../../../node/keys/files/key-files.ts'
 import type { KeyProtection } from '../../../../node/keys/files/keystore.ts'
@@ -113,15 +112,6 @@ describe('protecting the keys of a home', () => {
       await chmod(seed, 0o600)
       assert.deepEqual(await contents(home), good)
       return undefined
-    }))
-
-  it('writes down the peer id in a home of release 0.1, which has none', () =>
-    withHome(undefined, async (home) => {
-      const { peerId } = await readHome(home)
-      await rm(join(home, 'peer-id'))
-      await setHomeKeysPassphrase(home, FIRST)
-      assert.equal((await readHome(home)).peerId, peerId)
-      return FIRST
     }))
 })
 

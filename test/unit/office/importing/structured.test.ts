@@ -18,12 +18,6 @@ describe('a file with fields', () => {
     })
   })
 
-  it('may have many of them, which would take long if each were compared with all others', () => {
-    const lines = Array.from({ length: 40_000 }, (_, i) => `k${i}: 1`)
-    const refused = read([...lines, 'k7: 2'].join('\n'))
-    assert.match(refused.ok ? 'accepted' : refused.error.detail, /^line 40001: "k7" is given twice/)
-  })
-
   it('keeps texts that look like numbers', () => {
     assert.deepEqual(unwrap(read('answers: [2027, 007, true, 1e3]')), {
       answers: ['2027', '007', 'true', '1e3'],

@@ -51,6 +51,11 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'show-turnout': "psephos meeting show --json has each motion's turnout",
   'repeat-draft': 'To do so, repeat psephos election draft with the same file',
   'save-unencrypted': 'At that desk, open the task "Pass on the register", and save the unencrypted files',
+  // Only the desk has words for these three.
+  'restore-file': '',
+  'restore-folder': '',
+  'check-disk': '',
+  'choose-path': 'move it, or name another file or directory',
   'verify-declaration': ({ path }) =>
     shell`To check the declaration: psephos verify ${path} --genesis genesis.json`,
   // Lists
@@ -257,6 +262,9 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'show-meeting': 'To see how far the meeting is, use psephos meeting show',
   'meeting-fields': 'See psephos meeting draft --help',
   'new-uuid': 'For a new election, change or delete "uuid" in the file, and make new codes for the new id',
+  'other-uuid': 'Give the draft another "uuid"',
+  'withdraw-first': 'first give psephos election withdraw',
+  'cancel-first': 'first give psephos change cancel',
   'new-nonce': 'To draft all papers anew, add a line such as "nonce: 2" to the file',
   'compare-people':
     'If another registrar made the roll, add --voters FILE, and for a roll.json --register FILE.',

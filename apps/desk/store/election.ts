@@ -7,7 +7,8 @@ import * as z from 'zod'
 import { toHex } from '../../../core/base/bytes.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
 import { hexSchema } from '../../../node/system/files/json-files.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { replaceFile } from '../../office/base/files/read-write.ts'
 import { toJson } from '../../office/base/format/text.ts'
 import { VOTER_MAPPING } from '../../office/importing/voters/mapping.ts'
@@ -132,7 +133,7 @@ export class ElectionFolder {
   readonly progress: JsonFile<ElectionProgress>
 
   constructor(desk: DeskFolder, uuid: string) {
-    if (!isUuid(uuid)) throw new OfficeError('unknown-election', `"${uuid}" is not the id of an election`)
+    if (!isUuid(uuid)) throw new Refusal('unknown-election', say.files.noId({ uuid }))
 
     this.uuid = uuid
     this.path = join(desk.path, 'elections', uuid)
@@ -175,10 +176,7 @@ export class ElectionFolder {
 function requireOwnFolder(path: string, uuid: string): void {
   const name = realName(path)
   if (name !== uuid && name.toLowerCase() === uuid.toLowerCase())
-    throw new OfficeError(
-      'unknown-election',
-      `this desk cannot open election ${uuid}: its folder would be that of election ${name}`,
-    )
+    throw new Refusal('unknown-election', say.files.sameFolder({ uuid, other: name }))
 }
 
 function realName(path: string): string {

@@ -22,7 +22,8 @@ import { equalBytes } from '../../../core/base/bytes.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import { checkpointPath } from '../../../node/home/checkpoint.ts'
 import { parseGenesisOrThrow, pathExists } from '../../../node/home/home.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { changeFile } from '../../office/base/files/change-file.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/base/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../office/base/limits.ts'
@@ -82,10 +83,7 @@ export class DeskFolder {
 
     if (!names.includes('desk.json')) {
       if (names.some((name) => !name.startsWith('.')))
-        throw new OfficeError(
-          'not-a-desk',
-          `${path} has other files and is not the folder of a desk; name an empty or a new folder`,
-        )
+        throw new Refusal('not-a-desk', say.files.notDesk({ path }))
       await folder.settings.change((settings) => settings)
     }
     return folder

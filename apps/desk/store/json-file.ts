@@ -7,7 +7,8 @@ import { utf8 } from '../../../core/base/bytes.ts'
 import { jsonFileText } from '../../../core/base/text.ts'
 import { unicodeJson } from '../../../core/base/unicode.ts'
 import { sha256Hex } from '../../../core/crypto/hash.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { changeFile } from '../../office/base/files/change-file.ts'
 import { createReadCache } from '../../office/base/files/read-cache.ts'
 import { FORM_BYTES_MAX, SMALL_FILE_BYTES_MAX } from '../limits.ts'
@@ -62,11 +63,7 @@ export class JsonFile<T extends object> {
     const parsed = this.#schema.safeParse(json)
     if (parsed.success) return parsed.data
 
-    throw new OfficeError(
-      'desk-damaged',
-      `${this.path} is damaged, or a newer release of psephos wrote it: ` +
-        'restore it from a backup, or install the newer release',
-    )
+    throw new Refusal('desk-damaged', say.files.damaged({ path: this.path }))
   }
 
   /** Replaces the content with the result of `update`, and returns it. `update` can be called again. */
@@ -94,11 +91,11 @@ export class JsonFile<T extends object> {
    */
   #readable(content: T): Uint8Array {
     const bytes = utf8(jsonFileText(content))
-    const unchanged = `${this.path} was not changed, because`
+    const { path } = this
     if (bytes.length > this.#bytesMax)
-      throw new OfficeError('file-too-large', `${unchanged} it would be larger than ${this.#bytesMax} bytes`)
+      throw new Refusal('file-too-large', say.files.full({ path, bytes: `${this.#bytesMax}` }))
     if (!this.#schema.safeParse(unicodeJson(bytes)).success)
-      throw new OfficeError('content-invalid', `${unchanged} the desk could not read the new content`)
+      throw new Refusal('content-invalid', say.files.unfit({ path }))
 
     return bytes
   }

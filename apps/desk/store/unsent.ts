@@ -6,7 +6,8 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { inTurn } from '../../office/base/files/change-file.ts'
 import { replaceFile } from '../../office/base/files/read-write.ts'
 import { UNSENT_BYTES_MAX, UNSENT_MS } from '../limits.ts'
@@ -54,7 +55,8 @@ export function changeUnsent(
     if (added.length === 0 && kept.length === before.length) return
 
     const bytes = utf8(JSON.stringify({ version: 1, controls }))
-    if (bytes.length > UNSENT_BYTES_MAX) throw new OfficeError('file-too-large', `${path} is full`)
+    if (bytes.length > UNSENT_BYTES_MAX)
+      throw new Refusal('file-too-large', say.files.full({ path, bytes: `${UNSENT_BYTES_MAX}` }))
     await replaceFile(path, bytes, 0o600)
   })
 }

@@ -6,11 +6,9 @@
 import { toHex } from '../../../core/base/bytes.ts'
 import { sha256Hex } from '../../../core/crypto/hash.ts'
 import type { ElectionRecord, HiddenTotalsAct, PaperTotals, WholeAct } from '../../../core/ledger/types.ts'
-import type { TranslatableMessage } from '../base/diagnostics/message.ts'
-import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
+import { say, type TranslatableMessage } from '../base/diagnostics/message.ts'
+import type { Problem } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
-import { OfficeError } from '../base/error.ts'
-import { oneLine } from '../base/format/text.ts'
 import type { SigningOffice, SigningSession } from '../network/session.ts'
 
 /** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
@@ -88,8 +86,7 @@ function toPlainJson(_key: string, value: unknown): unknown {
 
 /** Approves a plan. Fails with `plan-changed` unless `shown` is its hash, and like {@link requireSignable}. */
 export function approve<P extends ActPlan>(plan: P, shown: string): ApprovedPlan<P> {
-  if (hashOfPlan(plan) !== shown)
-    throw new OfficeError('plan-changed', 'nothing was signed, because the plan changed after it was shown')
+  if (hashOfPlan(plan) !== shown) throw new Refusal('plan-changed', say.signing.changed)
   requireSignable(plan)
   return plan as ApprovedPlan<P>
 }
@@ -103,11 +100,12 @@ export function requireSignable({ disclosure, problems }: ActPlan): void {
   if (bar) throw new Refusal('change-invalid', bar.message, bar.remedy, bar.values)
   if (disclosure === undefined || disclosure.isOptional || disclosure.reason !== undefined) return
 
-  const lines = problems.filter(({ code }) => disclosure.codes.includes(code)).map(problemLine)
+  const exposing = problems.filter(({ code }) => disclosure.codes.includes(code))
+  const reasons: TranslatableMessage = (t) => exposing.map(({ message }) => message(t)).join(' ')
   const { asked } = disclosure
-  if (asked !== undefined) lines.push(`The request says "${oneLine(asked)}".`)
   const remedy = asked === undefined && disclosure.act !== 'roll' ? 'accept-disclosure' : 'join-disclosure'
-  throw new Refusal('reveals-votes', `nothing was signed. ${lines.join(' ')}`, remedy)
+  const message = say.signing.reveals({ reasons, isAsked: asked !== undefined, asked: asked ?? '' })
+  throw new Refusal('reveals-votes', message, remedy)
 }
 
 /**

@@ -94,7 +94,8 @@ export function ofFile<T>(file: string, read: Result<T, CodedError>): T {
   throw toError(read.error, `${file}: `)
 }
 
-function toError(
+/** Turns the refusal of a result, of the client or of the ledger into an error. The desk words it by its code. */
+export function toError(
   error: CodedError & { words?: unknown; values?: unknown; remedy?: unknown },
   prefix = '',
 ): OfficeError {

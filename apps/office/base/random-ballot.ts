@@ -19,7 +19,8 @@ import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
 import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { OfficeError } from './error.ts'
+import { say } from './diagnostics/message.ts'
+import { Refusal } from './diagnostics/refusal.ts'
 import { drawBelow, randomChoice } from './random-choice.ts'
 
 /** Maximum number of random marks that are tried for one budget. Limits can leave very few valid ballots. */
@@ -79,8 +80,5 @@ function drawBudgetAnswer(budget: BudgetQuestion, random: Random): readonly numb
     if (isValid && (drawBelow(3, random) === 0 || tries > MARKS_TRIES_MAX / 2))
       return encodeMarks(budget, marks)
   }
-  throw new OfficeError(
-    'answers-invalid',
-    `no random choice keeps the limits of "${budget.question.question}"`,
-  )
+  throw new Refusal('answers-invalid', say.practiceRun.noChoice({ question: budget.question.question }))
 }

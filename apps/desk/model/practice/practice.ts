@@ -11,7 +11,8 @@ import { Mutex } from '../../../../core/base/mutex.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { renameWithRetries } from '../../../../node/system/files/durable-writes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { OfficeError } from '../../../office/base/error.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { DeskFolder } from '../../store/folder.ts'
 import { BackgroundWork } from '../background-work.ts'
@@ -94,7 +95,7 @@ export class Practice {
   async #folder(): Promise<DeskFolder> {
     const folder = await DeskFolder.open(this.#path)
     if ((await folder.trust())?.genesis.practice) return folder
-    throw new OfficeError('not-a-desk', `${this.#path} is not the folder of a practice; rename it`)
+    throw new Refusal('not-a-desk', say.practiceRun.foreign({ path: this.#path }))
   }
 
   async #start(): Promise<void> {
@@ -129,5 +130,5 @@ async function awaitNewBlock(network: NetworkCache): Promise<void> {
     if (read.ok && read.value.time >= begun) return
     await wait(BLOCK_LOOK_MS)
   }
-  throw new OfficeError('timeout', 'the practice network makes no block')
+  throw new Refusal('timeout', say.practiceRun.silent)
 }

@@ -16,8 +16,10 @@ import { signPublication } from '../../../office/acts/draft/publish.ts'
 import { approve, hashOfPlan } from '../../../office/acts/plan.ts'
 import { planRequests } from '../../../office/acts/requests/requests.ts'
 import { sendRequests } from '../../../office/acts/requests/send.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
-import { OfficeError, orFail } from '../../../office/base/error.ts'
+import { orFail } from '../../../office/base/error.ts'
 import { replaceFile } from '../../../office/base/files/read-write.ts'
 import { machineTimeZone } from '../../../office/base/format/local-time.ts'
 import { fetchOrganiserField } from '../../../office/documents/letters/organiser.ts'
@@ -54,7 +56,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       progress('draft', 0.1)
       await publishSample(desk, folder, opensInS, reporter)
       const election = await loadElection(desk, uuid)
-      if (election === undefined) throw new OfficeError('no-peer', 'the practice network does not answer')
+      if (election === undefined) throw new Refusal('no-peer', say.practiceRun.silent)
 
       progress('roll', 0.3)
       const plan = {
@@ -81,7 +83,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
     progress('neighbours', 0.9)
     return neighboursVote(desk, folder)
   }
-  throw new OfficeError('timeout', 'this computer is too busy; close other programs, and try again')
+  throw new Refusal('timeout', say.practiceRun.busy)
 }
 
 async function writeSample({ folder: desk }: Desk): Promise<ElectionFolder> {

@@ -9,7 +9,9 @@ import { basename, dirname, join } from 'node:path'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/acts/handover.ts'
-import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
+import { isFailure } from '../../../office/base/error.ts'
 import { changeFile } from '../../../office/base/files/change-file.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { HANDOVER_BYTES_MAX } from '../../../office/base/limits.ts'
@@ -140,11 +142,11 @@ async function restoreFolder(
   network!.forget(folder.uuid)
   const edition = await resolveElection(network!, folder)
   if (edition.members.length === 0 || edition.reading.problem)
-    throw new OfficeError('no-peer', `no peer shows election ${folder.uuid}; try again`)
+    throw new Refusal('no-peer', say.restoring.silent({ uuid: folder.uuid }))
   if (isOutdated(edition, files)) {
     // A copy's earlier codes do not spoil those of its original.
     if (folder.uuid !== edition.voteId) return
-    throw new OfficeError('register-unsigned', 'this backup has codes that were replaced; take a later one')
+    throw new Refusal('register-unsigned', say.restoring.unsigned)
   }
 
   const { comparedLists, isHandedBack } = await folder.progress.read()

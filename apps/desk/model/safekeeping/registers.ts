@@ -15,7 +15,9 @@ import {
   checkAcceptedRegister,
   checkJointRegister,
 } from '../../../office/acts/roll/accepted.ts'
-import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
+import { isFailure } from '../../../office/base/error.ts'
 import { changeFile } from '../../../office/base/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/base/files/read-write.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/base/limits.ts'
@@ -89,7 +91,8 @@ export async function withOffered<T>(
     return await use(paths)
   } catch (error) {
     // Change the error code, because the desk reports `register-invalid` as damage to one of its own files.
-    if (isFailure(error, 'register-invalid')) throw new OfficeError('register-unfit', error.message, error)
+    if (isFailure(error, 'register-invalid'))
+      throw new Refusal('register-unfit', say.restoring.unfit).causedBy(error)
     throw error
   } finally {
     await deletePrivate(paths)
@@ -151,7 +154,7 @@ export async function takeRegisters(
     if (ADDED_FILE in parts)
       await mergeNotes(register ? dirname(register) : edition.folder.path, parts[ADDED_FILE]!)
   }
-  if (!isUseful) throw new OfficeError('register-unsigned', 'the file has no register of an accepted roll')
+  if (!isUseful) throw new Refusal('register-unsigned', say.restoring.unsigned)
 }
 
 async function takeEdition(
@@ -167,11 +170,7 @@ async function takeEdition(
     const isSure = equalBytes(maker, registrar)
       ? register.proof !== 'none'
       : register.proof === 'signed' && signers.length > 1
-    if (!isSure && !isTrusted)
-      throw new OfficeError(
-        'register-unconfirmed',
-        'no signature on the network covers the names in this register',
-      )
+    if (!isSure && !isTrusted) throw new Refusal('register-unconfirmed', say.restoring.unconfirmed)
     checked.set(record.draft.uuid, register)
     return register
   }

@@ -4,7 +4,8 @@ import { equalBytes } from '../../../../core/base/bytes.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { anyRegistrarSeatOf, registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { claimsOf, openHandover } from '../../../office/acts/handover.ts'
-import { OfficeError } from '../../../office/base/error.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { SigningKey } from '../../../office/network/session.ts'
 import { type Desk, folderOf } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
@@ -31,7 +32,7 @@ export async function restoreVote(
   const isBackup = step === BACKUP_STEP
   const vote = isUuid(named) && (await resolveElection(desk.network!, folderOf(desk, named)))
   if (!vote || vote.voteId !== election.voteId || vote.members.length === 0)
-    throw new OfficeError('handover-misplaced', 'the file is for another election')
+    throw new Refusal('handover-misplaced', say.restoring.misplaced)
 
   // The sender may have left since.
   const seated = recordsOf(vote).flatMap((record) => [...record.draft.registrars, ...registrarsOf(record)])

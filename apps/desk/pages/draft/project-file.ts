@@ -109,7 +109,10 @@ function readList(
   const t = texts.budgets.file
   const bare = bareOf(question) as PlainQuestion
   const read = readProjects(bytes, { budget: amountIn(`${bare.budget}`) })
-  if (!read.ok) return 'words' in read.error ? errorText(texts, read.error) : read.error.detail
+  if (!read.ok)
+    return 'words' in read.error
+      ? errorText(texts, read.error)
+      : `${errorText(texts, read.error)} (${read.error.detail})`
   const own = listProjects(question)
   const projects = matchNamesakes(read.value.projects, own)
   if (typeof projects === 'string') return t.namesakes({ names: projects })

@@ -7,8 +7,8 @@ import type { PublicationPlan } from '../../../office/acts/draft/plan.ts'
 import { canSealParts, PUBLICATION, plannedRecords, viewDrafts } from '../../../office/acts/draft/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Problem } from '../../../office/base/diagnostics/problem.ts'
+import type { RefusalData } from '../../../office/base/diagnostics/refusal.ts'
 import { userText } from '../../../office/base/format/html.ts'
-import type { ExchangePlanRejection } from '../../../office/importing/drafts/exchange-plan.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { lacksEligible } from '../../model/draft.ts'
@@ -25,7 +25,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { rulesLink } from '../elections/rules.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, IN_ENGLISH, largePanel, list, type PageContent, paragraph } from '../frame/components.ts'
-import { drawMessage } from '../frame/errors.ts'
+import { drawMessage, errorText } from '../frame/errors.ts'
 import { checkbox, electionForm, field } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, linkLine, linkToPage, submitRow } from '../frame/patterns.ts'
@@ -112,14 +112,10 @@ function checkMinimum(plan: PublicationPlan, voters = Infinity): readonly Proble
   return [{ code: 'roll-too-short', message: (t) => t.ending.belowMinimum({ voters, least, isEarly }) }]
 }
 
-export function drawRejection(
-  texts: Texts,
-  { obstacle, detail, words }: Pick<ExchangePlanRejection, 'obstacle' | 'detail' | 'words'>,
-): PageContent {
-  if (words) return largePanel(drawMessage(texts, words))
-  const reason = paragraph(texts.reasons.draft[obstacle ?? 'other'])
-  const exact = paragraph(detail, { ...IN_ENGLISH, class: 'exact' })
-  return [paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
+export function drawRejection(texts: Texts, error: RefusalData<string>): PageContent {
+  if (error.words) return largePanel(paragraph(errorText(texts, error)))
+  const exact = paragraph(error.detail, { ...IN_ENGLISH, class: 'exact' })
+  return [paragraph(texts.publish.refused), reasonHtml(texts, paragraph(errorText(texts, error)), exact)]
 }
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */

@@ -3,6 +3,7 @@
 import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { type PublicationPlan, publicationOf } from '../../../office/acts/draft/plan.ts'
 import { RESUMPTION } from '../../../office/acts/draft/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import { planContext } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
@@ -10,7 +11,7 @@ import { lacksFiles } from '../../model/tasks/before.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { paragraph } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
@@ -37,7 +38,7 @@ async function showResumption(
   if (plan === undefined)
     return {
       title: request.texts.look.resume,
-      body: [input, paragraph(request.texts.errors['files-missing'])],
+      body: [input, drawMessage(request.texts, say.publication.filesMissing)],
     }
   return signAct(request, { act: RESUMPTION, plan, input, path: 'publish-files', fields }, form)
 }

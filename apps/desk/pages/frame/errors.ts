@@ -3,8 +3,9 @@
 import { unique } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { say, type TranslatableMessage } from '../../../office/base/diagnostics/message.ts'
-import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
+import type { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Remedy } from '../../../office/base/diagnostics/remedy.ts'
+import { isFailure } from '../../../office/base/error.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
 import { details, IN_ENGLISH, type PageContent, paragraph, stack } from './components.ts'
 import { translate } from './message.ts'
@@ -23,35 +24,70 @@ export function codeOf(error: unknown): string | undefined {
   return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code
 }
 
-/** Returns the text for an error. */
-export function errorText(texts: Texts, error: unknown): string {
-  const { words } = (error ?? {}) as Partial<Refusal>
-  const text = words && translate(words, texts.tag)
-  // Commands print the same English words after a prefix, and before a remedy.
-  if (text)
-    return texts.tag === 'en'
-      ? text.replace(/^(?!psephos)./, (first) => first.toUpperCase()).replace(/(?<![.?])$/, '.')
-      : text
+/** The codes of client, ledger and machine that share the text of another code. */
+const SHARED: Readonly<Partial<Record<keyof Texts['errors'], readonly string[]>>> = {
+  refused: [
+    'wrong-phase',
+    'not-open',
+    'too-late',
+    'totals-invalid',
+    'stale-totals',
+    'hold-invalid',
+    'roll-incomplete',
+  ],
+  malformed: ['bad-signature', 'piece-invalid', 'wrong-election'],
+  'strike-invalid': [
+    'already-struck',
+    'struck-off',
+    'already-voted',
+    'revoked',
+    'spare-unused',
+    'unknown-ticket',
+  ],
+  'result-wrong': ['rewritten', 'urn-wrong'],
+  'genesis-invalid': ['checkpoint-invalid', 'checkpoint-conflict', 'wrong-network', 'expired'],
+  'untrusted-answer': ['bad-proof', 'no-quorum'],
+  'unknown-registrar': ['unknown-administrator'],
+  'file-unwritable': ['disk-full'],
+  interrupted: ['closed'],
+}
 
+/** Returns the text for an error without a message of its own; undefined if its code has none. */
+export function findCodeText(texts: Texts, code = ''): string | undefined {
+  const shared = Object.entries(SHARED).find(([, codes]) => codes.includes(code))
   const known: Readonly<Record<string, string>> = {
     ...texts.errors,
     disposed: translate(say.disposal.refused.disposed, texts.tag),
-    'plan-changed': texts.signing.changed,
+    'files-missing': translate(say.publication.filesMissing, texts.tag),
     'passphrase-missing': texts.signing.locked,
-    'wrong-phase': texts.errors.refused,
-    'totals-invalid': texts.errors.refused,
     'credentials-invalid': texts.errors['roll-invalid'],
-    'unknown-administrator': texts.errors['unknown-registrar'],
     'roll-differs': texts.errors['people-differ'],
   }
-  return known[codeOf(error) ?? ''] ?? texts.errors.unknown
+  return known[shared?.[0] ?? code]
+}
+
+/** Returns the text for an error, with the desk's advice for its remedy. */
+export function errorText(texts: Texts, error: unknown): string {
+  const { words, remedy = '' } = (error ?? {}) as Partial<Refusal>
+  if (!words) return findCodeText(texts, codeOf(error)) ?? texts.errors.unknown
+
+  const text = translate(words, texts.tag)
+  // Commands print the same English words after a prefix, and before a remedy.
+  const sentence =
+    texts.tag === 'en'
+      ? text
+          .replace(/^(?!psephos)[a-z](?=[a-z]*[ ,:'])/, (first) => first.toUpperCase())
+          .replace(/(?<![.?])$/, '.')
+      : text
+  const advice: Readonly<Record<string, string>> = texts.advice
+  return remedy in advice ? `${sentence} ${advice[remedy]}` : sentence
 }
 
 /**
  * Draws the explanation of an error, followed by the raw error message in a collapsed `<details>` element.
  */
 export function errorHtml(texts: Texts, error: unknown, election?: string): Html {
-  const way = error instanceof Refusal && drawRemedies(texts, [error.remedy], election)
+  const way = drawRemedies(texts, [(error as Partial<Refusal> | undefined)?.remedy], election)
   return stack([paragraph(errorText(texts, error)), way, errorDetails(texts, error)])
 }
 
@@ -80,8 +116,9 @@ export function drawRemedies(
 
 /** Draws the raw error message, which a clerk can pass on to the operator. */
 export function errorDetails(texts: Texts, error: unknown): Html {
-  const message =
-    error instanceof Error ? error.message : String((error as { detail?: string }).detail ?? error)
+  const { cause, detail = error } = error as { cause?: unknown; detail?: string }
+  const own = error instanceof Error ? error.message : String(detail)
+  const message = isFailure(cause) ? `${own} (${cause.message})` : own
   return details(
     texts.details,
     paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {

@@ -13,6 +13,7 @@ import {
 } from '../../../office/acts/plan.ts'
 import { acceptDisclosure } from '../../../office/acts/requests/disclosure.ts'
 import { type Act, type WordedView, wordView } from '../../../office/acts/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/base/diagnostics/problem.ts'
 import { openSession } from '../../../office/network/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
@@ -29,6 +30,7 @@ import { type PageContent, paragraph } from './components.ts'
 import { drawDisclosure, takeDisclosure } from './disclosure.ts'
 import { drawMessage, drawRemedies } from './errors.ts'
 import { hiddenFields, postForm } from './fields.ts'
+import { translate } from './message.ts'
 import { messageScreen, submitRow } from './patterns.ts'
 import { unlocked, unlockField } from './unlock.ts'
 import { drawParts, loadViewLocale } from './view.ts'
@@ -89,7 +91,7 @@ export async function signAct<P extends ActPlan, Outcome>(
     return last?.plan === shown && (last.state === 'running' || last.since > request.now)
   }
   if (isRepeated()) return { goTo: next }
-  if (shown !== hashOfPlan(plan)) return draw({ '': texts.signing.changed })
+  if (shown !== hashOfPlan(plan)) return draw({ '': translate(say.signing.changed, texts.tag) })
 
   const accepting = takeDisclosure(request, plan, form)
   if ('errors' in accepting) return draw(accepting.errors, form)
@@ -173,5 +175,5 @@ async function drawPlan<P extends ActPlan, Outcome>(
 
 /** Returns the error for a form that signs a plan, on a page that has no plan to sign any more. */
 export function refuseStalePlan({ texts }: DeskPageRequest, form?: SubmittedForm): FieldErrors {
-  return form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
+  return form?.text(PLAN_FIELD) ? { '': translate(say.signing.changed, texts.tag) } : {}
 }

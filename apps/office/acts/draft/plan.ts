@@ -6,7 +6,7 @@ import { custodyOf } from '../../../../client/custody/holders.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { sumBigInts } from '../../../../core/base/collections.ts'
 import { collect, compact, itemsAt } from '../../../../core/base/lists.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/exchange/exchange.ts'
 import type { Booklet } from '../../../../core/election/files/types.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
@@ -23,10 +23,16 @@ import { isRoster } from '../../../../core/ledger/record/series.ts'
 import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
+import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
 import { hasRemainingFiles } from '../../importing/drafts/appearance/copy.ts'
 import type { PublishedFiles } from '../../importing/drafts/appearance/published.ts'
-import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
+import {
+  changesMaker,
+  correctionRejection,
+  mustCopyAwaitRelease,
+  uncorrectable,
+} from '../../importing/drafts/copy.ts'
 import {
   defaultTermsOf,
   hasCodes,
@@ -50,11 +56,7 @@ import {
   type ExchangeFields,
   splitExchange,
 } from '../../importing/drafts/exchange-field.ts'
-import {
-  type ExchangePlan,
-  type ExchangePlanRejection,
-  planExchanges,
-} from '../../importing/drafts/exchange-plan.ts'
+import { type ExchangePlan, planExchanges } from '../../importing/drafts/exchange-plan.ts'
 import { labelProblems, listLabels } from '../../importing/drafts/labels.ts'
 import {
   isPapersFile,
@@ -146,7 +148,7 @@ interface Reading extends PlanContext {
   readonly written: unknown
 }
 
-type Planned<T = Elections> = Result<T, CodedError & Pick<ExchangePlanRejection, 'obstacle'>>
+type Planned<T = Elections> = Result<T, RefusalData<string>>
 
 /** Stands in for the uuid of an election with exchanges, until that is derived from its contents. */
 const UNNAMED = '11111111111111'
@@ -201,13 +203,12 @@ export async function planPublication(
   const unfit = findBudgetFault(plan.content.drafts, context)
   if (unfit) return unfit
   if (corrects === undefined) return findQuorumFault(plan, context) ?? ok(plan)
-  if (original === undefined)
-    return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
+  if (original === undefined) return refusal('unknown-election', uncorrectable(corrects, 'unknown').words!)
 
   const fault = correctionRejection(original, draft, context)
   // A copy that is published may have taken the place of its original.
   if (fault && !(await context.findRecord(draft.uuid)))
-    return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
+    return refusal('draft-invalid', fault.words!, fault.remedy)
   return ok({
     ...plan,
     original,

@@ -25,7 +25,6 @@ import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/type
 import { systemRandom } from '../../../../node/system/random.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
 import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
@@ -37,8 +36,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { weightsOf } from '../../register/codes/weight-report.ts'
 import type { ApprovedPlan } from '../plan.ts'
 import { hasDraft, type PlanContext, type PublicationPlan } from './plan.ts'
-import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
-import { sendFiles } from './send-files.ts'
+import { idTaken, requireUncancelled, sendDrafts, sendFiles } from './send-drafts.ts'
 
 /** Reads what a plan must know of the network, and adds the list of voters if there is one. */
 export async function fetchPlanContext(
@@ -136,10 +134,7 @@ async function publishExchanges(
         requireSameExchange(await fetchOwnRecord(session, exchange.uuid), exchange, election)
       // Devices may already have handed in credentials that the registrars can link to their voters.
       else if (known.has(election.uuid))
-        throw existsError(
-          `there is already an election ${election.uuid} without these exchanges; ` +
-            'draft this one with another name, or another "uuid"',
-        )
+        throw new Refusal('election-exists', t.noExchanges({ uuid: election.uuid }), 'other-uuid')
 
   const planned = exchanges.flat()
   const missing = planned.filter(({ uuid }) => !known.has(uuid))
@@ -152,8 +147,6 @@ async function publishExchanges(
 }
 
 const t = say.publication.errors
-
-const existsError = (message: string): OfficeError => new OfficeError('election-exists', message)
 
 async function fetchOwnRecord({ client, key }: SigningSession, uuid: string): Promise<ElectionRecord> {
   const { record } = await client.election(uuid)
@@ -183,13 +176,14 @@ function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, el
     exchangeFault(record, { ...record, draft: election }) ??
     (anyQuestionsJson(record.draft.questions) === anyQuestionsJson(exchange.questions)
       ? undefined
-      : 'it is for other voters') ??
-    (opensAt === exchange.opensAt && closesAt === exchange.closesAt ? undefined : 'it has other times')
+      : 'voters') ??
+    (opensAt === exchange.opensAt && closesAt === exchange.closesAt ? undefined : 'times')
   if (fault === undefined) return
 
-  throw existsError(
-    `there is already an election ${exchange.uuid}, where an exchange for ${election.uuid} belongs, ` +
-      `but ${fault}; draft the election with another "uuid"`,
+  throw new Refusal(
+    'election-exists',
+    t.otherExchange({ exchange: exchange.uuid, uuid: election.uuid, cause: fault }),
+    'other-uuid',
   )
 }
 
@@ -198,14 +192,11 @@ async function requireOwnId(session: SigningSession, id: string): Promise<void> 
   const { client } = session
   if (!(await asResult(client.election(id))).ok || (await client.group(id)).kind === 'poll') return
   const { name } = (await fetchOwnRecord(session, id)).draft
-  throw existsError(
-    `your election "${name}" has the id of this poll; give the poll another name or other times`,
-  )
+  throw new Refusal('election-exists', t.pollId({ name }))
 }
 
 async function requireWholePoll(session: SigningSession, id: string, size: number): Promise<void> {
   await requireOwnId(session, id)
   const { length } = (await session.client.group(id)).members
-  if (length !== size)
-    throw new OfficeError('refused', `poll ${id} has only ${length} of ${size} electorates`)
+  if (length !== size) throw new Refusal('refused', t.partial({ id, count: length, all: size }))
 }

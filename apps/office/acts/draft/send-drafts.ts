@@ -1,22 +1,33 @@
-/** Signs drafts, sends them, and checks that the network has taken these and no others. */
+/** Signs drafts, sends them, and checks that the network has taken these and no others. Then sends their files. */
 
 import { asResult } from '../../../../client/error.ts'
 import type { CertifiedElection } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
-import { type AccompaniedDraft, draftBody } from '../../../../core/ledger/record/companion.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import { includesAny } from '../../../../core/base/lists.ts'
+import { type CodedError, type Result, refuse } from '../../../../core/base/result.ts'
+import { findFile } from '../../../../core/election/files/pieces.ts'
+import { filesOf } from '../../../../core/election/rules/appearance.ts'
+import { PIECE_BYTES } from '../../../../core/election/rules/limits.ts'
+import { pieceName, pieceNumbers } from '../../../../core/ledger/drafts/pieces.ts'
+import { type AccompaniedDraft, companionOf, draftBody } from '../../../../core/ledger/record/companion.ts'
+import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { TransactionOf } from '../../../../core/ledger/transactions/transaction.ts'
 import { transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { isFailure, OfficeError } from '../../base/error.ts'
+import { ignoring, isFailure, orFail } from '../../base/error.ts'
+import { piecesOf } from '../../documents/report/archive.ts'
+import { PIECES_AT_ONCE } from '../../importing/drafts/appearance/limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
-import { sendFiles } from './send-files.ts'
 
 type SignedDraft = TransactionOf<'draft'>
+
+const t = say.publication.errors
 
 /**
  * Sends these drafts and their files, and waits until all are final. Fails if the network has another
@@ -76,25 +87,66 @@ function requireOwn(record: ElectionRecord, sent: SignedDraft): void {
   const { draft, administrator } = record
   if (equalBytes(transactionId({ ...sent, draft, administrator }), transactionId(sent))) return
   if (equalBytes(administrator, sent.administrator))
-    throw new OfficeError(
-      'election-exists',
-      `you have drafted another election ${draft.uuid} at the same time`,
-    )
+    throw new Refusal('election-exists', t.twice({ uuid: draft.uuid }))
   throw idTaken(record)
 }
 
 /** Fails if an earlier run of the command has drafted this election, and it was cancelled since. */
 export function requireUncancelled(record: ElectionRecord): void {
   if (statusOf(record) !== 'cancelled') return
-  const t = say.publication.errors
   throw new Refusal('election-exists', t.rename({ text: t.ended({ name: record.draft.name }) }))
 }
 
-export function idTaken({ draft, administrator }: ElectionRecord): OfficeError {
-  return new OfficeError(
-    'id-taken',
-    `the election ${draft.uuid} is not yours: ` +
-      `the administrator with the key ${toHex(administrator)} took its id first. ` +
-      'Give this id to no voter. Tell the validators, and draft your election again with another "uuid"',
+export function idTaken({ draft, administrator }: ElectionRecord): Refusal {
+  return new Refusal('id-taken', t.taken({ uuid: draft.uuid, key: toHex(administrator) }), 'other-uuid')
+}
+
+/** Sends the pieces that an election lacks, and waits until all are final. A second run continues. */
+export async function sendFiles(
+  session: SigningSession,
+  { uuid, files = [] }: AccompaniedDraft,
+): Promise<CertifiedElection> {
+  const { key, reporter } = session
+  const waitFor = async (isDone?: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
+    orFail(withAdvice(await asResult(awaitElection(session, uuid, isDone))))
+
+  let read = await waitFor()
+  if (missingPieces(read.record) === 0) return read
+
+  const named = filesOf(companionOf(read.record).appearance)
+  const contents = indexBy(
+    named.flatMap((file) => piecesOf(findFile(files, file) ?? new Uint8Array(0), file.sizes)),
+    pieceName,
   )
+  const numbered = [...pieceNumbers(read.record)]
+  const lackedBy = ({ pieces }: ElectionRecord): typeof numbered =>
+    numbered.filter(([, index]) => !pieces?.ids[index])
+
+  while (missingPieces(read.record) > 0) {
+    const done = numbered.length - missingPieces(read.record)
+    reporter.progress(
+      `publishing pictures and documents: ${done} of ${numbered.length} pieces`,
+      done / numbered.length,
+    )
+    let room = PIECES_AT_ONCE * PIECE_BYTES
+    const batch = lackedBy(read.record).filter(([name]) => {
+      room -= Math.max(contents.get(name)?.length ?? 0, PIECE_BYTES / 8)
+      return room >= 0
+    })
+    for (const [name, index] of batch) {
+      const content = contents.get(name)
+      if (content === undefined) throw new Refusal('files-missing', t.otherFiles({ uuid }))
+      const body = { kind: 'filePiece', uuid, administrator: key.publicKey, index, content } as const
+      // An interrupted run can have sent the piece. The record shows whether that is true.
+      await send(session, [signAs(session, body)]).catch(ignoring('piece-exists'))
+    }
+
+    read = await waitFor((record) => !includesAny(batch, lackedBy(record)))
+  }
+  return read
+}
+
+function withAdvice<T>(read: Result<T, CodedError>): Result<T, CodedError> {
+  if (read.ok || read.error.code !== 'not-final-in-time') return read
+  return refuse(read.error.code, `${read.error.detail}. Publish the same draft again to send its other files`)
 }

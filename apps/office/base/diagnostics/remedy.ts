@@ -21,6 +21,10 @@ export type Remedy =
   | 'show-turnout'
   | 'repeat-draft'
   | 'save-unencrypted'
+  | 'restore-file'
+  | 'restore-folder'
+  | 'check-disk'
+  | 'choose-path'
   | 'verify-declaration'
   // Lists
   | 'choose-encoding'
@@ -146,3 +150,6 @@ export type Remedy =
   | 'meeting-fields'
   | 'new-uuid'
   | 'new-nonce'
+  | 'other-uuid'
+  | 'withdraw-first'
+  | 'cancel-first'

@@ -40,8 +40,7 @@ const EXAMPLES_MAX = 3
 export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<DecodedText, TextRejection> {
   const binary = detectBinaryKind(bytes)
   if (binary !== undefined) return refusal('file-unreadable', binaryMessage(binary, say.lists.notText))
-  if (isTooDeep(bytes))
-    return refuse('file-unreadable', `it has more than ${JSON_DEPTH_MAX} levels; is it the right file?`)
+  if (isTooDeep(bytes)) return refusal('file-unreadable', say.files.deep({ max: JSON_DEPTH_MAX }))
   if (encoding !== undefined) return decodeAs(bytes, encoding.toLowerCase())
 
   const unicode = unicodeText(bytes)

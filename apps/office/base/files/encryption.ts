@@ -18,8 +18,8 @@ import { equalBytes, utf8 } from '../../../../core/base/bytes.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
 import { deriveBytes } from '../../../../core/crypto/hash.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
+import { say } from '../diagnostics/message.ts'
 import { Refusal } from '../diagnostics/refusal.ts'
-import { OfficeError } from '../error.ts'
 
 const KINDS = ['codes', 'register', 'names'] as const
 export type SecretKind = (typeof KINDS)[number]
@@ -102,7 +102,7 @@ export function decryptStored(path: string, stored: Uint8Array): Uint8Array {
   if (kind === undefined) return stored
   const plain = decrypt(kind, requireKey(path, kind), stored)
   if (plain !== undefined) return plain
-  throw new OfficeError('desk-damaged', `${path} is damaged, or is another registrar's file`)
+  throw new Refusal('desk-damaged', say.files.foreign({ path }), 'restore-folder')
 }
 
 /** Returns a file's bytes under another private key of the same office; undefined unless the `old` one opens them. */
@@ -147,7 +147,7 @@ export async function loadKind(path: string): Promise<SecretKind | undefined> {
 function requireKey(path: string, kind: SecretKind): Uint8Array {
   const mount = mountOf(path)
   if (mount === undefined)
-    throw new Refusal('file-unreadable', `${path} is encrypted by a clerk's desk`, 'save-unencrypted')
+    throw new Refusal('file-unreadable', say.files.encrypted({ path }), 'save-unencrypted')
 
   const key = mount.keys(kind)
   if (key === undefined) throw new LockedError(`${path} opens only with the ${officeOf(kind)}'s key`, kind)

@@ -14,7 +14,9 @@ import { pathExists } from '../../../../node/home/home.ts'
 import { accessNamedPath } from '../../../../node/home/owner.ts'
 import { writeFileInPlace } from '../../../../node/system/files/create-files.ts'
 import { type PendingFile, writeAtomically } from '../../../../node/system/files/durable-writes.ts'
-import { isFailure, OfficeError, ofFile } from '../error.ts'
+import { say } from '../diagnostics/message.ts'
+import { Refusal } from '../diagnostics/refusal.ts'
+import { isFailure, ofFile } from '../error.ts'
 import { readTextBytes } from './decode-text.ts'
 import { assertPlain, decryptStored, type FileChunks, storedChunks } from './encryption.ts'
 
@@ -181,37 +183,40 @@ export async function writeStacks(
   return files
 }
 
-function tooLarge(path: string, bytesMax: number): OfficeError {
-  return new OfficeError('file-too-large', `${path} is larger than ${bytesMax} bytes; is it the right file?`)
+function tooLarge(path: string, bytesMax: number): Refusal {
+  return new Refusal('file-too-large', say.files.tooLarge({ path, bytes: `${bytesMax}` }))
 }
 
-export function unreadable(path: string, error: unknown): OfficeError {
+export function unreadable(path: string, error: unknown): Refusal {
   switch (codeOf(error)) {
     case 'ENOENT':
     case 'ENOTDIR':
-      return new OfficeError('file-not-found', `there is no file ${path}`)
+      return new Refusal('file-not-found', say.files.missing({ path }), 'restore-file')
     case 'EISDIR':
-      return new OfficeError('file-unreadable', `${path} is a directory; name a file`)
+      return new Refusal('file-unreadable', say.files.directory({ path }))
     case 'EACCES':
-      return new OfficeError('file-unreadable', `this user may not read ${path}; check its permissions`)
+      return new Refusal('file-unreadable', say.files.forbidden({ path }))
     default:
-      return new OfficeError('file-unreadable', `${path} cannot be read (${codeOf(error)})`, error)
+      return new Refusal('file-unreadable', say.files.unreadable({ path, cause: codeOf(error) })).causedBy(
+        error,
+      )
   }
 }
 
-/** Returns an error handler that throws an `OfficeError` saying why `path` cannot be written. */
+/** Returns an error handler that throws a refusal that says why `path` cannot be written. */
 export function unwritable(path: string): (error: unknown) => never {
   return (error) => {
     if (codeOf(error) === 'EEXIST') throw fileExists(path)
-    throw new OfficeError('file-unwritable', `${path} cannot be written (${codeOf(error)})`, error)
+    throw new Refusal(
+      'file-unwritable',
+      say.files.unwritable({ path, cause: codeOf(error) }),
+      'check-disk',
+    ).causedBy(error)
   }
 }
 
-function fileExists(path: string): OfficeError {
-  return new OfficeError(
-    'file-exists',
-    `${path} already exists and is kept; move it, or name another file or directory`,
-  )
+function fileExists(path: string): Refusal {
+  return new Refusal('file-exists', say.files.exists({ path }), 'choose-path')
 }
 
 function codeOf(error: unknown): string {

@@ -2,7 +2,9 @@
  * Defines the file formats for tables. This code is not in `spreadsheet.ts`, so that a command can show its
  * help without loading the workbook library.
  */
-import { usageError } from '../error.ts'
+
+import { say } from '../diagnostics/message.ts'
+import { Refusal } from '../diagnostics/refusal.ts'
 
 /** The file formats for tables. Each name is also the format's file extension. */
 export const TABLE_FORMATS = ['csv', 'xlsx'] as const
@@ -12,5 +14,5 @@ export type TableFormat = (typeof TABLE_FORMATS)[number]
 export function tableFormatOf(path: string): TableFormat {
   const format = TABLE_FORMATS.find((extension) => path.toLowerCase().endsWith(`.${extension}`))
   if (format !== undefined) return format
-  throw usageError(`${path}: the name must end in .csv or .xlsx, which says the format of the table`)
+  throw new Refusal('usage', say.files.ending({ path }))
 }

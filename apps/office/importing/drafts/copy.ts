@@ -5,6 +5,7 @@
  * original does not cancel its exchanges of credentials.
  */
 
+import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { splitTelephone, withoutTelephone } from '../../../../client/queries/telephone.ts'
 import { readDescription } from '../../../../client/queries/translations.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
@@ -39,6 +40,10 @@ import { buildCurrentDraft } from '../../../../core/ledger/record/registrars.ts'
 import { membershipOf } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Party } from '../../../../core/ledger/types.ts'
+import { electionName } from '../../acts/requests/requests.ts'
+import { isChangeable } from '../../acts/requests/subjects.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { writeBudget } from './budgets/write.ts'
 import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
 import { writtenEligible } from './eligible.ts'
@@ -98,17 +103,21 @@ export function correctionRejection(
   record: ElectionRecord,
   draft: AccompaniedDraft,
   { administrator }: { readonly administrator: Uint8Array },
-): string | undefined {
-  const obstacle = whyUncorrectable(record)
+): Refusal | undefined {
+  const { uuid } = record.draft
+  const obstacle = findCopyObstacle({ record }, uuid)
   if (obstacle) return obstacle
-
   const original = originalOf(record)
-  if (original !== record.draft.uuid) return `is a copy without a roll; name its original, ${original}`
+  if (original !== uuid) return uncorrectable(uuid, 'copy', original)
   if (!doesCopyKeepOfficers({ administrator, draft }, record, NEWEST_VERSION))
-    return 'has another administrator or other registrars; a copy keeps them'
-  return record.ending?.electorates !== undefined && !haveSameTexts(record, { ...draft, draft })
-    ? 'is an electorate, so its copy must keep its description, translations, statements and files'
-    : undefined
+    return uncorrectable(uuid, 'officers')
+  const changesPoll = record.ending?.electorates !== undefined && !haveSameTexts(record, { ...draft, draft })
+  return changesPoll ? uncorrectable(uuid, 'texts') : undefined
+}
+
+/** Refuses to correct the election with this name. `other` is the uuid of its original or of its copy. */
+export function uncorrectable(name: string, cause: string, other = '', remedy?: Remedy): Refusal {
+  return new Refusal('not-correctable', say.publication.errors.uncorrectable({ name, cause, other }), remedy)
 }
 
 /** Whether a copy names another maker than the publisher of the original's roll, who has its codes. */
@@ -117,21 +126,36 @@ export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boo
   return roll !== undefined && maker !== undefined && !equalBytes(maker, roll.registrar)
 }
 
-/** Says why no copy can correct an election, as the end of a sentence; undefined if one can. */
-export function whyUncorrectable(record: ElectionRecord): string | undefined {
-  if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
-  if (companionOf(record).series?.kind === 'meeting') return 'belongs to a meeting; word a new motion instead'
-  if (record.disposal?.scheduled)
-    return `${isDisposed(record) ? 'was' : 'will be'} disposed of; draft a new election instead`
+/** Says why no copy can correct an election; undefined if one can. The refusal begins with `name`. */
+export function findCopyObstacle(
+  { record }: Pick<Member, 'record'>,
+  name: string = electionName(record),
+): Refusal | undefined {
+  const { series } = companionOf(record)
   const member = membershipOf(record)
-  if (member && choicesIn(member.series).includes(member.number))
-    return 'is a ballot paper that voters choose, so a copy could give them two; draft new ballot papers instead'
-  if (hasFinalTally(record) && !canElectionBeCopied(record))
-    return 'has reached its count; draft a new election instead'
-  const command = record.roll === undefined ? 'psephos election withdraw' : 'psephos change cancel'
-  if (!hasEndedWithoutResult(record)) return `is not cancelled; first give ${command}`
+  if (exchangeIn(record.draft.questions) !== undefined) return uncorrectable(name, 'exchange')
+  if (series?.kind === 'meeting') return uncorrectable(name, 'meeting')
+  if (record.disposal?.scheduled) return uncorrectable(name, isDisposed(record) ? 'disposed' : 'scheduled')
+  if (member && choicesIn(member.series).includes(member.number)) return uncorrectable(name, 'choice')
+  if (hasFinalTally(record) && !canElectionBeCopied(record)) return uncorrectable(name, 'counted')
+  if (!hasEndedWithoutResult(record))
+    return uncorrectable(name, 'running', '', record.roll ? 'cancel-first' : 'withdraw-first')
   const successor = record.course?.successor
-  return successor && `is corrected already by election ${successor}`
+  return successor ? uncorrectable(name, 'corrected', successor) : undefined
+}
+
+/** Returns an election as a cancellation would leave it; unchanged if the registrars cannot cancel it. */
+export function afterCancelling(member: Member, now: number): Member {
+  const { record } = member
+  if (!isChangeable(record, now)) return member
+  // Without the time, an abandoned election with a board looks like one that has reached its count.
+  return memberOf({
+    record: {
+      ...record,
+      phase: 'abandoned',
+      course: { ...record.course, cancelledAt: now },
+    } as ElectionRecord,
+  })
 }
 
 /** Returns an election's content, and writes down each term in which it differs from the defaults. */
@@ -298,4 +322,9 @@ function quorumText({ counts, needs }: TurnoutQuorum, scale?: number): string {
   return typeof needs === 'number'
     ? `at least ${counts === 'weights' ? writtenVotes(needs, scale) : needs} ${QUORUM_WORDS.fixed[counts]}`
     : `${shareText(needs)} ${QUORUM_WORDS.share[counts]}`
+}
+
+/** Like {@link findCopyObstacle}, as the end of a sentence. */
+export function whyUncorrectable(record: ElectionRecord): string | undefined {
+  return findCopyObstacle({ record }, '')?.message.trim()
 }

@@ -5,11 +5,13 @@
 
 import type { z } from 'zod'
 import { checkedJson } from '../../../../core/base/json/strict.ts'
-import { type CodedError, type Result, refuse } from '../../../../core/base/result.ts'
+import { present } from '../../../../core/base/present.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
-import { textOf } from '../../base/diagnostics/message.ts'
+import { type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import type { RefusalData } from '../../base/diagnostics/refusal.ts'
 import { reject } from '../../base/diagnostics/rejection.ts'
 
 type Code = keyof Texts['draft']
@@ -18,7 +20,7 @@ type Path = NonNullable<Problem['field']>
 
 /** A problem, with a command's line about it in the terms of the file. */
 type DraftProblem = Problem & { readonly detail: string }
-export type DraftRejection = CodedError<'draft-invalid'> & { readonly problems?: readonly Problem[] }
+export type DraftRejection = RefusalData<'draft-invalid'> & { readonly problems?: readonly Problem[] }
 
 function createProblem<C extends Code>(code: C, [values]: Values<C>): Problem {
   const message = ({ draft }: Texts): string => {
@@ -88,22 +90,34 @@ export class DraftField {
 /** Runs a reader of a draft, which returns undefined only after it has added a problem. */
 export function collectProblems<T>(
   read: (draft: DraftField) => T | undefined,
-): Result<T, Required<DraftRejection>> {
+): Result<T, DraftRejection & { readonly problems: readonly Problem[] }> {
   const draft = new DraftField()
   const value = draft.take(checkedJson('draft-invalid', () => read(draft)))
   const { problems } = draft
   if (problems[0] === undefined) return { ok: true, value: value as T }
-  return { ok: false, error: { code: 'draft-invalid', detail: problems[0].detail, problems } }
+  const { detail, message: words } = problems[0]
+  return { ok: false, error: { code: 'draft-invalid', detail, words, problems } }
 }
 
-/** Stops reading a draft file, up to the surrounding `catchRejection`. */
-export function rejectDraft(detail: string): never {
-  reject(refuse('draft-invalid', detail))
+/**
+ * Refuses a draft. `detail` is for commands, and names the fields of the file. A mistake that the desk's form can
+ * have also needs `words`.
+ */
+export function draftFault(
+  detail: string,
+  words?: TranslatableMessage,
+): { readonly ok: false; readonly error: DraftRejection } {
+  return { ok: false, error: { code: 'draft-invalid', detail, ...present({ words }) } }
+}
+
+/** Stops reading a draft file with a {@link draftFault}, up to the surrounding `catchRejection`. */
+export function rejectDraft(detail: string, words?: TranslatableMessage): never {
+  reject(draftFault(detail, words))
 }
 
 /** Returns the value of a result, or rejects the draft. The error begins with the name of the `part`. */
-export function requirePart<T>(part: string, result: Result<T, CodedError>): T {
-  return result.ok ? result.value : rejectDraft(`${part}: ${result.error.detail}`)
+export function requirePart<T>(part: string, result: Result<T, RefusalData<string>>): T {
+  return result.ok ? result.value : rejectDraft(`${part}: ${result.error.detail}`, result.error.words)
 }
 
 /** Parses a draft file by a schema, or rejects it. The error about an unknown field lists the `known` ones. */

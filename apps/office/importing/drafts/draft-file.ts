@@ -17,8 +17,9 @@ import { MAX_DESCRIPTION_BYTES } from '../../../../core/ledger/limits.ts'
 import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
 import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/types.ts'
-import { textOf } from '../../base/diagnostics/message.ts'
-import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
+import { say, textOf } from '../../base/diagnostics/message.ts'
+import { refusal } from '../../base/diagnostics/refusal.ts'
+import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { readTime } from '../tables/times.ts'
 import { commonMultiple } from '../voters/weights.ts'
@@ -113,12 +114,15 @@ function parseDraft(
 
   const scale = commonMultiple(listedScale, BigInt(rules?.weightScale ?? 1))
   if (scale > (rules?.weightScale ?? 1))
-    rejectDraft(`the list of voters has finer numbers of votes; write weightScale: ${scale}`)
+    rejectDraft(
+      `the list of voters has finer numbers of votes; write weightScale: ${scale}`,
+      say.scale.newDraft({ scale: `${scale}` }),
+    )
   if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
     rejectDraft('"uuid": only the electorates of a poll have this length; choose another one')
 
   if (genesis.registrars.every(isVacancy))
-    rejectDraft('the network has no registrar yet; its validators must admit one first')
+    reject(refusal('draft-invalid', say.publication.errors.noRegistrar))
   const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
   const registrars = findRegistrars(file, [...genesis.registrars, ...vacant])
 
@@ -142,7 +146,7 @@ function parseDraft(
 
   const allProvisions = { ...stated, ...added }
   const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees.map(renewTrustee))
-  if (unfit) rejectDraft(`"returnCodes": ${textOf(unfit)}`)
+  if (unfit) rejectDraft(`"returnCodes": ${textOf(unfit)}`, unfit)
   const provisions = hasFields(allProvisions) ? allProvisions : undefined
   const { timeZone, corrects } = file
   const appearance = kept ? present({ ...own, questions: kept.questions, booklet: kept.booklet }) : own

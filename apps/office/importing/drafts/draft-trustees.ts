@@ -13,6 +13,7 @@ import type { CodedError, Result } from '../../../../core/base/result.ts'
 import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/signatures.ts'
 import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/types.ts'
 import { extractTrusteeCard, type TrusteeCard } from '../../../../node/home/card.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { rejectDraft } from './draft-field.ts'
 
@@ -59,7 +60,10 @@ function chooseTrustees(
   if (twice !== undefined) rejectDraft(`"trustees": ${twice}; do not list mandatory trustees again`)
   if (mandatoryTrustees.length + trustees.length === 0) {
     const reason = genesis.trustees.length === 0 ? ', since the network has none' : ''
-    rejectDraft(`"trustees": nobody would hold the key; name at least one trustee${reason}`)
+    rejectDraft(
+      `"trustees": nobody would hold the key; name at least one trustee${reason}`,
+      say.publication.errors.noTrustee,
+    )
   }
 
   const preset = trustees.length === 0 ? 0 : quorum(trustees.length)

@@ -5,12 +5,13 @@
 
 import { dependsOnEligible } from '../../../../client/rules/lines.ts'
 import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import type { ElectionRules } from '../../../../core/election/rules/types.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal, type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
+import { draftFault } from './draft-field.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import { writtenVotes } from './shares.ts'
 
@@ -38,22 +39,24 @@ export function checkEligible(
   const { eligible } = rules
   if (eligible === undefined && exchanges.length === 0) return ok(undefined)
   if (eligible === undefined)
-    return refuse(
-      'draft-invalid',
+    return draftFault(
       'a rule refers to all eligible voters, but the roll will only have those who log in or exchange a ticket; ' +
         'say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
+      say.draft['eligible-missing'],
     )
 
   const weight = sumOf(listed, Number)
   if (eligible.people < listed.length || eligible.weight < weight)
-    return refuse(
-      'draft-invalid',
+    return draftFault(
       'the list has more voters or weight; ' +
         `write eligible: {people: ${listed.length}, weight: ${writtenVotes(weight, rules.weightScale)}}`,
+      say.publication.errors.fewEligible({
+        people: listed.length,
+        votes: `${writtenVotes(weight, rules.weightScale)}`,
+      }),
     )
   if (rules.weightScale === undefined && eligible.weight === eligible.people && exchanges.some(hasWeights))
-    return refuse(
-      'draft-invalid',
+    return draftFault(
       `the voters have weights, so state their sum: eligible: {people: ${eligible.people}, weight: SUM}`,
     )
   return ok(undefined)

@@ -11,11 +11,11 @@ import { MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
 import { mixingTurnMs } from '../../../../core/ledger/mixing/turns.ts'
 import { reserveFault } from '../../../../core/ledger/record/exchange.ts'
 import type { ElectionDraft, Parameters } from '../../../../core/ledger/types.ts'
-import type { RefusalData } from '../../base/diagnostics/refusal.ts'
-import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, HAND_SIGNING_MS } from '../../base/limits.ts'
 import { weightIn } from '../voters/weights.ts'
-import { rejectDraft } from './draft-field.ts'
+import { type DraftRejection, rejectDraft } from './draft-field.ts'
 import { readTimeField } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
@@ -64,13 +64,7 @@ export interface ElectionWithExchange {
  * The part of a refused draft that the administrator must change. The clerk's desk uses this value to explain
  * the refusal in the clerk's language.
  */
-type Obstacle = 'weights' | 'times'
-
-export type ExchangePlanRejection = RefusalData<'draft-invalid'> & { readonly obstacle?: Obstacle }
-
-function rejectPlan(obstacle: Obstacle, detail: string): never {
-  reject({ ok: false, error: { code: 'draft-invalid', detail, obstacle } })
-}
+const t = say.publication.errors
 
 /** The context that is needed to plan exchanges. */
 export interface ExchangePlanContext {
@@ -95,7 +89,7 @@ export interface ExchangePlanContext {
 export function planExchanges(
   elections: readonly ElectionWithExchange[],
   context: ExchangePlanContext,
-): Result<readonly ExchangePlan[], ExchangePlanRejection> {
+): Result<readonly ExchangePlan[], DraftRejection> {
   const { parameters } = context
   return catchRejection(() => {
     const sized = elections.map(({ exchange }) => planSizes(exchange, context))
@@ -131,7 +125,7 @@ function planTimes(
     drafted ?? parsePeriod('exchange', exchange, defaultFirst(exchange, election, closesBy, context), context)
   const room = checkRoom('the exchange', first, election, sizes, parameters)
   if (room !== undefined)
-    rejectPlan('times', `${room}; open the election later, or close the exchange earlier`)
+    rejectDraft(`${room}; open the election later, or close the exchange earlier`, t.exchangeTimes)
   if (wanted === false) return { sizes, first }
 
   const written = wanted === true ? {} : wanted
@@ -141,7 +135,7 @@ function planTimes(
   const fault =
     reserveFault(reserve, first) ?? checkRoom('the exchange in reserve', reserve, election, sizes, parameters)
   if (fault !== undefined)
-    rejectPlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
+    rejectDraft(`"exchange": ${fault}; choose other times, or say reserve: false`, t.exchangeTimes)
   return { sizes, first, reserve }
 }
 
@@ -256,7 +250,8 @@ function parsePeriod(
     written[name] ? orReject(readTimeField(`${field}.${name}`, written[name], now, timeZone)) : otherwise
   const opensAt = timeOf('opensAt', preset.opensAt)
   const closesAt = timeOf('closesAt', opensAt + preset.closesAt - preset.opensAt)
-  if (opensAt <= now) rejectPlan('times', `"${field}": it would open in the past; voters log in before`)
+  if (opensAt <= now)
+    rejectDraft(`"${field}": it would open in the past; voters log in before`, t.exchangeTimes)
   return closesAt > opensAt
     ? { opensAt, closesAt }
     : rejectDraft(`"${field}": closesAt must be after opensAt`)
@@ -283,10 +278,10 @@ function planSizes(
     rejectDraft(`"exchange": a weight is a number from 1 to ${MAX_TOTAL_WEIGHT}; decimals need a weightScale`)
   const weightsMax = MAX_TICKETS / roundsOf(fields)
   if (counts.size > weightsMax)
-    rejectPlan(
-      'weights',
+    rejectDraft(
       `"exchange": ${counts.size} different weights, at most ${weightsMax}, ` +
         'because each needs an exchange of its own; round the weights, or leave out the exchange',
+      t.exchangeWeights({ count: counts.size, max: weightsMax }),
     )
 
   return [...counts]

@@ -14,6 +14,7 @@ import { base58Digits } from '../../../../core/election/voters/base58.ts'
 import { MAX_TICKETS } from '../../../../core/election/voters/log-in.ts'
 import { type AccompaniedDraft, companionOf } from '../../../../core/ledger/record/companion.ts'
 import { enrolledUuids, memberUuid, seriesId } from '../../../../core/ledger/record/series.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { bookletIn } from './appearance/text.ts'
 import { hasCodes } from './default-terms.ts'
@@ -121,6 +122,7 @@ function checkLogIns(id: string, series: PaperSeries, drafts: readonly Accompani
   if (enrolledUuids(id, series, choices[0]).length > MAX_TICKETS)
     rejectDraft(
       `"papers": a log-in covers at most ${MAX_TICKETS - 1} papers; all choices together count as one`,
+      say.publication.errors.manyPapers({ max: MAX_TICKETS - 1 }),
     )
 
   for (const draft of drafts) {
@@ -128,6 +130,7 @@ function checkLogIns(id: string, series: PaperSeries, drafts: readonly Accompani
     if (choices.length > 0 && provisions?.paper)
       rejectDraft(
         '"paper": voters who choose a ballot paper cannot vote on paper yet; let a column of the list decide',
+        say.draft['papers-choice'],
       )
     requirePart(`paper "${draft.name}"`, checkSpares(draft, true))
     requirePart(`paper "${draft.name}"`, checkEligible(rules, [{}]))
@@ -135,6 +138,7 @@ function checkLogIns(id: string, series: PaperSeries, drafts: readonly Accompani
     if (provisions?.paper && rules && !rules.eligible)
       rejectDraft(
         `paper "${draft.name}": people who do not log in can vote on paper, so state its eligible voters`,
+        say.draft['eligible-missing'],
       )
   }
 }

@@ -26,6 +26,7 @@ import { checkDraft } from '../../../../core/ledger/drafts/draft.ts'
 import { type AccompaniedDraft, lacksCompanion } from '../../../../core/ledger/record/companion.ts'
 import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { replaceFileAtomically } from '../../../../node/system/files/durable-writes.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { type DraftField, rejectDraft } from './draft-field.ts'
 import { ELECTION } from './schema.ts'
@@ -165,7 +166,10 @@ function certifyDescription(
 
   const certified = certifyTranslations(description, translations)
   if (certified.file.length > TRANSLATIONS_BYTES_MAX)
-    rejectDraft(`"translations" has more than ${TRANSLATIONS_BYTES_MAX / 1024} kB`)
+    rejectDraft(
+      `"translations" has more than ${TRANSLATIONS_BYTES_MAX / 1024} kB`,
+      say.publication.errors.longTranslations({ kilobytes: TRANSLATIONS_BYTES_MAX / 1024 }),
+    )
   return certified.description
 }
 

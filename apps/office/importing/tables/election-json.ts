@@ -6,6 +6,7 @@ import { unicodeJson } from '../../../../core/base/unicode.ts'
 import { isObject } from '../../../../core/base/unknown.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/limits.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/limits.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { readUnicode } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
@@ -37,7 +38,7 @@ function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<obje
   const json = unicodeJson(bytes)
   if (isObject(json) && 'sheets' in json) return ok(json)
   if (bytes.length > DRAFT_BYTES_MAX)
-    return refusal('file-malformed', 'it is too large for a draft', 'save-election-json')
+    return refusal('file-malformed', say.files.noDraft, 'save-election-json')
 
   const fields = readStructured(bytes, warn)
   return fields.ok ? ok({ ...(fields.value as object), sheets: undefined }) : fields

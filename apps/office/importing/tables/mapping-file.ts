@@ -3,7 +3,8 @@
 import type { z } from 'zod'
 import { jsonOf } from '../../../../core/base/bytes.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
-import { OfficeError } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { readText, writeNewFile } from '../../base/files/read-write.ts'
 import { MAPPING_BYTES_MAX } from '../../base/limits.ts'
 import type { TableMapping } from './mapping.ts'
@@ -16,11 +17,9 @@ export async function saveMapping<M extends TableMapping<string>>(path: string, 
 
 /** Returns the mapping in a file. An error names the file and the field. */
 export async function loadMapping<T>(path: string, schema: z.ZodType<T>): Promise<T> {
-  const invalid = (detail: string): OfficeError =>
-    new OfficeError(
-      'mapping-invalid',
-      `${path}: ${detail}. A mapping has the form {"headingRow": 1, "columns": {"ROLE": ["HEADING"]}}`,
-    )
+  const example = '{"headingRow": 1, "columns": {"ROLE": ["HEADING"]}}'
+  const invalid = (fault: string): Refusal =>
+    new Refusal('mapping-invalid', say.files.mapping({ path, fault, example }))
 
   const json = jsonOf(await readText(path, MAPPING_BYTES_MAX))
   if (json === undefined) throw invalid('this is no valid JSON')

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { importProjects } from '../../../../apps/office/acts/draft/projects.ts'
+import { importProjects } from '../../../../apps/office/acts/draft/project-files.ts'
 import { findProjectFrame } from '../../../../apps/office/importing/drafts/appearance/load.ts'
 import { readRuled } from '../../../../apps/office/importing/drafts/rules.ts'
 import { tabulate } from '../../../../core/base/lists.ts'

@@ -3,7 +3,9 @@
  * office signs it. A function that signs takes an {@link ApprovedPlan}, and reads no input again.
  */
 
+import { assert } from '../../../core/base/assert.ts'
 import { toHex } from '../../../core/base/bytes.ts'
+import { isObject } from '../../../core/base/unknown.ts'
 import { sha256Hex } from '../../../core/crypto/hash.ts'
 import type { ElectionRecord, HiddenTotalsAct, PaperTotals, WholeAct } from '../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../base/diagnostics/message.ts'
@@ -78,7 +80,11 @@ export function hashOfPlan({ act, office, elections, content, problems, disclosu
 }
 
 /** Writes the values that JSON would drop or refuse. */
-function toPlainJson(_key: string, value: unknown): unknown {
+function toPlainJson(key: string, value: unknown): unknown {
+  assert(
+    !(isObject(value) && 'record' in value && 'status' in value),
+    `"${key}" of a plan is a member, which changes with each ballot`,
+  )
   if (value instanceof Uint8Array) return toHex(value)
   if (value instanceof Map || value instanceof Set) return [...value]
   return typeof value === 'bigint' ? `${value}` : value

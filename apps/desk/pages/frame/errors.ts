@@ -5,7 +5,6 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { say, type TranslatableMessage } from '../../../office/base/diagnostics/message.ts'
 import type { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Remedy } from '../../../office/base/diagnostics/remedy.ts'
-import { isFailure } from '../../../office/base/error.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
 import { details, IN_ENGLISH, type PageContent, paragraph, stack } from './components.ts'
 import { translate } from './message.ts'
@@ -118,7 +117,7 @@ export function drawRemedies(
 export function errorDetails(texts: Texts, error: unknown): Html {
   const { cause, detail = error } = error as { cause?: unknown; detail?: string }
   const own = error instanceof Error ? error.message : String(detail)
-  const message = isFailure(cause) ? `${own} (${cause.message})` : own
+  const message = cause instanceof Error ? `${own} (${cause.message})` : own
   return details(
     texts.details,
     paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {

@@ -15,6 +15,7 @@ import { acceptDisclosure } from '../../../office/acts/requests/disclosure.ts'
 import { type Act, type WordedView, wordView } from '../../../office/acts/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/base/diagnostics/problem.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { openSession } from '../../../office/network/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
@@ -47,7 +48,7 @@ export interface ActSigning<P extends ActPlan, Outcome = unknown>
   readonly plan: P
   /** Saves what the desk must know if it stops while the act is on its way. */
   readonly onApproved?: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
-  /** Notes the outcome in the desk's files. */
+  /** Notes the outcome in the desk's files. It must not refuse, because the act is signed. */
   readonly onSigned?: (outcome: Outcome, session: ApprovedSession) => Promise<unknown>
   /** The page that takes the form, and the fields from which it plans again. */
   readonly path: string
@@ -111,7 +112,9 @@ export async function signAct<P extends ActPlan, Outcome>(
         const approving = { ...session, approved }
         await signing.onApproved?.(approved, approving)
         const outcome = await act.sign(approved, approving)
-        await signing.onSigned?.(outcome, approving)
+        await signing.onSigned?.(outcome, approving).catch((error: unknown) => {
+          throw new Refusal('not-noted', say.signing.notNoted).causedBy(error)
+        })
       }),
     shown,
   )

@@ -1,6 +1,5 @@
 /** Imports the projects of a budget from a workbook, a CSV file or a Pabulib file, which also proposes rules. */
 
-import { dirname, isAbsolute, join, resolve } from 'node:path'
 import { compact } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'

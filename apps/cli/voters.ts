@@ -6,8 +6,7 @@ import { choicesIn } from '../../core/election/rules/choice.ts'
 import type { PaperSeries } from '../../core/election/rules/provisions.ts'
 import { keepHeapSmall } from '../../node/system/process/garbage-collection.ts'
 import { textOf, warn } from '../office/base/diagnostics/message.ts'
-import { Refusal } from '../office/base/diagnostics/refusal.ts'
-import { ofFile } from '../office/base/error.ts'
+import { OfficeError, ofFile } from '../office/base/error.ts'
 import { offerEncoding } from '../office/base/files/decode-text.ts'
 import { readInput } from '../office/base/files/read-write.ts'
 import { count, indent, oneLine, table } from '../office/base/format/text.ts'
@@ -179,9 +178,7 @@ export async function confirmNewVoters(
   const list = await confirmVoters(options.voters, options, prompter)
   const guess = list.layout.doubts.find(({ code }) => code === 'weight-guessed')
   if (guess === undefined || prompter.ask !== undefined) return list
-  throw new Refusal(
-    'voters-invalid',
-    `no codes were made. ${oneLine(textOf(guess.message))}`,
+  throw new OfficeError('voters-invalid', `no codes were made. ${oneLine(textOf(guess.message))}`).withRemedy(
     guess.remedy,
     guess.values,
   )

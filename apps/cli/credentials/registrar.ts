@@ -4,26 +4,27 @@
  */
 
 import { join } from 'node:path'
+import type { Client } from '../../../client/connection/client.ts'
 import { votesText } from '../../../client/format/votes.ts'
 import { sumOf } from '../../../core/base/collections.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { requireKeysSent } from '../../office/acts/roll/return-key.ts'
+import { planReturnKeys } from '../../office/acts/roll/return-key.ts'
 import { testTrustees } from '../../office/acts/roll/trustees-test.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'
 import { count, indent, pairs, table } from '../../office/base/format/text.ts'
 import { ENROLMENT_ERRORS_MAX, LETTERS_IN_FILE_MAX } from '../../office/base/limits.ts'
 import { loadElection } from '../../office/documents/letters/election-file.ts'
 import { readLanguage } from '../../office/documents/letters/language.ts'
-import {
-  type LettersOptions,
-  requireDefaultTemplate,
-  writeLetters,
-} from '../../office/documents/letters/letters.ts'
+import { type LettersOptions, requireDefaultTemplate } from '../../office/documents/letters/letters.ts'
 import type { LetterContent } from '../../office/documents/letters/page.ts'
-import { verifySheets } from '../../office/documents/letters/sheets.ts'
 import { hasField } from '../../office/documents/letters/template.ts'
 import type { LetterRules } from '../../office/documents/letters/texts.ts'
+import {
+  requireAcceptedCodes,
+  verifySheets,
+  writeLetters,
+} from '../../office/documents/letters/write-letters.ts'
 import { scaleOf } from '../../office/importing/voters/scale.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { mayNamePapers, mayNamePoll } from '../../office/network/queries/papers.ts'
@@ -33,13 +34,16 @@ import {
   generateCredentials,
   type IssuedFiles,
 } from '../../office/register/codes/credentials.ts'
-import { forgetCredentials, planForgetting } from '../../office/register/codes/forget.ts'
+import {
+  forgetCredentials,
+  planForgetting,
+  requireMotionsFile,
+  requireRegisterUnneeded,
+} from '../../office/register/codes/forgetting.ts'
 import { MATCHES_SHOWN_MAX, matchRows } from '../../office/register/codes/matches.ts'
-import { requireMotionsFile, requireRegisterUnneeded } from '../../office/register/codes/register-need.ts'
 import { loadReturnSecrets } from '../../office/register/codes/return-secret.ts'
 import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
 import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
-import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
 import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
@@ -305,7 +309,6 @@ export async function runForget(
   directory: string,
   options: ConnectionOptions & {
     readonly election?: string
-    readonly keepRegister?: boolean
     readonly withoutCorrection?: boolean
     readonly undelivered?: boolean
   },
@@ -320,7 +323,7 @@ export async function runForget(
     await withNetwork(options, context, ({ client }) => requireKeysSent(client, directory))
   }
 
-  const ended = options.keepRegister ? undefined : options.election
+  const ended = options.election
   if (ended === undefined) await requireMotionsFile(directory)
   else
     await withNetwork(options, context, ({ client }) =>
@@ -341,4 +344,15 @@ export async function runForget(
   } else sayDeclined(context, 'Nothing was deleted.', 'To delete the files')
   context.say(plan.remedy && withRemedy('', plan.remedy, { directory }))
   context.end({ done, files, undelivered: plan.kept?.holders.length })
+}
+
+/** Fails if deleting the secrets in a directory would keep an election from opening. */
+async function requireKeysSent(client: Client, directory: string): Promise<void> {
+  const { elections, content } = await planReturnKeys(client, directory)
+  const waiting = elections.find((_, i) => content[i] !== 'sent' && content[i] !== 'unneeded')
+  if (waiting === undefined) return
+  throw new OfficeError(
+    'return-key-unsent',
+    `nothing was deleted, because election ${waiting} cannot open without its return key`,
+  ).withRemedy('send-return-key', { directory })
 }

@@ -4,7 +4,8 @@ import type { JWK } from 'jose'
 import { groupBy } from '../../../core/base/collections.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { compact } from '../../../core/base/lists.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
 import { keyId, ProviderKeys } from '../log-in/token.ts'
@@ -35,15 +36,10 @@ export function selectAgreeingFiles<T extends { readonly head: EvidenceHead }>(
 }
 
 /** Creates the error to throw when no set of terms is shared by a majority of the evidence files. */
-export function termsDifferError(heads: readonly EvidenceHead[]): OfficeError {
+export function termsDifferError(heads: readonly EvidenceHead[]): Refusal {
   const first = heads[0]!
   const other = heads.find(({ terms }) => encodeTerms(terms) !== encodeTerms(first.terms))!
-  return new OfficeError(
-    'terms-differ',
-    `the servers do not have the same settings: ${describeDifference(first, other)}. ` +
-      'Ask the registrars which is right; ' +
-      'at least one server must be corrected and export again',
-  )
+  return new Refusal('terms-differ', say.evidence.termsDiffer({ reason: describeDifference(first, other) }))
 }
 
 /** Returns the note about a file whose terms differ from the majority's. */

@@ -15,7 +15,9 @@ import { isObject } from '../../../core/base/unknown.ts'
 import { sign } from '../../../core/crypto/signatures.ts'
 import { isSeriesId } from '../../../core/ledger/record/series.ts'
 import { hexSchema } from '../../../node/system/files/json-files.ts'
-import { isFailure, OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
+import { isFailure } from '../../office/base/error.ts'
 import { listOf, recordOf } from '../../office/base/files/list-schemas.ts'
 import { unreadable, writeNewFileOf } from '../../office/base/files/read-write.ts'
 import { readEntry } from '../entries/entry.ts'
@@ -220,6 +222,6 @@ function parseJson(path: string, text: string): unknown {
   }
 }
 
-function invalidFileError(path: string, detail: string): OfficeError {
-  return new OfficeError('evidence-invalid', `${path} ${detail}`)
+function invalidFileError(file: string, reason: string): Refusal {
+  return new Refusal('evidence-invalid', say.evidence.invalid({ file, reason }))
 }

@@ -15,7 +15,8 @@ import { indexBy } from '../../../core/base/collections.ts'
 import { sortByText } from '../../../core/base/lists.ts'
 import { parseAnyBallot } from '../../../core/election/formats/ballot-json.ts'
 import { pathExists } from '../../../node/home/home.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { readInput, writeNewFile } from '../../office/base/files/read-write.ts'
 import { readEntry, TICKET } from '../entries/entry.ts'
 import { LONE_BALLOTS_BYTES_MAX } from '../limits.ts'
@@ -91,5 +92,8 @@ export async function readLoneBallots(directory: string): Promise<readonly Hande
 
   const parsed = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
   if (parsed.success) return parsed.data
-  throw new OfficeError('evidence-invalid', `${path} is damaged; copy it again`)
+  throw new Refusal(
+    'evidence-invalid',
+    say.evidence.invalid({ file: path, reason: 'is damaged; copy it again' }),
+  )
 }

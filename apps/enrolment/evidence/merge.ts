@@ -25,7 +25,8 @@ import { fromHex } from '../../../core/base/bytes.ts'
 import { addTo } from '../../../core/base/collections.ts'
 import { mapAsync, sortByText, sortDescending } from '../../../core/base/lists.ts'
 import { memberUuids } from '../../../core/ledger/record/series.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import type { VoterList } from '../../office/importing/voters/voter-list.ts'
 import { requireAllotment } from '../../office/register/rolls/series/allot.ts'
 import { EntryCheck, type PaperRule } from '../entries/entry.ts'
@@ -141,10 +142,7 @@ export async function mergeChoices(
 
   const missing = findMissingColumn(voters, terms.person)
   if (missing !== undefined)
-    throw new OfficeError(
-      'column-missing',
-      `the list of voters has no column "${quoted(missing)}", which the servers compare with log-ins`,
-    )
+    throw new Refusal('column-missing', say.evidence.columnMissing({ column: quoted(missing) }))
 
   const people = new VoterIndex(voters, terms.person, terms.assignsAddresses)
   const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
@@ -253,8 +251,7 @@ async function selectCountingFiles(
   refuseStrangers(loaded, registrars)
 
   const { counting, leftOut } = await chooseFiles(loaded)
-  if (counting.length === 0)
-    throw new OfficeError('evidence-twice', `no server is left, because for each one ${FILES_DIFFER}`)
+  if (counting.length === 0) throw new Refusal('evidence-twice', say.evidence.allLeftOut)
 
   const chosen = [...counting, ...leftOut]
   const nameHeads = (files: readonly File[]): readonly EvidenceHead[] =>
@@ -311,11 +308,7 @@ function refuseDoubles(files: readonly File[]): void {
   if (double === undefined) return
 
   const { path, head } = double
-  throw new OfficeError(
-    'evidence-twice',
-    `${path} is the second file from the server of ${quoted(head.registrar)}; give the newer one only, ` +
-      'so that each server counts once',
-  )
+  throw new Refusal('evidence-twice', say.evidence.twice({ file: path, registrar: quoted(head.registrar) }))
 }
 
 /**
@@ -330,11 +323,14 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
     const witness = certified === undefined ? files.find((file) => lacks(file.head.registrars)) : undefined
     if (witness === undefined && !lacks(certified)) continue
 
-    throw new OfficeError(
+    throw new Refusal(
       'evidence-invalid',
-      `${path} is from a server of the key ${head.key.registrar}, ` +
-        `which is no registrar of this election according to ${witness?.path ?? 'the network'}; ` +
-        'leave out the file that is wrong, and tell the other registrars',
+      say.evidence.disputed({
+        file: path,
+        key: head.key.registrar,
+        hasWitness: witness !== undefined,
+        witness: witness?.path ?? '',
+      }),
     )
   }
 }

@@ -7,15 +7,16 @@
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/bytes.ts'
 import { setOf, sumOf } from '../../../core/base/collections.ts'
-import { mapAsync } from '../../../core/base/lists.ts'
+import { flatMapAsync, mapAsync } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { listText } from '../../../core/base/text.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../core/election/exchange/exchange.ts'
+import { choicesIn } from '../../../core/election/rules/choice.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
-import type { RollEntry } from '../../../core/election/types.ts'
 import { rollEntries } from '../../../core/election/voters/roll.ts'
 import { pathExists } from '../../../node/home/home.ts'
 import { say, warn } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import type { Reporter } from '../../office/base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'
 import { PersonDirectory } from '../../office/importing/voters/directory.ts'
@@ -24,23 +25,27 @@ import { registerIn } from '../../office/register/codes/credentials-file.ts'
 import { readRegisterFile } from '../../office/register/codes/register.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
 import type { IndexedVoter, VoterIndex } from '../entries/people.ts'
+import { indexExchanges } from '../entries/terms.ts'
 import type { Enrollee } from '../evidence/merge.ts'
 import { maxTickets } from '../evidence/overfull.ts'
+import { type LetterRoll, type MadeRolls, type MakeRollOptions, makeEnrolledRolls } from './roll.ts'
 
-/** The voters of one roll who get their credential or ticket by letter. */
-export interface LetterRoll {
-  /** The id (UUID) of the election or exchange. */
-  readonly election: string
-  readonly people: readonly Enrollee[]
-  /**
-   * Roll entries whose owners are not named. These are tickets for a reserve exchange, whose directory has no
-   * register.
-   */
-  readonly unnamed: readonly RollEntry[]
-  /**
-   * The owners of the `unnamed` entries. Set if the first exchange's directory has `reserve-register.csv`.
-   */
-  readonly owners?: readonly Enrollee[]
+/** Like {@link makeEnrolledRolls}, but adds the `letters`: the directories of people who did not log in. */
+export function makeRolls(
+  files: readonly string[],
+  { letters = [], ...options }: MakeRollOptions & { readonly letters?: readonly string[] },
+  reporter: Reporter,
+): Promise<MadeRolls> {
+  return makeEnrolledRolls(files, options, reporter, async ({ terms, rolls, people }) => {
+    if (terms.series === undefined)
+      return readLetters(letters, rolls, people, indexExchanges(terms), reporter)
+    if (letters.length > 0 && choicesIn(terms.series).length > 0)
+      throw new Refusal('usage', say.register.chosenPapers)
+    // The letters were made for the whole series. `roll sign` checks that each has its voter's papers.
+    return flatMapAsync([...rolls], (roll) =>
+      readLetters(letters, new Map([roll]), people, new Map(), reporter),
+    )
+  })
 }
 
 /**
@@ -48,7 +53,7 @@ export interface LetterRoll {
  * each option is either `UUID=DIRECTORY` or a directory with a subdirectory for each exchange. Refuses
  * letters for people who are already on a roll, because they could vote twice.
  */
-export async function readLetters(
+async function readLetters(
   options: readonly string[],
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
   people: VoterIndex,

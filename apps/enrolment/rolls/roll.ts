@@ -7,12 +7,21 @@ import { join } from 'node:path'
 import { votesText } from '../../../client/format/votes.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { setOf } from '../../../core/base/collections.ts'
-import { collect, compact, countDistinct, sortBy, unique, without } from '../../../core/base/lists.ts'
+import {
+  collect,
+  compact,
+  countDistinct,
+  countWhere,
+  sortBy,
+  unique,
+  without,
+} from '../../../core/base/lists.ts'
 import { choicesIn } from '../../../core/election/rules/choice.ts'
 import type { RollEntry } from '../../../core/election/types.ts'
 import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../office/base/diagnostics/reporter.ts'
-import { OfficeError } from '../../office/base/error.ts'
 import { makePrivateDirectory, requireFree } from '../../office/base/files/read-write.ts'
 import { writeTable } from '../../office/base/files/spreadsheet.ts'
 import type { TableFormat } from '../../office/base/files/table-format.ts'
@@ -25,6 +34,7 @@ import { writeRoll } from '../../office/register/codes/credentials.ts'
 import { warnOfWeights } from '../../office/register/codes/roll.ts'
 import { formHash } from '../../office/register/codes/roll-forms.ts'
 import type { WeightReport } from '../../office/register/codes/weight-report.ts'
+import { packRegisters, REGISTERS_FILE } from '../../office/register/rolls/series/registers.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 import { indexExchanges } from '../entries/terms.ts'
 import { checkCompleteness } from '../evidence/completeness.ts'
@@ -37,18 +47,15 @@ import {
   type MergeWarning,
   mergeChoices,
 } from '../evidence/merge.ts'
+import { isFinal } from '../evidence/versions.ts'
 import { KEY_NOTES_MAX } from '../limits.ts'
 import { withAcceptedRolls } from './accepted.ts'
-import { readLetters } from './letters.ts'
-import { collectLetters, packPapers, requireFinalChoices } from './papers.ts'
 
 export interface MakeRollOptions {
   readonly list: VoterList
   /** The directory into which the rolls and registers are written. */
   readonly out: string
   readonly format?: TableFormat
-  /** Directories with the letters of people who did not log in. */
-  readonly letters?: readonly string[]
   /**
    * Public keys of the election's registrars in hexadecimal, if the caller has read them from the network.
    */
@@ -109,10 +116,11 @@ export interface MadeRolls {
 }
 
 /** Merges the evidence in `files`, and writes a roll for the election, or one for each of its exchanges. */
-export async function makeRolls(
+export async function makeEnrolledRolls(
   files: readonly string[],
   options: MakeRollOptions,
   reporter: Reporter,
+  loadLetters?: (merged: MergedEvidence) => Promise<readonly LetterRoll[]>,
 ): Promise<MadeRolls> {
   const { list, out, registrars, registrarName, format = 'csv' } = options
   const reportProgress = throttleProgress(reporter)
@@ -146,12 +154,10 @@ export async function makeRolls(
 
   if ([...merged.rolls.values()].every((roll) => roll.length === 0)) {
     const reasons = faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`
-    throw new OfficeError('nobody-enrolled', `no entry counts, so the roll would be empty${reasons}`)
+    throw new Refusal('nobody-enrolled', say.evidence.nobody({ reasons }))
   }
 
-  const letters = series
-    ? await collectLetters(options.letters ?? [], merged, reporter)
-    : await readLetters(options.letters ?? [], merged.rolls, people, exchanges, reporter)
+  const letters = (await loadLetters?.(merged)) ?? []
   const allRolls = [...merged.rolls].map(([uuid, enrollees]) => {
     const rollLetters = letters.filter(({ election }) => election === uuid)
     return {
@@ -311,4 +317,36 @@ export function withFewKeyNotes(faults: readonly MergeWarning[]): readonly Merge
   const detail = `${first.detail}. This holds for each of these pairs`
   const people = [...further].map((fault) => fault.people.join(' / '))
   return [...without(faults, further), { ...first, detail, people }]
+}
+
+/** Fails if voters can still change their choice, or if a single server could decide it. */
+function requireFinalChoices({ terms, given }: MergedEvidence): void {
+  if (choicesIn(terms.series).length === 0 || 2 * countWhere(given, isFinal) > terms.audiences.length) return
+  throw new Refusal('evidence-older', say.evidence.early)
+}
+
+/** Packs the rolls and registers of a series and its papers, and returns the file's path. */
+async function packPapers(
+  out: string,
+  rolls: readonly { readonly election: string; readonly roll: string; readonly register: string }[],
+): Promise<string> {
+  const path = join(out, REGISTERS_FILE)
+  await packRegisters(path, new Map(rolls.map((files) => [files.election, files])))
+  return path
+}
+
+/** The voters of one roll who get their credential or ticket by letter. */
+export interface LetterRoll {
+  /** The id (UUID) of the election or exchange. */
+  readonly election: string
+  readonly people: readonly Enrollee[]
+  /**
+   * Roll entries whose owners are not named. These are tickets for a reserve exchange, whose directory has no
+   * register.
+   */
+  readonly unnamed: readonly RollEntry[]
+  /**
+   * The owners of the `unnamed` entries. Set if the first exchange's directory has `reserve-register.csv`.
+   */
+  readonly owners?: readonly Enrollee[]
 }

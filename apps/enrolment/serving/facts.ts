@@ -12,14 +12,14 @@ import { present } from '../../../core/base/present.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { cancellationOf, provisionsOf } from '../../../core/ledger/record/course.ts'
 import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
-import { isSeriesId, seriesIdIn } from '../../../core/ledger/record/series.ts'
+import { seriesIdIn } from '../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { fetchEnrolled } from '../../office/acts/roll/enrolled-papers.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { readInput, replaceFile } from '../../office/base/files/read-write.ts'
 import { requireEligible } from '../../office/importing/drafts/eligible.ts'
 import { nameOf } from '../../office/network/party-names.ts'
-import { requirePapers, versionsOf } from '../../office/network/queries/papers.ts'
+import { mayNamePapers } from '../../office/network/queries/papers.ts'
 import { requireCurrent } from '../../office/network/require-version.ts'
 import { listPreparedExchanges, SERIES } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
@@ -39,15 +39,6 @@ const FACTS = z.object({
 
 export type ElectionFacts = Readonly<z.infer<typeof FACTS>>
 
-/** Reads the election with this id, or the ballot papers of this series as they were first drafted. */
-export async function fetchEnrolled(
-  client: Pick<Client, 'election' | 'group'>,
-  id: string,
-): Promise<readonly ElectionRecord[]> {
-  if (!isSeriesId(id)) return [(await client.election(id)).record]
-  return requirePapers(await client.group(id)).members.map((member) => versionsOf(member)[0]!.record)
-}
-
 /**
  * Reads the facts from the network. Undefined while the trustees are still making the keys of the exchanges.
  */
@@ -55,7 +46,7 @@ export async function readFacts(
   client: Pick<Client, 'election' | 'exchanges' | 'genesis' | 'group'>,
   uuid: string,
 ): Promise<ElectionFacts | undefined> {
-  const papers = isSeriesId(uuid) ? await fetchEnrolled(client, uuid) : []
+  const papers = mayNamePapers(uuid) ? await fetchEnrolled(client, uuid) : []
   const live = papers.filter((paper) => !hasEndedWithoutResult(paper))
   const election = await client.election((live[0] ?? papers[0])?.draft.uuid ?? uuid)
   const { record } = election

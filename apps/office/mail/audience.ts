@@ -8,28 +8,33 @@ import { join } from 'node:path'
 import type { Client } from '../../../client/connection/client.ts'
 import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
 import { toHex } from '../../../core/base/bytes.ts'
-import { hasFields, indexBy } from '../../../core/base/collections.ts'
+import { countWhere } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
 import { isUpcoming, takesBallots } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/named-voter.ts'
-import { wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
+import { requireFree } from '../base/files/read-write.ts'
+import { writeTable } from '../base/files/spreadsheet.ts'
+import { tableFormatOf } from '../base/files/table-format.ts'
 import { oneLine } from '../base/format/text.ts'
+import { headingsOf } from '../importing/voters/addresses/address.ts'
 import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../importing/voters/directory.ts'
-import { isPaperGroup } from '../network/queries/papers.ts'
+import type { VoterList } from '../importing/voters/voter-list.ts'
+import { fetchCodeGroup, isPaperGroup } from '../network/queries/papers.ts'
+import { finderOf } from '../register/codes/compare.ts'
 import { registerIn } from '../register/codes/credentials-file.ts'
-import type { RegisterEntry } from '../register/codes/register.ts'
-import { findOwnSpare, loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
+import { findOwnSpare, loadVoterRegister } from '../register/codes/voter-register.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
-import { type Participant, readParticipation } from '../register/turnout/participation.ts'
+import type { AttendanceOptions } from '../register/turnout/attendance.ts'
+import { readParticipation } from '../register/turnout/participation.ts'
 import { readPeople } from '../register/turnout/registered-list.ts'
-import { areBallotsFinal, readdress, selectCounted } from './cast.ts'
-import { type MailRecipient, readRecipients } from './recipients.ts'
+import { areBallotsFinal, selectCounted } from './cast.ts'
+import { indexChanged, type MailRecipient, readRecipients, selectAbsent } from './recipients.ts'
 import type { MailRecord, MailState } from './record.ts'
-import { isInvitation, type Mailing } from './text.ts'
+import type { Mailing } from './text.ts'
 
 export interface AudienceOptions {
   readonly mailing: Mailing
@@ -60,32 +65,6 @@ export interface Audience {
   readonly skipped: readonly MissedVoter[]
   /** The voter of the example. Like `skipped`, it does not depend on who has voted. */
   readonly specimen: MailRecipient
-}
-
-/** Whether a mailing may be sent now. Reminders need an open election, and `cast` must wait for the count. */
-export function isMailingInTime(
-  mailing: Mailing,
-  slowest: ElectionRecord | undefined,
-  records: readonly ElectionRecord[],
-): boolean {
-  if (mailing === 'cast') return areBallotsFinal(records)
-  return takesBallots(slowest) || (isUpcoming(slowest) && isInvitation(mailing))
-}
-
-/** Returns the recipients who have not voted, neither online nor on paper. */
-export function selectAbsent(
-  recipients: readonly MailRecipient[],
-  people: readonly Participant[],
-): readonly MailRecipient[] {
-  const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
-  return recipients.filter(({ voter, first = voter }) => absent.has(first))
-}
-
-/** Returns each voter whose code has changed, by the first public credential in hexadecimal. */
-export function indexChanged(register: VoterRegister | undefined): ReadonlyMap<string, RegisterEntry> {
-  const people = register?.changes.flatMap(({ person }) => (person && register.find(person)) ?? []) ?? []
-  const changed = people.filter((person) => hasFields(register!.status(person)))
-  return indexBy(changed, (person) => toHex(person.credentialOf()))
 }
 
 export function toMissed(
@@ -170,9 +149,79 @@ function checkOptions(options: AudienceOptions): AudienceOptions {
     throw usageError('a new address must be one e-mail address, and needs the name of its voter')
 
   if ((mailing === 'cast') !== (addresses !== undefined))
-    throw wrongSetting(
-      'addresses',
+    throw usageError(
       'the mailing cast needs your own list of voters, and no other mailing takes it',
-    )
+    ).withRemedy('correct-setting', { setting: 'addresses' })
   return options
+}
+
+/** Replaces the register's names and addresses with those of a registrar's own list. */
+export function readdress(
+  recipients: readonly MailRecipient[],
+  { voters }: VoterList,
+): readonly MailRecipient[] {
+  const find = finderOf(voters)
+  return recipients.map((recipient) => {
+    const { name, id = '', email = '' } = find(recipient) ?? { ...recipient, email: '' }
+    return { name, id, voter: recipient.voter, address: extractAddress(email) }
+  })
+}
+
+/** The first columns of the file. The columns of the postal address follow, as the list has them. */
+const CAST_HEADING = ['name', 'number', 'email', 'ballot papers']
+
+/**
+ * Writes these people to a new file for a mail merge. `addresses` is the path of the registrar's own list of
+ * voters. Returns the numbers of all lines, and of those without an e-mail address.
+ */
+export async function writeCastList(
+  client: Client,
+  uuid: string,
+  {
+    register,
+    otherRegisters,
+    addresses,
+    addressesMapping,
+    out,
+  }: AttendanceOptions & { readonly addresses: string; readonly addressesMapping?: string },
+  reporter: Reporter,
+): Promise<{ readonly counted: number; readonly withoutAddress: number }> {
+  tableFormatOf(out)
+  await requireFree(out)
+  if (!areBallotsFinal(currentRecords(await fetchCodeGroup(client, uuid))))
+    throw new OfficeError(
+      'wrong-phase',
+      `the count of ${uuid} has not begun, so the list could lack ballots. Repeat the command when it has`,
+    )
+
+  const list = await readPeople(addresses, [register].flat(), addressesMapping)
+  const find = finderOf(list.voters)
+  const people = await readParticipation(client, uuid, register, reporter, otherRegisters)
+  const recipients = readdress(
+    people.map((person) => ({ ...person, voter: person.credential })),
+    list,
+  )
+  const voted = selectCounted(recipients, people, reporter)
+
+  const listed = new Map(people.map((person) => [person.credential, find(person)]))
+  const postal = [...list.otherColumns.entries()].filter(([, heading]) =>
+    headingsOf(list.address).includes(heading),
+  )
+  const rows = voted.map(({ voter, name, id = '', address = '', papers = [] }) => [
+    name,
+    id,
+    address,
+    papers.join('; '),
+    ...postal.map(([at]) => listed.get(voter)?.others?.[at] ?? ''),
+  ])
+
+  // A mail merge needs different headings, and a house number can be called "Number".
+  const more = postal.map(([, heading]) =>
+    CAST_HEADING.includes(heading.toLowerCase()) ? `${heading} (address)` : heading,
+  )
+  await writeTable(out, [...CAST_HEADING, ...more], rows, 0o600)
+  return {
+    counted: voted.length,
+    withoutAddress: countWhere(voted, ({ address }) => address === undefined),
+  }
 }

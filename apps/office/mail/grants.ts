@@ -7,7 +7,8 @@
  */
 import { importPKCS8, SignJWT } from 'jose'
 import * as z from 'zod'
-import { OfficeError } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { isThisMachine } from './loopback.ts'
 
 /** A request for a token. */
@@ -64,11 +65,7 @@ export async function buildGrant(oauth: OAuth, user: string, secret: string): Pr
   if (oauth.kind === 'google')
     return buildGoogleGrant(user, secret).catch(() => {
       // The cause is dropped, because a parser's message can quote the secret.
-      throw new OfficeError(
-        'mail-key-invalid',
-        "the file for Google is not valid; use a service account's JSON key, " +
-          'or JSON with client_id, client_secret and refresh_token; a token_uri must begin with https',
-      )
+      throw new Refusal('mail-key-invalid', say.mail.errors.googleFile)
     })
 
   const { tenant, clientId } = oauth

@@ -11,7 +11,8 @@ import { jsonOf } from '../../../core/base/bytes.ts'
 import { Mutex } from '../../../core/base/mutex.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { syncDirectory } from '../../../node/system/files/durable-writes.ts'
-import { OfficeError } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { makePrivateDirectory } from '../base/files/read-write.ts'
 import { MAIL_LOG_FILE } from '../register/codes/forget.ts'
 import { MAIL_LOG_BYTES_MAX } from './limits.ts'
@@ -68,7 +69,9 @@ export class MailLog {
   note(entry: NewMailEntry): Promise<MailRecord> {
     return this.#turns.runExclusive(async () => {
       const unwritable = (error: unknown): never => {
-        throw new OfficeError('file-unwritable', `${this.#path} could not be written`, error)
+        throw new Refusal('file-unwritable', say.mail.errors.logUnwritable({ file: this.#path })).causedBy(
+          error,
+        )
       }
       await makePrivateDirectory(dirname(this.#path))
       await using file = await open(this.#path, 'a+', 0o600).catch(unwritable)
@@ -96,7 +99,8 @@ export class MailLog {
 
   async #readNew(file: FileHandle): Promise<void> {
     const { size, ino } = await file.stat({ bigint: true })
-    if (size > MAIL_LOG_BYTES_MAX) throw new OfficeError('file-too-large', `${this.#path} is too large`)
+    if (size > MAIL_LOG_BYTES_MAX)
+      throw new Refusal('file-too-large', say.mail.errors.logTooLarge({ file: this.#path }))
     // Read from the start if the file was replaced, for example by a backup.
     if (ino !== this.#file || size < this.#length) [this.#record, this.#length] = [new MailRecord(), 0]
     this.#file = ino
@@ -115,12 +119,7 @@ export class MailLog {
     // not sent. If the line recorded the server's answer, the e-mail stays in the state `sending`.
     if (json === undefined) return
     const entry = MAIL_ENTRY.safeParse(json)
-    if (!entry.success)
-      throw new OfficeError(
-        'desk-damaged',
-        `${this.#path} is damaged, or a newer release of psephos wrote it: ` +
-          'restore it from a backup, or install the newer release',
-      )
+    if (!entry.success) throw new Refusal('desk-damaged', say.mail.errors.logDamaged({ file: this.#path }))
     this.#record.add(entry.data)
   }
 }

@@ -19,7 +19,6 @@ import { type WordedView, wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS } from '../acts/view-lines.ts'
 import { say, someOf, textOf } from '../base/diagnostics/message.ts'
 import { listProblems, type Problem } from '../base/diagnostics/problem.ts'
-import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
@@ -31,14 +30,8 @@ import { registerIn } from '../register/codes/credentials-file.ts'
 import { readRegisterFile } from '../register/codes/register.ts'
 import { hasOtherRoll } from '../register/codes/roll.ts'
 import { readPages } from '../register/codes/voters-page.ts'
-import {
-  type Audience,
-  type AudienceOptions,
-  fetchAudience,
-  isMailingInTime,
-  type MissedVoter,
-  toMissed,
-} from './audience.ts'
+import { type Audience, type AudienceOptions, fetchAudience, type MissedVoter, toMissed } from './audience.ts'
+import { isMailingInTime } from './cast.ts'
 import { createMailWriter, type MailContent } from './compose.ts'
 import { RECIPIENTS_VALID_MS, STOP_TIMEOUT_MS } from './limits.ts'
 import { locateMailLog, MailLog, type NewMailEntry } from './mail-log.ts'
@@ -173,7 +166,8 @@ export async function planMailing(
     requireDelivered: ({ missed }, isAccepted) => {
       if (missed.length === 0 || !isUrgent()) return
       if (isAccepted) reporter.warn(describeMissed(missed))
-      else throw new Refusal('mail-incomplete', describeMissed(missed), 'mail-again', { missed })
+      else
+        throw new OfficeError('mail-incomplete', describeMissed(missed)).withRemedy('mail-again', { missed })
     },
   }
 }

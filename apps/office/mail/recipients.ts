@@ -6,11 +6,12 @@
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { toHex } from '../../../core/base/bytes.ts'
+import { hasFields, indexBy } from '../../../core/base/collections.ts'
 import { present } from '../../../core/base/present.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
 import { pathExists } from '../../../node/home/home.ts'
-import { say, textOf } from '../base/diagnostics/message.ts'
-import { OfficeError } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { createReadCache } from '../base/files/read-cache.ts'
 import { readBytesAs } from '../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../base/limits.ts'
@@ -25,6 +26,8 @@ import {
 import type { LineHistory } from '../register/codes/history.ts'
 import { type RegisterEntry, readRegister, readSpareCodes } from '../register/codes/register.ts'
 import { loadReturnSecrets } from '../register/codes/return-secret.ts'
+import type { VoterRegister } from '../register/codes/voter-register.ts'
+import type { Participant } from '../register/turnout/participation.ts'
 
 export interface MailRecipient extends ListedPerson {
   /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`mail-log.ts`). */
@@ -106,7 +109,7 @@ export class RecipientCodes {
 
   static async open(uuid: string, directory: string, hasSpare = false): Promise<RecipientCodes> {
     if ((await loadReturnSecrets(directory)).length > 0)
-      throw new OfficeError('only-letters', textOf(say.returnCodes.onlyLetters))
+      throw new Refusal('only-letters', say.returnCodes.onlyLetters)
     const list = await credentialsIn(directory)
     // The spare codes outlast the voters' codes.
     const isForgotten = hasSpare && !(await pathExists(list))
@@ -129,10 +132,22 @@ export class RecipientCodes {
     }
     const code = this.#found.get(voter)
     if (code !== undefined) return code
-    throw new OfficeError(
-      'credentials-invalid',
-      'the list of credentials lacks a code of the register. If you have not deleted it, the files belong to different elections, ' +
-        'or one of them was changed: restore both from a backup',
-    )
+    throw new Refusal('credentials-invalid', say.mail.errors.codeMissing)
   }
+}
+
+/** Returns the recipients who have not voted, neither online nor on paper. */
+export function selectAbsent(
+  recipients: readonly MailRecipient[],
+  people: readonly Participant[],
+): readonly MailRecipient[] {
+  const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
+  return recipients.filter(({ voter, first = voter }) => absent.has(first))
+}
+
+/** Returns each voter whose code has changed, by the first public credential in hexadecimal. */
+export function indexChanged(register: VoterRegister | undefined): ReadonlyMap<string, RegisterEntry> {
+  const people = register?.changes.flatMap(({ person }) => (person && register.find(person)) ?? []) ?? []
+  const changed = people.filter((person) => hasFields(register!.status(person)))
+  return indexBy(changed, (person) => toHex(person.credentialOf()))
 }

@@ -7,13 +7,16 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import { sortBy } from '../../../core/base/lists.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
-import { isFailure, OfficeError } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
+import { isFailure, type OfficeError } from '../base/error.ts'
 import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS, LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
 import type { MailLog } from './mail-log.ts'
 import { MailPacer } from './pacer.ts'
 import type { MailRecipient } from './recipients.ts'
 import type { MailRecord } from './record.ts'
-import type { DeliveryResult, MailConnection, MailServer } from './server.ts'
+import { type DeliveryResult, MailConnection, type MailServer } from './server.ts'
+import { classifyReply } from './smtp-errors.ts'
 import type { Mailing, MailText } from './text.ts'
 
 export interface MailingJob {
@@ -175,11 +178,32 @@ class Pass {
     this.#lost = isLost ? this.#lost + 1 : 0
 
     if (isRefused && this.#refused === REFUSED_IN_A_ROW_MAX)
-      throw new OfficeError(
+      throw new Refusal(
         'mail-all-refused',
-        `${host} has refused ${REFUSED_IN_A_ROW_MAX} voters one after the other: ${outcome.reason}`,
+        say.mail.errors.allRefused({ host, count: REFUSED_IN_A_ROW_MAX, reason: outcome.reason }),
       )
     if (isLost && this.#lost === LOST_IN_A_ROW_MAX)
-      throw new OfficeError('mail-broken-off', `${host} has closed the connection again: ${outcome.reason}`)
+      throw new Refusal('mail-broken-off', say.mail.errors.brokenOff({ host, reason: outcome.reason }))
   }
+}
+
+/** Sends one e-mail over a connection of its own. Fails unless the server takes it. */
+export async function sendOne(
+  server: MailServer,
+  password: string,
+  to: string,
+  mail: MailText,
+): Promise<void> {
+  const connection = await MailConnection.open(server, password)
+  const outcome = await connection.send(to, mail).finally(() => connection.close())
+  if (outcome.what === 'handed') return
+
+  const t = say.mail.errors
+  const facts = { host: server.host, reason: outcome.reason }
+  if (outcome.what === 'refused')
+    throw new Refusal('mail-recipient-refused', t.recipientRefused({ ...facts, to }))
+  if (outcome.what !== 'later') throw new Refusal('mail-unreachable', t.unreachable(facts))
+  throw classifyReply(outcome.reason, 'message').cause === 'sender'
+    ? new Refusal('mail-sender-refused', t.senderRefused({ ...facts, from: server.from }))
+    : new Refusal('mail-busy', t.busy(facts))
 }

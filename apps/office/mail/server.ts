@@ -7,7 +7,9 @@ import { domainToASCII } from 'node:url'
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
 import { FAMILY_ATTEMPT_MS } from '../../../network/limits.ts'
-import { isFailure, OfficeError } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
+import { isFailure } from '../base/error.ts'
 import { loadSecureContext } from '../network/tls.ts'
 import type { OAuth } from './grants.ts'
 import { CONNECT_TIMEOUT_MS, REPLY_TIMEOUT_MS, STOP_TIMEOUT_MS } from './limits.ts'
@@ -16,8 +18,6 @@ import { redact } from './redact.ts'
 import { classifyReply, isPasswordOff, isSignInOff, reasonIn } from './smtp-errors.ts'
 import type { MailText } from './text.ts'
 import { AccessToken } from './token.ts'
-
-export { isThisMachine }
 
 /** The settings of the mail server and of the sender, without the password. */
 export interface MailServer {
@@ -136,7 +136,7 @@ export class MailConnection {
       await connection
         .#wait((done) => smtp.connect(done))
         .catch((error: SMTPError) => {
-          throw connectionError(server, error)
+          throw connectionError(server, error).causedBy(error)
         })
       if (server.user !== '') await connection.#signIn(password)
       return connection
@@ -150,16 +150,12 @@ export class MailConnection {
     const smtp = this.#smtp
     const { host, user, oauth } = this.#server
     if (!smtp.allowsAuth && oauth === undefined)
-      throw new OfficeError(
-        'mail-login-unavailable',
-        `${host} takes no user and password on this connection; ` +
-          'leave the user empty, or choose another encryption',
-      )
+      throw new Refusal('mail-login-unavailable', say.mail.errors.loginUnavailable({ host }))
 
     const login = { user, pass: password, ...(oauth && { method: 'TOKEN' }) }
     await this.#wait((done) => smtp.login(login, done)).catch((refusal: SMTPError) => {
       const error = redactError(refusal, this.#server, password)
-      throw error.code === 'EAUTH' ? signInError(this.#server, error) : connectionError(this.#server, error)
+      throw (error.code === 'EAUTH' ? signInError : connectionError)(this.#server, error).causedBy(error)
     })
   }
 
@@ -213,7 +209,8 @@ export class MailConnection {
 
     const { cause, isGeneral } = classifyReply(reason, command === 'RCPT TO' ? 'recipient' : 'message')
     // The server has not seen the recipient when it answers MAIL FROM.
-    if (isGeneral || (command === 'MAIL FROM' && responseCode > 0)) throw generalError(this.#server, error)
+    if (isGeneral || (command === 'MAIL FROM' && responseCode > 0))
+      throw generalError(this.#server, error).causedBy(error)
     return { what: cause === 'address' ? 'refused' : 'later', reason }
   }
 
@@ -254,9 +251,12 @@ async function openSocket(server: MailServer): Promise<Socket> {
     socket.destroy()
     const { syscall, code } = error as NodeJS.ErrnoException
     if (syscall === 'getaddrinfo')
-      throw new OfficeError('mail-host-unknown', `there is no server ${host}`, error)
-    const reason = code === 'ABORT_ERR' ? 'ETIMEDOUT' : code
-    throw new OfficeError('mail-unreachable', `${host}, port ${port} does not answer: ${reason}`, error)
+      throw new Refusal('mail-host-unknown', say.mail.errors.hostUnknown({ host })).causedBy(error)
+    const reason = code === 'ABORT_ERR' ? 'ETIMEDOUT' : `${code}`
+    throw new Refusal(
+      'mail-unreachable',
+      say.mail.errors.unreachable({ host: `${host}, port ${port}`, reason }),
+    ).causedBy(error)
   }
 }
 
@@ -293,76 +293,49 @@ function reasonOf({ response, message }: SMTPError): string {
   return reasonIn(response || message)
 }
 
-function signInError(server: MailServer, error: SMTPError): OfficeError {
-  const { host } = server
+function signInError(server: MailServer, error: SMTPError): Refusal {
+  const { host, user } = server
   const reason = reasonOf(error)
   if (classifyReply(reason).cause === 'later') return generalError(server, error)
 
   if (isSignInOff(reason))
-    return new OfficeError(
-      'mail-sign-in-off',
-      `${host} allows no log-in by SMTP for ${server.user}: ${reason}; switch off "security defaults" in ` +
-        'Microsoft Entra and allow "Authenticated SMTP" for the mailbox, or use a relay',
-      error,
-    )
+    return new Refusal('mail-sign-in-off', say.mail.errors.signInOff({ host, user, reason }))
   if (server.oauth !== undefined)
-    return new OfficeError(
-      'mail-token-refused',
-      `${host} refuses the token for ${server.user}: ${reason}; ` +
-        "check the server's name, that the mailbox allows SMTP, and that the application may use the mailbox",
-      error,
-    )
+    return new Refusal('mail-token-refused', say.mail.errors.tokenRefused({ host, user, reason }))
   if (isPasswordOff(reason))
-    return new OfficeError(
-      'mail-password-off',
-      `${host} takes no ordinary password for this user: ${reason}; use OAuth, an app password or a relay`,
-      error,
-    )
-  return new OfficeError(
-    'mail-login-refused',
-    `${host} refuses the user or the password: ${error.message}`,
-    error,
-  )
+    return new Refusal('mail-password-off', say.mail.errors.passwordOff({ host, reason }))
+  return new Refusal('mail-login-refused', say.mail.errors.loginRefused({ host, reason: error.message }))
 }
 
 /** Returns the error for an answer that holds up all e-mails. */
-function generalError(server: MailServer, error: SMTPError): OfficeError {
+function generalError(server: MailServer, error: SMTPError): Refusal {
   const { host, from } = server
   const { responseCode = 0 } = error
   const reason = reasonOf(error)
   if (responseCode === 530 || responseCode === 538)
-    return new OfficeError('mail-login-missing', `${host} wants a user and a password: ${reason}`, error)
+    return new Refusal('mail-login-missing', say.mail.errors.loginMissing({ host, reason }))
   return classifyReply(reason).cause === 'later'
-    ? new OfficeError('mail-busy', `${host} takes no e-mails now: ${reason}; try again later`, error)
-    : new OfficeError('mail-sender-refused', `${host} takes no e-mails from ${from}: ${reason}`, error)
+    ? new Refusal('mail-busy', say.mail.errors.busy({ host, reason }))
+    : new Refusal('mail-sender-refused', say.mail.errors.senderRefused({ host, from, reason }))
 }
 
 /** Matches Node.js' error codes for invalid certificates. */
 const CERTIFICATE = /CERT|SELF_SIGNED|UNABLE_TO_(?:GET|VERIFY)/
 
-function connectionError(server: MailServer, error: SMTPError): OfficeError {
+function connectionError(server: MailServer, error: SMTPError): Refusal {
   const { host, port } = server
   const { code, command, responseCode = 0, originalCode = '', timeoutType, message } = error
   // A server that refuses to greet does speak SMTP. Only a lasting refusal of STARTTLS is about encryption.
   if (responseCode >= 400 && (responseCode < 500 || command === 'CONN')) return generalError(server, error)
 
-  const at = `${host}, port ${port}`
+  const facts = { host: `${host}, port ${port}`, reason: message }
   if (CERTIFICATE.test(originalCode) || /certificate|altnames/i.test(message))
-    return new OfficeError('mail-certificate', `the certificate of ${at} is not valid: ${message}`, error)
+    return new Refusal('mail-certificate', say.mail.errors.certificate(facts))
   if (/alert protocol version|unsupported protocol/.test(message))
-    return new OfficeError(
-      'mail-tls-old',
-      `${at} is too old: it offers no TLS 1.2 or later; ask its administrator to update it, or use another server`,
-      error,
-    )
+    return new Refusal('mail-tls-old', say.mail.errors.tlsOld(facts))
   const isOtherProtocol =
     /SSL|TLS|EPROTO/.test(`${code} ${originalCode}`) || timeoutType === 'GREETING_TIMEOUT'
   if (isOtherProtocol || code === 'EPROTOCOL')
-    return new OfficeError(
-      'mail-encryption',
-      `${at} does not speak this kind of encryption: ${message}; ` +
-        'port 465 wants it from the beginning, port 587 after the greeting',
-      error,
-    )
-  return new OfficeError('mail-unreachable', `${at} does not answer: ${message}`, error)
+    return new Refusal('mail-encryption', say.mail.errors.encryption(facts))
+  return new Refusal('mail-unreachable', say.mail.errors.unreachable(facts))
 }

@@ -2,7 +2,8 @@
 
 import * as z from 'zod'
 import { jsonOf } from '../../../core/base/bytes.ts'
-import { OfficeError } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { readAtMost } from '../base/files/read-write.ts'
 import { fetchThroughProxy } from '../network/proxy-fetch.ts'
 import { buildGrant, type OAuth, type OAuthGrant } from './grants.ts'
@@ -28,11 +29,10 @@ export class AccessToken {
     const grant = await buildGrant(oauth, user, secret)
     const { host } = new URL(grant.url)
     const { status, body } = await post(grant).catch((error: Error) => {
-      throw new OfficeError(
+      throw new Refusal(
         'mail-token-unreachable',
-        `${host} gives no token: ${describeCauses(error)}; ${NETWORK_ADVICE}`,
-        error,
-      )
+        say.mail.errors.tokenUnreachable({ host, reason: describeCauses(error) }),
+      ).causedBy(error)
     })
 
     const issued = ISSUED.safeParse(body).data
@@ -63,8 +63,6 @@ function describeCauses({ message, cause, code }: NodeJS.ErrnoException): string
   return `${message || code}${cause instanceof Error ? `: ${describeCauses(cause)}` : ''}`
 }
 
-const NETWORK_ADVICE = 'check the address, the firewall, HTTPS_PROXY and NODE_EXTRA_CA_CERTS'
-
 /** What to do about the services' usual refusals. The first match counts. */
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/AADSTS7000222\b/, 'make a new client secret'],
@@ -84,18 +82,20 @@ function secretsOf({ fields }: OAuthGrant): readonly string[] {
   return secrets.flatMap((secret = '') => [secret, String(new URLSearchParams({ '': secret }))])
 }
 
-function explainDenial(host: string, status: number, body: unknown, secrets: readonly string[]): OfficeError {
-  const failure = `${host} gives no token`
+function explainDenial(host: string, status: number, body: unknown, secrets: readonly string[]): Refusal {
   if (status === 429 || status >= 500)
-    return new OfficeError('mail-busy', `${failure}: HTTP ${status}; try again later`)
+    return new Refusal('mail-busy', say.mail.errors.tokenBusy({ host, reason: `HTTP ${status}` }))
 
   const denied = DENIED.safeParse(body).data
   if (denied === undefined)
-    return new OfficeError(
+    return new Refusal(
       'mail-token-unreachable',
-      `${failure}: HTTP ${status} without an OAuth answer; ${NETWORK_ADVICE}`,
+      say.mail.errors.tokenUnreachable({ host, reason: `HTTP ${status} without an OAuth answer` }),
     )
   const reason = redact(`${denied.error} ${denied.error_description}`, secrets)
   const advice = ADVICE.find(([words]) => words.test(reason))?.[1] ?? 'check or renew the secret'
-  return new OfficeError('mail-token-denied', `${failure}: ${reason}; ${advice}`)
+  return new Refusal(
+    'mail-token-denied',
+    say.mail.errors.tokenDenied({ host, reason: `${reason}; ${advice}` }),
+  )
 }

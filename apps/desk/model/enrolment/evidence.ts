@@ -18,9 +18,11 @@ import { computeFingerprint, type EvidenceHead, readHead } from '../../../enrolm
 import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/merge.ts'
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
-import { makeRolls } from '../../../enrolment/rolls/roll.ts'
+import { makeEnrolledRolls } from '../../../enrolment/rolls/roll.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
-import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { isFailure } from '../../../office/base/error.ts'
 import { LockedError } from '../../../office/base/files/encryption.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/base/files/read-write.ts'
 import { rescaleList, statedScale } from '../../../office/importing/voters/scale.ts'
@@ -115,12 +117,12 @@ async function addFile(
     const head = await readHead(path)
     const { registrar } = head.key
     if (head.terms.election !== folder.uuid)
-      throw new OfficeError(
+      throw new Refusal(
         'evidence-invalid',
-        `this is the evidence for election ${quoted(head.terms.election)}`,
+        say.evidence.otherElection({ election: quoted(head.terms.election) }),
       )
     if (!expected.registrars.includes(registrar))
-      throw new OfficeError('evidence-invalid', `the key ${registrar} is no registrar of this election`)
+      throw new Refusal('evidence-invalid', say.evidence.stranger({ key: registrar }))
     await verifyEvidence(path)
 
     const stored = await loadEvidence(folder, expected)
@@ -130,7 +132,10 @@ async function addFile(
     // Refuse an outdated file. Registrars hold copies of each other's files, so any registrar could pass on
     // an old copy.
     if (newer !== undefined && !isKept(head))
-      throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
+      throw new Refusal(
+        'evidence-older',
+        say.evidence.older({ registrar: expected.registrarName(registrar) }),
+      )
 
     const fingerprint = await computeFingerprint(path)
     const dropped = earlier.filter(
@@ -277,12 +282,14 @@ async function countAll(
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: EvidenceInputs): unknown {
   const isOfDesk = error instanceof LockedError || (error instanceof Error && 'syscall' in error)
   if (isOfDesk || isFailure(error, 'interrupted', 'file-unwritable')) return error
-  const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
+  const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} (${registrarName(registrar)})`)
   // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
   // already been verified.
-  const isExplained = isFailure(error) && !['evidence-invalid', 'file-too-large'].includes(error.code)
-  const message = `${reasonOf(error)}. The files of this count: ${names.join(', ')}`
-  return new OfficeError(isExplained ? error.code : 'count-failed', message, error)
+  const own =
+    error instanceof Refusal && !['evidence-invalid', 'file-too-large'].includes(error.code) && error
+  const fault = (own && own.words) || say.evidence.countFailed({ reason: reasonOf(error) })
+  const message = say.evidence.withFiles({ fault, files: names.join(', ') })
+  return new Refusal(own ? own.code : 'count-failed', message).causedBy(error)
 }
 
 /** Whether the list of voters, the accepted rolls or the elections that need a roll have changed since a count. */
@@ -325,7 +332,7 @@ async function countFiles(
   const paths = all.map(({ path }) => path)
   // The count keeps the faults in the evidence, so warnings would only repeat them.
   const made = await unlessFailed(
-    makeRolls(paths, options, { ...reporter, warn: () => {} }),
+    makeEnrolledRolls(paths, options, { ...reporter, warn: () => {} }),
     'nobody-enrolled',
   )
 

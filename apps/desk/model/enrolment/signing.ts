@@ -7,14 +7,15 @@ import { mapAsync } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
-import { fetchEnrolled } from '../../../enrolment/serving/facts.ts'
 import { type ApprovedSession, coveredBy } from '../../../office/acts/plan.ts'
 import { planRollRetraction, ROLL_RETRACTION, signedRollOf } from '../../../office/acts/requests/retract.ts'
+import { fetchEnrolled } from '../../../office/acts/roll/enrolled-papers.ts'
 import { findExchangeGaps } from '../../../office/acts/roll/exchange-problems.ts'
 import { rollStatusOf } from '../../../office/acts/roll/roll-transactions.ts'
-import { warn } from '../../../office/base/diagnostics/message.ts'
+import { say, warn } from '../../../office/base/diagnostics/message.ts'
 import type { Problem } from '../../../office/base/diagnostics/problem.ts'
-import { isFailure, OfficeError } from '../../../office/base/error.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
+import { isFailure } from '../../../office/base/error.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
 import type { ListedPeople } from '../../../office/register/rolls/exchange/lost.ts'
 import { writeExchangedRoll } from '../../../office/register/rolls/exchange/roll.ts'
@@ -139,8 +140,7 @@ function isSpare({ uuid, snapshot }: DeskElection, roll: MadeRoll): boolean {
   const exchange = snapshot.exchanges?.find(isOfRoll)
   // Do not sign while the exchanges are unknown. Both this check and the check for overlaps between groups
   // need them.
-  if (exchange === undefined)
-    throw new OfficeError('no-peer', 'the network has not said which exchanges there are; try again')
+  if (exchange === undefined) throw new Refusal('no-peer', say.exchanges.unknown)
   const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
   return isReserve && !heldExchanges(snapshot).some(isOfRoll)
 }

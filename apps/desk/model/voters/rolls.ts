@@ -6,8 +6,8 @@
 import { custodyProblems } from '../../../office/acts/draft/custody.ts'
 import { type ApprovedSession, coveredBy, requireSignable } from '../../../office/acts/plan.ts'
 import { planRolls, type RollInput, signRolls } from '../../../office/acts/roll/roll-signing.ts'
-import { warn } from '../../../office/base/diagnostics/message.ts'
-import { OfficeError } from '../../../office/base/error.ts'
+import { say, warn } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { includesBytes } from '../../../office/base/lists.ts'
 import { keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
@@ -31,10 +31,7 @@ export async function signOwnRolls(
   const plan = await planRolls(client, id, file, { ...input, ...signing }, reporter)
   for (const { record, roll } of plan.rolls)
     if (known && record.rolls.some(({ hash }) => !includesBytes([roll.hash, ...known], hash)))
-      throw new OfficeError(
-        'plan-changed',
-        'nothing was signed, because another roll was published meanwhile',
-      )
+      throw new Refusal('plan-changed', say.roll.errors.publishedMeanwhile)
 
   // The clerk's page may have known only an estimate of the roll.
   if (session.approved.disclosure?.reason === undefined) requireSignable(plan)

@@ -7,7 +7,8 @@
 import { existsSync } from 'node:fs'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
-import { OfficeError } from '../../../office/base/error.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { changeFile } from '../../../office/base/files/change-file.ts'
 import { csvChunks } from '../../../office/base/files/spreadsheet.ts'
 import type { ListedVoter } from '../../../office/importing/voters/voter-list.ts'
@@ -54,10 +55,9 @@ async function requireSame(path: string, voters: readonly KeptLine[]): Promise<v
     return voter === undefined ? credentials.has(credential) : voter.credential !== credential
   })
   if (changed.length > 0)
-    throw new OfficeError(
+    throw new Refusal(
       'register-unfit',
-      'you have already compared this roll with another register, and the first one stays. ' +
-        `It has other credentials for ${quotedNames(changed.map(labelOf))}`,
+      say.register.otherCredentials({ names: quotedNames(changed.map(labelOf)) }),
     )
 }
 

@@ -12,8 +12,8 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { peopleOn, type RollPeople } from '../../../office/acts/roll/disclosure.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { listProblems } from '../../../office/base/diagnostics/problem.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../office/base/error.ts'
 import { requireUnlocked } from '../../../office/base/files/encryption.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
@@ -361,7 +361,7 @@ async function sign(
         const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
         const isSame = isSignable(counted, now) && (await summariseCount(folder, counted)) === approved
         if (!isSame || (counted.standing === 'doubtful' && !isComplete))
-          throw new OfficeError('plan-changed', 'the new count differs, so nothing was signed')
+          throw new Refusal('plan-changed', say.evidence.countChanged)
         await signAll(request, election, counted, { isComplete, allowsTwice }, session)
         await confirmCount(folder)
       },

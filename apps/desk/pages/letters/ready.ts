@@ -5,7 +5,8 @@ import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.t
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { parsePageAddress } from '../../../../network/page-addresses.ts'
 import { LANGUAGES } from '../../../locales/languages.ts'
-import { OfficeError } from '../../../office/base/error.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/documents/letters/letters.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import { cachedLetters, listPapers } from '../../model/letters.ts'
@@ -25,7 +26,7 @@ export async function loadLetters(
 ): Promise<ReadyLetters> {
   const { folder, progress } = election
   const { letters } = progress
-  if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
+  if (letters === undefined) throw new Refusal('no-letters', say.letters.unmade)
 
   const record = election.slowest?.record
   const { language, contact, page } = letters

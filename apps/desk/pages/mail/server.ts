@@ -4,13 +4,12 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { OfficeError } from '../../../office/base/error.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { extractAddress } from '../../../office/importing/voters/addresses/mail-addresses.ts'
 import { isTenant } from '../../../office/mail/grants.ts'
 import { MAILS_PER_MINUTE_MAX } from '../../../office/mail/limits.ts'
-import { exposesToken, MailConnection, type MailServer } from '../../../office/mail/server.ts'
-import { classifyReply } from '../../../office/mail/smtp-errors.ts'
+import { sendOne } from '../../../office/mail/send.ts'
+import { exposesToken, type MailServer } from '../../../office/mail/server.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { serverFile } from '../../store/mail.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
@@ -200,7 +199,8 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 
   const pageUrl = pageUrlOf(election, to)
   await work.begin(pageUrl, async () => {
-    await sendTestMail(request, server, password, to)
+    const { testSubject: subject, testText: text } = texts.mailServer
+    await withSecret(folder, () => sendOne(server, password, to, { subject, text }))
     await file.set({ ...server, isTested: true })
   })
   return { goTo: pageUrl }
@@ -252,25 +252,4 @@ function findMistakes(texts: Texts, server: MailServer, to: string): FieldErrors
     clientId: microsoft && microsoft.clientId === '' && t.id,
     to: checkAddress(to),
   })
-}
-
-async function sendTestMail(
-  { texts, folder }: DeskPageRequest,
-  server: MailServer,
-  password: string,
-  to: string,
-): Promise<void> {
-  const { testSubject: subject, testText: text } = texts.mailServer
-  const connection = await withSecret(folder, () => MailConnection.open(server, password))
-  try {
-    const outcome = await connection.send(to, { subject, text })
-    if (outcome.what === 'handed') return
-    const codes = { address: 'mail-recipient-refused', sender: 'mail-sender-refused', later: 'mail-busy' }
-    const isAnswer = outcome.what === 'refused' || outcome.what === 'later'
-    const cause = outcome.what === 'refused' ? 'address' : classifyReply(outcome.reason, 'message').cause
-    const code = isAnswer ? codes[cause] : 'mail-unreachable'
-    throw new OfficeError(code, `${server.host}: ${outcome.reason}`)
-  } finally {
-    connection.close()
-  }
 }

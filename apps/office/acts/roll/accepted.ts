@@ -7,7 +7,8 @@ import { equalBytes } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { OfficeError } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import {
   linesIn,
@@ -34,12 +35,12 @@ export async function checkAcceptedRegister(
 ): Promise<AcceptedRegister> {
   const { uuid } = record.draft
   const roll = asAccepted(await readRoll(files.roll), record)
-  if (!equalBytes(roll.hash, record.roll!.hash)) throw unsignedError(uuid)
+  if (!equalBytes(roll.hash, record.roll!.hash)) throw unsignedRefusal(uuid)
 
   const register = await loadRollRegister(uuid, roll, files.register)
   const lines = linesIn(register)
   if (!provisionsOf(record).maker) return { roll, lines, proof: register.hasSeal ? 'sealed' : 'none' }
-  if (!isAsMakerSigned(record, withFingerprint(roll, uuid, [register]))) throw unsignedError(uuid)
+  if (!isAsMakerSigned(record, withFingerprint(roll, uuid, [register]))) throw unsignedRefusal(uuid)
   return { roll, lines, proof: 'signed' }
 }
 
@@ -53,7 +54,7 @@ export async function checkJointRegister(
   const lines = linesIn(await loadRollRegister(id, roll, files.register))
   const people = setOf(lines, personKey)
   const hasAll = papers.every((paper) => paper.lines.every((line) => people.has(personKey(line))))
-  if (!hasAll || people.size < lines.length) throw unsignedError(id)
+  if (!hasAll || people.size < lines.length) throw unsignedRefusal(id)
   return { roll, lines }
 }
 
@@ -61,17 +62,14 @@ async function loadRollRegister(uuid: string, roll: RollFile, path: string): Pro
   const register = await readRegisterFile(uuid, path)
   const lines = linesIn(register)
   if (lines.some(({ isSecret }) => isSecret))
-    throw new OfficeError('register-secret', "the file has the voters' secret codes; ask for register.csv")
+    throw new Refusal('register-secret', say.roll.errors.secretRegister)
 
   if (!hasOneLineEach(lines, roll) || (register.hasSeal && register.proven()?.uuid !== uuid))
-    throw unsignedError(uuid)
+    throw unsignedRefusal(uuid)
   compareSpares(roll, [register])
   return register
 }
 
-function unsignedError(uuid: string): OfficeError {
-  return new OfficeError(
-    'register-unsigned',
-    `this is not the register that the registrars have signed for ${uuid}`,
-  )
+function unsignedRefusal(election: string): Refusal {
+  return new Refusal('register-unsigned', say.roll.errors.unsigned({ election }))
 }

@@ -1,5 +1,7 @@
 /**
- * Settles the paper voters of a copy's original, as part of the signature under the copy's roll. The ledger only
+ * The act that signs the rolls in a file, for commands and programs.
+ *
+ * It settles the paper voters of a copy's original, as part of the signature under the copy's roll. The ledger only
  * counts strikes, so a new paper voter can hide an earlier one from it. Therefore a registrar must say whether the
  * earlier ballots count, and if so, signs the strikes of their voters with the roll. If the copy takes none yet,
  * a note beside the key lets the release ask for each of them.
@@ -8,9 +10,9 @@
 import { readOriginals } from '../../../../client/queries/group.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { ignoring } from '../../base/error.ts'
+import { ignoring, usageError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import { recordsIn } from '../../network/queries/records.ts'
@@ -29,8 +31,9 @@ import {
   hadPaperVoting,
   listAbsent,
 } from '../strike/carried-strikes.ts'
-import { planStrikes, STRIKE } from '../strike/strike.ts'
+import { listVoters, planStrikes, STRIKE } from '../strike/strike.ts'
 import { fetchRollExchanges } from '../strike/strike-keys.ts'
+import type { Act } from '../view.ts'
 import { viewerOf } from '../view-lines.ts'
 import {
   type CheckedRoll,
@@ -40,6 +43,8 @@ import {
   type RollPlan,
   signRolls,
 } from './roll-signing.ts'
+import { rollStatusOf } from './roll-transactions.ts'
+import { describeRoll, planSource, subjectOf, viewRoll } from './view.ts'
 
 type Answer = 'count' | 'void'
 
@@ -102,11 +107,11 @@ export async function planSettledRolls(
       ? 'Voters who had not enrolled may have voted on paper before the correction.'
       : `${count(voters, 'voter')} voted on paper before the correction.`
   const answer = typeof earlierPaper === 'function' ? await earlierPaper(fact) : earlierPaper
-  if (answer === undefined) throw new Refusal('usage', `nothing was signed. ${fact}`, 'settle-paper')
+  if (answer === undefined) throw usageError(`nothing was signed. ${fact}`).withRemedy('settle-paper')
   if (answer === 'void') return { ...plan, earlier: 'void' }
   if (oldRegister === undefined || (isExchanged && input.register === undefined)) {
     const message = 'nothing was signed, because only registers show these voters.'
-    if (input.publishes) throw new Refusal('usage', message, 'give-both-registers')
+    if (input.publishes) throw usageError(message).withRemedy('give-both-registers')
 
     // The publisher has found the voters. This registrar gets no note, so the release asks for them.
     const warning: Problem = {
@@ -142,7 +147,7 @@ export async function planSettledRolls(
 }
 
 /** Signs the rolls, and the strikes of the earlier paper voters if the copy takes them. */
-export async function signSettledRolls(
+async function signSettledRolls(
   plan: ApprovedPlan<SettledRollPlan>,
   session: SigningSession,
 ): Promise<SettledRolls> {
@@ -174,4 +179,25 @@ export async function fetchSettledRolls(
   await noteCarried(session, record.draft.uuid, earlier)
   if (earlier === 'void' || !canStrikeVotersOff(record)) return rolls
   return (await fetchUncarried(session.client, record, earlier.voters)).length > 0 ? undefined : rolls
+}
+
+export const ROLL: Act<SettledRollPlan, SettledRolls, { readonly isAccepted: boolean }> = {
+  view(plan, viewer) {
+    const { record, roll } = plan.rolls.at(-1)!
+    const source = planSource(subjectOf(plan), { kind: 'file', ...describeRoll(plan.all, plan.rolls) }, [])
+    const { earlier } = plan
+    const signers = rollStatusOf(record, roll)?.signers
+    const view = viewRoll({ ...source, signers, isCarried: earlier && earlier !== 'void' }, viewer)
+    if (typeof earlier !== 'object' || earlier.voters.length === 0) return view
+
+    const { length: count } = earlier.voters
+    const tickets = plan.rolls[0]!.isExchanged && say.strike.tickets({ count })
+    return { ...view, parts: [view.parts, say.strike.action({ count }), listVoters(earlier.voters), tickets] }
+  },
+  sign: signSettledRolls,
+  report: ({ rolls, strikes = [] }) => ({ lines: strikes, json: describeSigned(rolls) }),
+}
+
+export function describeSigned(signed: readonly CheckedRoll[]): { readonly isAccepted: boolean } {
+  return { isAccepted: signed.every(({ record, roll }) => rollStatusOf(record, roll)?.accepted) }
 }

@@ -4,6 +4,7 @@
  * and only while no roll of another set is accepted or has this registrar's signature.
  */
 
+import type { Client } from '../../../../client/connection/client.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { indexBy, setOf } from '../../../../core/base/collections.ts'
 import { itemsAt, mapAsync } from '../../../../core/base/lists.ts'
@@ -19,7 +20,7 @@ import { requireEligible } from '../../importing/drafts/eligible.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import { rescale, statedScale } from '../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
-import { type PaperGroup, versionsOf } from '../../network/queries/papers.ts'
+import { mayNamePapers, type PaperGroup, requirePapers, versionsOf } from '../../network/queries/papers.ts'
 import { finderOf, labelOf, quotedNames } from '../../register/codes/compare.ts'
 import { readRegister } from '../../register/codes/register.ts'
 import { asAccepted, readRoll } from '../../register/codes/roll.ts'
@@ -39,10 +40,7 @@ export function mayEnrol({ members }: PaperGroup): boolean {
 export function requireUnchosen(group: PaperGroup, record: ElectionRecord): void {
   const uuids = [record.draft.uuid, companionOf(record).corrects]
   if (choicesIn(group.series).some((number) => uuids.includes(memberUuid(group.id, number))))
-    throw new Refusal(
-      'usage',
-      `voters choose this paper, so sign the rolls of all papers together, under ${group.id}`,
-    )
+    throw new Refusal('usage', say.roll.errors.chosen({ id: group.id }))
 }
 
 /**
@@ -103,4 +101,13 @@ async function requireSameSet(
   throw record.roll
     ? new Refusal('roll-differs', say.choice.otherAccepted({ name }))
     : new Refusal('roll-differs', say.choice.otherSigned({ name }), 'retract-roll', { id })
+}
+
+/** Reads the election with this id, or the ballot papers of this series as they were first drafted. */
+export async function fetchEnrolled(
+  client: Pick<Client, 'election' | 'group'>,
+  id: string,
+): Promise<readonly ElectionRecord[]> {
+  if (!mayNamePapers(id)) return [(await client.election(id)).record]
+  return requirePapers(await client.group(id)).members.map((member) => versionsOf(member)[0]!.record)
 }

@@ -22,7 +22,6 @@ import { pathExists } from '../../../../node/home/home.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { listProblems, type Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
 import { pollRecord } from '../../network/transactions.ts'
 import { credentialsIn } from '../../register/codes/credentials-file.ts'
 import {
@@ -53,11 +52,7 @@ export function withFingerprint(roll: RollFile, uuid: string, registers: readonl
   const fingerprint =
     registers.length === 1 && isSealedFor(register!, roll, uuid) && register!.fingerprint(roll.hash)
   if (fingerprint) return { ...roll, fingerprint }
-  throw new OfficeError(
-    'register-unsealed',
-    `election ${uuid} names a maker of the codes, so it needs one register with a valid seal of the whole ` +
-      'roll. Take roll.json and the register as they were written with the codes',
-  )
+  throw new Refusal('register-unsealed', say.roll.errors.unsealed({ election: uuid }))
 }
 
 function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): boolean {
@@ -84,7 +79,7 @@ export function requireMakerFirst(
 
   // A new roll drops signatures. Papers that are signed one by one could end up with different codes.
   if (series !== undefined && id !== series)
-    throw usageError(`these ballot papers name a maker, so give their common id ${series} and registers.zip`)
+    throw new Refusal('usage', say.roll.errors.papersTogether({ id: series }))
   if (publishes && isNewRoll(record, roll) && rollsLeft(record) === 0)
     throw new Refusal('refused', say.roll.errors.rollsUsed({ count: MAX_ROLL_REPLACEMENTS }))
 }
@@ -104,7 +99,7 @@ export async function withOwnRegister(
     return withFingerprint(roll, uuid, [await readRegisterFile(uuid, register)])
   throw new Refusal(
     'usage',
-    `election ${uuid} names a maker of the codes, so your signature covers the register. Compare it with your own list of voters`,
+    say.roll.errors.coversRegister({ election: uuid }),
     series ? 'add-voters' : 'add-lists',
   )
 }

@@ -17,9 +17,8 @@ import { buildCurrentDraft, printerOf } from '../../../../core/ledger/record/reg
 import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Party } from '../../../../core/ledger/types.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
-import { say, textOf } from '../../base/diagnostics/message.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { returnCodesError } from '../../importing/drafts/return-codes.ts'
 import { recordsRead } from '../../network/queries/records.ts'
@@ -92,7 +91,7 @@ export async function requireFitForReturnCodes(client: Client, record: ElectionR
 
   const fault = returnCodesError(record.draft, [...byInstitution.values()])
   if (fault === undefined) return
-  throw new OfficeError('return-codes-unfit', `do not sign; ask for a new draft. ${textOf(fault)}`)
+  throw new Refusal('return-codes-unfit', say.returnKey.unfit({ fault }))
 }
 
 /**
@@ -114,7 +113,7 @@ export async function requirePrintersRoll(
       return requireOwner(returnSecret, publicKey)
     throw new Refusal(
       'return-secret-missing',
-      `election ${uuid} has return codes, but ${directory} lacks the secret of this roll`,
+      say.returnKey.lacksRollSecret({ election: uuid, directory }),
       'make-own-codes',
     )
   }
@@ -129,11 +128,7 @@ export async function requirePrintersRoll(
 /** Finds the return keys that are due for the codes in a directory. */
 export async function planReturnKeys(client: Client, directory: string): Promise<ReturnKeyPlan> {
   const stored = await loadReturnSecrets(directory)
-  if (stored.length === 0)
-    throw new OfficeError(
-      'return-secret-missing',
-      `${directory} has no secret of return codes; name the directory in which you made the codes`,
-    )
+  if (stored.length === 0) throw new Refusal('return-secret-missing', say.returnKey.noSecret({ directory }))
 
   const secrets = await mapAsync(stored, async (returnSecret) => ({
     ...returnSecret,
@@ -206,19 +201,5 @@ async function sendKey(
   const secret = secretOf(returnSecret, session.key)
   const key = signAs(session, returnKeyBody(session.trust.networkId, read, secret, systemRandom))
   const { record } = await sendAndWait(session, uuid, [key], (now) => !awaitsReturnKey(now), session.timeoutS)
-  if (lacksReturnKey(record))
-    throw new OfficeError('refused', `election ${uuid} ended before its return key was final`)
-}
-
-/** Fails if deleting the secrets in a directory would keep an election from opening. */
-export async function requireKeysSent(client: Client, directory: string): Promise<void> {
-  const { elections, content } = await planReturnKeys(client, directory)
-  const waiting = elections.find((_, i) => content[i] !== 'sent' && content[i] !== 'unneeded')
-  if (waiting === undefined) return
-  throw new Refusal(
-    'return-key-unsent',
-    `nothing was deleted, because election ${waiting} cannot open without its return key`,
-    'send-return-key',
-    { directory },
-  )
+  if (lacksReturnKey(record)) throw new Refusal('refused', say.returnKey.late({ election: uuid }))
 }

@@ -10,7 +10,6 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../base/error.ts'
 import { requireEligible } from '../../importing/drafts/eligible.ts'
 import { rescale } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
@@ -116,10 +115,10 @@ export async function compareWithList(
   const { register: files = [], despiteExchange, signer } = options
   const path = options.list?.path
   if (path === undefined && files.length > 0)
-    throw new Refusal('usage', 'a register can only be compared with your own list of voters', 'add-voters')
+    throw new Refusal('usage', say.roll.errors.needsList({ about: 'register' }), 'add-voters')
   const mayOmit = options.missing === 'omit'
   if (mayOmit && files.length === 0)
-    throw new Refusal('usage', 'only a list and a register show which voters are left out', 'add-lists')
+    throw new Refusal('usage', say.roll.errors.needsList({ about: 'omitted' }), 'add-lists')
 
   if (path === undefined || list === undefined) {
     requireEligibleUnlisted(roll, target)
@@ -174,7 +173,7 @@ export async function compareWithList(
   // Anybody could have written a register without a valid seal.
   const unproven = options.unproven === 'trust' ? [] : files.filter((_, i) => proofs[i] === undefined)
   if (unproven.length > 0 && options.unproven === 'refuse')
-    throw new OfficeError('register-unproven', 'the register has no valid seal')
+    throw new Refusal('register-unproven', say.roll.errors.unproven)
   for (const unsealed of unproven) collector.add('unsealed', say.unsealed({ file: unsealed }))
   if (isOpen && isPartlySealed(ownProofs)) collector.add('partly-sealed', say.partlySealed)
 
@@ -204,8 +203,7 @@ async function requireAllEligible(
 /** A roll without spares may have only those who enrolled. Only a list of voters shows that it has all. */
 function requireEligibleUnlisted(roll: RollFile, target: RollTarget | undefined): void {
   if (target === undefined || letterCounts(roll).spareLetters > 0) return
-  const doubt = 'The rules count all eligible voters, and this roll may leave some out.'
-  requireEligible(target.record, [], new Refusal('eligible-missing', doubt, 'add-voters'))
+  requireEligible(target.record, [], new Refusal('eligible-missing', say.roll.errors.mayOmit, 'add-voters'))
 }
 
 /** Returns the registrar's list; for a corrected copy, after the changes of the cancelled election. */
@@ -218,21 +216,13 @@ async function fetchExpectedVoters(
   const listed = options.list?.voters
   if (oldRegister === undefined) return listed
   if (target === undefined || listed === undefined)
-    throw new Refusal(
-      'usage',
-      "the original's register needs the election and your list of voters",
-      'add-voters',
-    )
+    throw new Refusal('usage', say.roll.errors.needsList({ about: 'original' }), 'add-voters')
 
   const { client, record } = target
   const book = await loadOriginalRegister(client, record, { ...options, oldRegister })
   const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
-    throw new Refusal(
-      'usage',
-      `${draft.uuid} accepted no roll, so it has no register. For a ballot paper, give a list with only the voters of that paper`,
-      'omit-old-register',
-    )
+    throw new Refusal('usage', say.roll.errors.noOldRegister({ election: draft.uuid }), 'omit-old-register')
 
   if (signer !== undefined) {
     // The old register says who was removed, so a later one could take any voter off the list.
@@ -260,19 +250,14 @@ function requireOwnRoll(
   comparesForm: boolean,
 ): void {
   if (uuid !== '' && (sealed?.uuid ?? uuid) !== uuid)
-    throw new OfficeError(
+    throw new Refusal(
       'register-unfit',
-      `the register was made for election ${sealed?.uuid}, so its codes cannot vote in ${uuid}. ` +
-        'Ask for new codes',
+      say.roll.errors.otherElection({ sealed: sealed!.uuid!, election: uuid }),
     )
 
   if (!comparesForm || lines !== roll.voters || sealed?.roll === undefined) return
   if (!isSealedRoll(sealed, roll))
-    throw new OfficeError(
-      'register-unfit',
-      `${roll.file} is a changed copy of the roll that the register was made for. ` +
-        'Take roll.json from the registrar who made the codes',
-    )
+    throw new Refusal('register-unfit', say.roll.errors.changedCopy({ file: roll.file }))
 }
 
 /**
@@ -284,7 +269,7 @@ async function requireNoExchanges({ client, record: { draft } }: RollTarget, vot
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
   throw new Refusal(
     'register-unfit',
-    `election ${draft.uuid} has exchanges, so no register can say whose credential is whose. If another registrar sent you a register of this roll, tell the others`,
+    say.roll.errors.forgedRegister({ election: draft.uuid }),
     'omit-register',
   )
 }

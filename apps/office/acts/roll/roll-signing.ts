@@ -141,11 +141,7 @@ export async function planRolls(
   if (registrar) requireCurrent(currentRecords(group))
   const papers = isPaperGroup(group) ? group : undefined
   if (papers && registrar && !publishes && list === undefined)
-    throw new Refusal(
-      'usage',
-      'only your own list of voters shows who must get which ballot paper',
-      'add-voters',
-    )
+    throw new Refusal('usage', say.roll.errors.needsList({ about: 'papers' }), 'add-voters')
   const around = papers ?? (await fetchPapersAround(client, group.members[0]!.read.record))
   if (registrar && around && !papers) requireUnchosen(around, group.members[0]!.read.record)
 

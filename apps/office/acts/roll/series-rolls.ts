@@ -8,7 +8,7 @@ import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { isFailure, OfficeError } from '../../base/error.ts'
+import { isFailure } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import { type PaperGroup, requireSameTerms } from '../../network/queries/papers.ts'
@@ -35,9 +35,9 @@ export async function comparePapers<Roll extends PaperRoll>(
   const { id, series, members } = group
   const isEnrolled = choicesIn(series).length > 0 || (missing !== undefined && mayEnrol(group))
   if (register !== undefined || (missing !== undefined && !isEnrolled))
-    throw new Refusal('usage', `${file} has the registers of all voters`, 'omit-register')
+    throw new Refusal('usage', say.roll.errors.hasRegisters({ file }), 'omit-register')
   if (isEnrolled && list === undefined)
-    throw new Refusal('usage', 'only your own list of voters shows who has which ballot paper', 'add-voters')
+    throw new Refusal('usage', say.roll.errors.needsList({ about: 'papers' }), 'add-voters')
   requireSameTerms(group)
 
   const indexes = list && requireAllotment(series, list)
@@ -84,7 +84,7 @@ export async function comparePapers<Roll extends PaperRoll>(
     }
 
     if (rolls.length > 0) return { all, rolls }
-    throw new OfficeError('refused', `no ballot paper of ${id} can take these rolls any more; draft new ones`)
+    throw new Refusal('refused', say.roll.errors.papersClosed({ id }))
   })
 }
 
@@ -95,11 +95,11 @@ export function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
   return (error) => {
     if (!isFailure(error)) throw error
     if (!(error instanceof PeopleDiffer)) {
-      const { words, remedy, values } = error instanceof Refusal ? error : ({} as Partial<Refusal>)
-      const message = words
-        ? say.papers.about({ name: paper, text: words })
-        : `ballot paper "${paper}": ${error.message}`
-      throw new Refusal(error.code, message, remedy, values)
+      const { words, remedy, values } = error as Partial<Refusal>
+      // The desk words the client's errors by their codes.
+      if (words === undefined)
+        throw Object.assign(error, { message: `ballot paper "${paper}": ${error.message}` })
+      throw new Refusal(error.code, say.papers.about({ name: paper, text: words }), remedy, values)
     }
     const { strangers, missing, reweighted } = error.differences
     throw new PeopleDiffer({
@@ -123,9 +123,8 @@ function requireSameLines(allLines: ReturnType<typeof mapLines>, paper: PaperRol
     (voter) => paperLines.get(personKey(voter)) !== allLines.get(personKey(voter)),
   )
   if (odd === undefined) return
-  throw new OfficeError(
+  throw new Refusal(
     'register-unfit',
-    `the register of "${oneLine(paper.record.draft.name)}" writes "${labelOf(odd)}" differently from the ` +
-      'register of all voters. Do not sign; ask for new codes',
+    say.roll.errors.otherSpelling({ paper: paper.record.draft.name, name: labelOf(odd) }),
   )
 }

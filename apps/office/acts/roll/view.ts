@@ -1,5 +1,5 @@
 /**
- * The act that signs rolls, and what its registrar sees. A roll comes from a file, or is made only at the
+ * Shows what a registrar signs with a roll. A roll comes from a file, or is made only at the
  * signature, because codes are random and exchanges take long to verify. The registrar then approves its source.
  */
 
@@ -21,12 +21,9 @@ import { custodyProblems } from '../draft/custody.ts'
 import { areDifferencesPlain, viewDifferences } from '../draft/differences.ts'
 import { type PublishedTerms, viewBackground, viewDoubts, viewPowers } from '../draft/terms.ts'
 import type { ActPlan } from '../plan.ts'
-import { listVoters } from '../strike/strike.ts'
-import { type Act, joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
-import { type SettledRollPlan, type SettledRolls, signSettledRolls } from './earlier-paper.ts'
+import { joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
 import type { RollComparison } from './roll-list.ts'
 import type { CheckedRoll, RollPlan } from './roll-signing.ts'
-import { rollStatusOf } from './roll-transactions.ts'
 
 /** What a roll follows from. A front end can add the digests of its files. */
 export type RollSource =
@@ -67,27 +64,6 @@ export interface SourcePlan
   readonly records?: readonly ElectionRecord[] | undefined
   /** Whether earlier paper ballots count, if there are any. */
   readonly isCarried?: boolean | undefined
-}
-
-export const ROLL: Act<SettledRollPlan, SettledRolls, { readonly isAccepted: boolean }> = {
-  view(plan, viewer) {
-    const { record, roll } = plan.rolls.at(-1)!
-    const source = planSource(subjectOf(plan), { kind: 'file', ...describeRoll(plan.all, plan.rolls) }, [])
-    const { earlier } = plan
-    const signers = rollStatusOf(record, roll)?.signers
-    const view = viewRoll({ ...source, signers, isCarried: earlier && earlier !== 'void' }, viewer)
-    if (typeof earlier !== 'object' || earlier.voters.length === 0) return view
-
-    const { length: count } = earlier.voters
-    const tickets = plan.rolls[0]!.isExchanged && say.strike.tickets({ count })
-    return { ...view, parts: [view.parts, say.strike.action({ count }), listVoters(earlier.voters), tickets] }
-  },
-  sign: signSettledRolls,
-  report: ({ rolls, strikes = [] }) => ({ lines: strikes, json: describeSigned(rolls) }),
-}
-
-export function describeSigned(signed: readonly CheckedRoll[]): { readonly isAccepted: boolean } {
-  return { isAccepted: signed.every(({ record, roll }) => rollStatusOf(record, roll)?.accepted) }
 }
 
 /** Plans a signature for the rolls that follow from `source`. A change of an election's terms changes the plan. */

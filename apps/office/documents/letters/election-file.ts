@@ -6,8 +6,8 @@ import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import type { AnyQuestion } from '../../../../core/election/question-types.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import type { OfficeError } from '../../base/error.ts'
 import * as limits from '../../base/limits.ts'
 import { defaultTermsOf, withTerms } from '../../importing/drafts/default-terms.ts'
 import { readTimeField } from '../../importing/drafts/draft-file.ts'
@@ -70,8 +70,8 @@ export async function loadElection(
     readonly spares: number
   }
 > {
-  const wrong = (what: string): OfficeError =>
-    new Refusal('election-invalid', `${path}: ${what}`, 'save-election-json')
+  const wrong = (reason: string): Refusal =>
+    new Refusal('election-invalid', say.letters.badFile({ file: path, reason }), 'save-election-json')
 
   const parsed = ELECTION.safeParse(await loadShown(path, warn))
   if (!parsed.success) throw wrong(describeIssue(parsed.error))

@@ -1,6 +1,7 @@
 /** Describes the language of a letter, including its writing direction and how it formats times. */
 
 import * as z from 'zod'
+import { say } from '../../base/diagnostics/message.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { canShowTimesIn, clockTime, localFormat } from '../../base/format/local-time.ts'
 import { buildTemplates, type LetterRules } from './texts.ts'
@@ -37,7 +38,7 @@ export function readLanguage(tag: string, rules: LetterRules = {}): LetterLangua
   try {
     locale = new Intl.Locale(tag)
   } catch {
-    throw wrongSetting('language', `"${tag}" is no language; write one as de, fr-CA or ar`)
+    throw wrongSetting('language', say.letters.badValue({ value: tag, what: 'language' }))
   }
 
   const templates = buildTemplates(rules)
@@ -55,7 +56,7 @@ export function createTimeWriter(
   timeZone: string,
 ): (time: number) => string {
   if (!canShowTimesIn(timeZone))
-    throw wrongSetting('timeZone', `"${timeZone}" is no time zone; write one as Europe/Athens`)
+    throw wrongSetting('timeZone', say.letters.badValue({ value: timeZone, what: 'timeZone' }))
   return (time) => localFormat(tag).timeWithZone(time, timeZone)
 }
 
@@ -67,6 +68,6 @@ export function isDay(text: string): boolean {
 /** Formats a letter's date. The default is today in `timeZone`. */
 export function letterDate({ tag }: LetterLanguage, timeZone: string, day?: string): string {
   if (day !== undefined && !isDay(day))
-    throw wrongSetting('date', `"${day}" is no day; write one as 2027-04-19`)
+    throw wrongSetting('date', say.letters.badValue({ value: day, what: 'date' }))
   return localFormat(tag).day(day ?? clockTime(Date.now(), timeZone).slice(0, 10))
 }

@@ -1,5 +1,5 @@
 /**
- * Writes printable letters that give voters their private credentials. Each credential is first checked
+ * Prepares printable letters that give voters their private credentials. Each credential is first checked
  * against the public roll, because a credential from another election would not let its holder vote.
  *
  * The output file is written one voter at a time, so the whole HTML is never in memory. The file must be kept
@@ -11,16 +11,15 @@ import { votesText } from '../../../../client/format/votes.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
 import { present } from '../../../../core/base/present.ts'
-import { refuse } from '../../../../core/base/result.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
 import { placeOnRoll } from '../../../../core/election/voters/roll.ts'
 import type { FlatRoll } from '../../../../core/election/voters/roll-stream.ts'
 import { pathExists } from '../../../../node/home/home.ts'
-import { say, type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
-import { Refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { Refusal, refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, orFail } from '../../base/error.ts'
-import { readAs, readBytesAs, requireFree, writeStacks } from '../../base/files/read-write.ts'
+import { orFail } from '../../base/error.ts'
+import { readAs, readBytesAs } from '../../base/files/read-write.ts'
 import { announcedEnd, machineTimeZone } from '../../base/format/local-time.ts'
 import * as limits from '../../base/limits.ts'
 import { headingKey } from '../../importing/tables/headings.ts'
@@ -135,10 +134,7 @@ export async function readLetters(
   const rollFile = join(directory, 'roll.json')
   const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
     if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
-      return refuse(
-        'roll-differs',
-        `the election has accepted another roll, so none of these credentials can vote. Print the letters from the directory whose roll.json was published`,
-      )
+      return refusal('roll-differs', say.letters.otherAccepted)
     return rollForLetters(text)
   })
 
@@ -151,7 +147,7 @@ export async function readLetters(
 
   if (options.spares) {
     if (roll.spareLetters === 0)
-      throw new Refusal('usage', `${directory} has no spare codes`, 'omit-setting', { setting: 'spares' })
+      throw new Refusal('usage', say.letters.noSpares({ directory }), 'omit-setting', { setting: 'spares' })
     const { address: _, ...unaddressed } = content
     return {
       content: { ...unaddressed, isSpare: true },
@@ -189,58 +185,6 @@ function markNamesakes(voters: readonly CredentialHolder[]): readonly PrivateCre
 }
 
 /**
- * Writes the letters for the credentials in a directory. Returns the number of letters, the files, and the
- * content that all letters share. `key` opens an encrypted secret of return codes.
- */
-export async function writeLetters(
-  directory: string,
-  options: LettersOptions,
-  reporter: Reporter,
-  key?: SigningKey,
-): Promise<LetterContent & { readonly letters: number; readonly files: readonly string[] }> {
-  const { out } = options
-  await requireFree(out)
-  const ready = await readLetters(directory, options, reporter)
-  const { content, voters, roll } = ready
-
-  const files = await writeStacks(
-    out,
-    { pages: voters.length, most: limits.LETTERS_IN_FILE_MAX },
-    (from, upTo) => streamLetters(ready, { from, upTo, key }, reporter),
-    0o600,
-  )
-
-  warnOfAddress(content, reporter)
-  for (const doubt of ready.doubts) warn(reporter, doubt)
-  if (ready.assumedZone !== undefined)
-    reporter.warn(
-      `${options.draft} names no time zone, so the letters use this machine's, ${ready.assumedZone}. ` +
-        'If the voters live in another one, write the letters again with --time-zone',
-    )
-  if (options.template !== undefined && content.back)
-    reporter.warn(
-      `this election has return codes, so check that ${options.template} does not tell voters to vote again, ` +
-        'or to wait for "You have voted". "psephos credentials template --return-codes" prints a text for such elections',
-    )
-  else if (options.template !== undefined && content.isOneBallot)
-    reporter.warn(
-      `this election allows one ballot only, so check that ${options.template} does not tell voters to vote ` +
-        'again. "psephos credentials template --one-ballot" prints a text for such elections',
-    )
-
-  if (roll.spareLetters > 0)
-    reporter.progress(
-      options.spares
-        ? 'Seal each letter, write its number on the envelope, and lock them away.'
-        : `Also print the ${roll.spareLetters} spare letters, with --spares.`,
-    )
-  const { people } = roll
-  if (!options.spares && voters.length < people)
-    reporter.warn(`the roll has ${people} voters, but only ${voters.length} of them got a letter`)
-  return { ...content, letters: voters.length, files }
-}
-
-/**
  * The kinds of default letter:
  * - `plain` says where to vote, using the text of `--where`.
  * - `page` has a QR code that opens the voters' page.
@@ -255,11 +199,7 @@ export function requireDefaultTemplate(
 ): string {
   const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
   if (chosen !== undefined) return chosen
-  throw new Refusal(
-    'template-missing',
-    `psephos has no letter in the language "${tag}"`,
-    'translate-template',
-  )
+  throw new Refusal('template-missing', say.letters.noLanguage({ language: tag }), 'translate-template')
 }
 
 /** What decides, beside the rolls, whether the letters say that every ballot is counted. Tickets have no votes. */
@@ -313,8 +253,7 @@ async function readContent(
   const where = checkOptionText(options, 'where') ?? ''
   const contact = checkOptionText(options, 'contact')
 
-  if (isBareAddress(where))
-    throw wrongSetting('where', `"${where}" is no link, so no QR code could open it; begin it with https://`)
+  if (isBareAddress(where)) throw wrongSetting('where', say.letters.badValue({ value: where, what: 'link' }))
   if (back && !hasTelephone(contact ?? ''))
     throw new Refusal('usage', say.letters.noTelephone, 'give-telephone')
   if (options.text === undefined) requireFields(options, template, back !== undefined)
@@ -358,7 +297,7 @@ async function loadLetterhead(
 ): Promise<PrintedLetterhead | undefined> {
   const sender = checkOptionText(options, 'sender')
   if (options.letterhead === false && sender !== undefined)
-    throw new Refusal('usage', 'the sender is part of the letterhead', 'omit-sender')
+    throw new Refusal('usage', say.letters.sender, 'omit-sender')
   const from = options.letterhead === false ? undefined : organiser
   // A template from a file may have its own head and date.
   if (options.template !== undefined && (from ?? sender ?? options.date) === undefined) return undefined
@@ -409,7 +348,7 @@ function checkOptionText(
 ): string | undefined {
   const text = options[name]
   if (text !== undefined && (text.trim() === '' || text.length > LENGTHS_MAX[name]))
-    throw wrongSetting(name, `the text must have from 1 to ${LENGTHS_MAX[name]} characters`)
+    throw wrongSetting(name, say.letters.length({ most: LENGTHS_MAX[name] }))
   return text
 }
 
@@ -425,27 +364,17 @@ function requireFields(
   const has = (field: LetterField): boolean => hasField(template, field)
 
   if (page === undefined && where === undefined && has('where'))
-    throw new Refusal('usage', 'the letter must say where to vote', 'give-where')
-  if (page === undefined && has('page'))
-    throw new Refusal('usage', "the letter names your voters' page", 'give-page')
+    throw new Refusal('usage', say.letters.noPlace, 'give-where')
+  if (page === undefined && has('page')) throw new Refusal('usage', say.letters.noPage, 'give-page')
 
   if (page !== undefined && where !== undefined && !has('where'))
-    throw new Refusal('usage', "the letter names the voters' page, and has no field {where}", 'omit-field', {
+    throw new Refusal('usage', say.letters.noField({ field: '{where}' }), 'omit-field', {
       setting: 'where',
     })
   if (contact !== undefined && !has('contact') && !hasBack)
-    throw new Refusal('usage', 'the letter has no field {contact}', 'omit-field', { setting: 'contact' })
-}
-
-/** Warns if the address of the voters' page appears only in the QR code. */
-function warnOfAddress({ pages, template }: LetterContent, reporter: Reporter): void {
-  if (pages === undefined || hasField(template, 'page') || hasField(template, 'where')) return
-  const { host } = new URL(pages.link)
-  const texts = template.flatMap(({ lines }) => lines.flat()).map((part) => ('text' in part ? part.text : ''))
-  if (!texts.some((text) => text.toLowerCase().includes(host)))
-    reporter.warn(
-      "the text of the letters does not name your voters' page, so people can only scan it; add {page} to the template",
-    )
+    throw new Refusal('usage', say.letters.noField({ field: '{contact}' }), 'omit-field', {
+      setting: 'contact',
+    })
 }
 
 /**
@@ -468,7 +397,7 @@ export function* streamLetters(
 
   for (let i = from; i < upTo; i++) {
     const voter = voters[i]!
-    if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no letters were written')
+    if (signal.aborted) throw new Refusal('interrupted', say.letters.stopped)
     if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0)
       reporter.progress(`letters: ${i} of ${voters.length}`)
     if (isVoid(voter.credential)) continue

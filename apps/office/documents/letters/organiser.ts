@@ -8,8 +8,10 @@ import type { Picture } from '../../../../core/election/files/types.ts'
 import { MAX_LABEL_LENGTH } from '../../../../core/election/rules/limits.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, orFail } from '../../base/error.ts'
+import { orFail } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../../importing/drafts/appearance/limits.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
@@ -56,6 +58,7 @@ async function loadLogo(logo: string, directory: string): Promise<Picture> {
   if (encoded !== undefined) return orFail(decodePicture(Buffer.from(encoded, 'base64')))
   const { prepareFile } = await import('../../importing/drafts/appearance/prepare.ts')
   const file = await prepareFile('logo', await readInput(resolve(directory, logo), PICTURE_FILE_BYTES_MAX))
-  if (!file.ok) throw new OfficeError('election-invalid', `the logo ${logo}: ${file.error.detail}`)
+  if (!file.ok)
+    throw new Refusal('election-invalid', say.letters.badFile({ file: logo, reason: file.error.detail }))
   return orFail(decodePicture(file.value.bytes))
 }

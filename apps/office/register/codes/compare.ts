@@ -15,7 +15,6 @@ import type { RollEntry } from '../../../../core/election/types.ts'
 import type { FlatRoll } from '../../../../core/election/voters/roll-stream.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
 import { nameKey } from '../../importing/voters/names.ts'
@@ -34,25 +33,23 @@ export interface PeopleDifferences {
 }
 
 /** Thrown when the people on a roll differ from the people on the list of voters. */
-export class PeopleDiffer extends OfficeError {
+export class PeopleDiffer extends Refusal {
   readonly differences: PeopleDifferences
   constructor(differences: PeopleDifferences) {
-    const parts = [
-      describeNames('not on your list, or twice on the roll', differences.strangers),
-      describeNames('without a credential', differences.missing),
-      describeNames('with another weight', differences.reweighted),
-    ]
+    const { strangers, missing, reweighted } = differences
     super(
       'people-differ',
-      'the roll does not have the people of your list. ' +
-        `${parts.join('')}Do not sign it; call the registrar who made it`,
+      say.register.peopleDiffer({
+        strangers: strangers.length,
+        strangerNames: quotedNames(strangers),
+        missing: missing.length,
+        missingNames: quotedNames(missing),
+        reweighted: reweighted.length,
+        reweightedNames: quotedNames(reweighted),
+      }),
     )
     this.differences = differences
   }
-}
-
-function describeNames(what: string, names: readonly string[]): string {
-  return names.length === 0 ? '' : `${names.length} ${what}: ${quotedNames(names)}. `
 }
 
 /** Quotes the first few names of a list, for an error message. */
@@ -101,12 +98,7 @@ export function comparePeople(
   mayOmit?: boolean,
 ): ComparedPeople {
   if (register.some(({ isSecret }) => isSecret))
-    throw new OfficeError(
-      'register-secret',
-      "the file given as the register has the voters' secret codes, " +
-        'and anybody who has it can vote in their place. The right file is register.csv. ' +
-        'If another registrar sent you this one, delete it and tell them',
-    )
+    throw new Refusal('register-secret', say.roll.errors.secretRegister)
 
   const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
   const credentials = register.map((person) => toHex(person.credentialOf()))
@@ -200,11 +192,9 @@ function hasMarkOfAnother(
 function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, bigint>): void {
   const named = new Set(intersect(credentials, roll)).size
   if (named === roll.size && named === credentials.length) return
-  throw new OfficeError(
+  throw new Refusal(
     'register-unfit',
-    `the register does not belong to this roll: it lacks ${roll.size - named} of the roll's credentials, ` +
-      `and ${credentials.length - named} of its lines repeat a credential or have another one. ` +
-      'Ask for the register that was made with the roll',
+    say.register.otherRoll({ lacking: roll.size - named, extra: credentials.length - named }),
   )
 }
 
@@ -273,11 +263,16 @@ export function compareNumbers(
   if (odd === undefined) return
 
   const [weight, difference] = odd
-  const gap = `${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'}`
-  throw new OfficeError(
+  const files = { file, list: path }
+  throw new Refusal(
     'roll-differs',
-    roll.voters !== voters.length
-      ? `${file} has ${roll.voters} voters and ${path} has ${voters.length}`
-      : `${file} has ${gap} voters of weight ${weight} than ${path}`,
+    roll.voters === voters.length
+      ? say.register.otherWeights({
+          ...files,
+          gap: Math.abs(difference),
+          isFewer: difference > 0,
+          weight: `${weight}`,
+        })
+      : say.register.otherCount({ ...files, voters: roll.voters, listed: voters.length }),
   )
 }

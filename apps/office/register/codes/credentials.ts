@@ -29,7 +29,6 @@ import { collectAfterLargeCount } from '../../../../node/system/process/garbage-
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
-import { usageError } from '../../base/error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../../base/files/read-write.ts'
 import { writeTable } from '../../base/files/spreadsheet.ts'
 import type { TableFormat } from '../../base/files/table-format.ts'
@@ -130,7 +129,7 @@ export async function generateCredentials(
   const linkOf = linksFor(options)
   const { voters, isWeighted } = table
   if (reserve !== undefined && options.spares)
-    throw new Refusal('usage', 'exchanges have no spare codes', 'omit-setting', { setting: 'spares' })
+    throw new Refusal('usage', say.register.exchangeSpares, 'omit-setting', { setting: 'spares' })
 
   const lines = [...voters, ...sparesFor(voters, options, reporter)]
   const made = await issueWithProgress(uuid, lines, reporter)
@@ -278,7 +277,7 @@ export function entriesOf(voters: readonly ListedVoter[], { points }: NewCredent
 
 /** Throws a usage error unless the text has the format of an election's uuid. */
 export function requireUuid(uuid: string): void {
-  if (!isUuid(uuid)) throw usageError(`"${uuid}" is not an election's uuid (14 or more base58 characters)`)
+  if (!isUuid(uuid)) throw new Refusal('usage', say.register.noUuid({ uuid }))
 }
 
 /** Writes the public roll into a directory, and returns the path of the file. */

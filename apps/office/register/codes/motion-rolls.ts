@@ -26,7 +26,6 @@ import { membershipOf, memberUuid } from '../../../../core/ledger/record/series.
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError } from '../../base/error.ts'
 import { MOTION_CREDENTIALS_MAX } from '../../base/limits.ts'
 import { byCredential } from './credentials.ts'
 import { loadAllCodes } from './credentials-file.ts'
@@ -58,10 +57,7 @@ export async function motionsText(record: ElectionRecord, directory: string): Pr
   const entries = rollEntries(roll)
   const sorted = collect(entries, ({ credential }) => codeOf.get(toHex(credential)))
   if (!equalBytes(roll.hash, hash) || sorted.length < entries.length)
-    throw new OfficeError(
-      'motions-unfit',
-      "these are not all the voting codes of the meeting's accepted roll",
-    )
+    throw new Refusal('motions-unfit', say.register.motionCodes)
 
   const columns: Uint8Array[] = []
   for (const motion of uuids) {
@@ -95,14 +91,11 @@ export function motionRollsIn(
 ): MotionRolls {
   const { hash, isWeighted } = roll ?? acceptedRoll(record)
   const uuids = motionUuids(record)
-  const unfit = (why: string): OfficeError =>
-    new OfficeError(
-      'motions-unfit',
-      `${path} ${why}; get ${MOTIONS_FILE} from the registrar who made the codes`,
-    )
+  const unfit = (fault: 'kind' | 'roll' | 'seal'): Refusal =>
+    new Refusal('motions-unfit', say.register.motionsFile({ file: path, fault }))
 
   const file = FILE.safeParse(jsonOf(text)).data
-  if (file === undefined) throw unfit('is another kind of file')
+  if (file === undefined) throw unfit('kind')
 
   // The seal does not cover the order of the lines, but spares are known by their places.
   const rolls = file.codes
@@ -113,10 +106,9 @@ export function motionRollsIn(
     }))
     .sort(byCredential)
 
-  if (!equalBytes(buildRoll(rolls, isWeighted).hash, hash)) throw unfit('is for another roll')
+  if (!equalBytes(buildRoll(rolls, isWeighted).hash, hash)) throw unfit('roll')
   const isWhole = rolls.every(({ inMotions }) => inMotions.length === uuids.length * POINT_BYTES)
-  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== record.draft.uuid)
-    throw unfit('was changed after it was sealed')
+  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== record.draft.uuid) throw unfit('seal')
   return rolls
 }
 

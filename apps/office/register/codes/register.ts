@@ -16,8 +16,9 @@ import {
 } from '../../../../core/election/voters/credentials.ts'
 import type { SealedLine } from '../../../../core/election/voters/seal.ts'
 import { collectAfterLargeCount } from '../../../../node/system/process/garbage-collection.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, ofFile } from '../../base/error.ts'
+import { ofFile } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { createReadCache } from '../../base/files/read-cache.ts'
 import { readBytesAs, readInput } from '../../base/files/read-write.ts'
@@ -90,7 +91,8 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const known = await cache.read([], async () => ({}), hash('sha256', bytes))
   if (known.register !== undefined) return known.register
 
-  const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
+  const invalid = (reason: string): Refusal =>
+    new Refusal('register-invalid', say.letters.badFile({ file, reason }))
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
   // Each entry has a proof, so a long register need not be parsed twice.
@@ -192,11 +194,7 @@ async function readAndFreeRows(uuid: string, file: string): Promise<RegisterFile
 export async function requireUnbrokenSeal(uuid: string, file: string, read: RegisterReader): Promise<void> {
   const { hasSeal, proven } = await read(uuid, file)
   if (hasSeal && proven() === undefined)
-    throw new Refusal(
-      'register-differs',
-      `${file} was changed after it was sealed, so no voter was struck off. Give the register as it was made`,
-      'despite-register',
-    )
+    throw new Refusal('register-differs', say.register.brokenSeal({ file }), 'despite-register')
 }
 
 /** Reads the spares of a directory of credentials, with their secret codes. Leaves out the codes of a copy's proxies. */

@@ -15,7 +15,6 @@ import { join } from 'node:path'
 import { gcm } from '@noble/ciphers/aes.js'
 import * as z from 'zod'
 import { bigEndian, fromHex, jsonOf, toBigEndian, toHex } from '../../../../core/base/bytes.ts'
-import { ok, refuse } from '../../../../core/base/result.ts'
 import { GENERATOR, ORDER, pointToHex } from '../../../../core/crypto/group.ts'
 import { deriveBytes } from '../../../../core/crypto/hash.ts'
 import { randomScalar } from '../../../../core/crypto/random.ts'
@@ -25,9 +24,9 @@ import type { ReturnKey } from '../../../../core/election/return-codes/key.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { hexSchema } from '../../../../node/system/files/json-files.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError } from '../../base/error.ts'
-import { readAs, readText, replaceFile, writeNewFile } from '../../base/files/read-write.ts'
+import { readText, replaceFile, writeNewFile } from '../../base/files/read-write.ts'
 import { RETURN_SECRET_BYTES_MAX, ROLL_BYTES_MAX } from '../../base/limits.ts'
 import type { SigningKey } from '../../network/session.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
@@ -54,7 +53,6 @@ const SECRET_BYTES = 32
 const TAG_BYTES = 16
 /** Each key of the cipher is derived from g^k, so it encrypts only one message. */
 const NONCE = new Uint8Array(12)
-const DAMAGED = 'it is damaged; restore it from a backup'
 
 const FILE = z.object({
   election: z.string(),
@@ -117,10 +115,9 @@ export async function loadReturnSecrets(directory: string): Promise<readonly Ret
   for (const folder of await codeDirectories(directory)) {
     const file = join(folder, RETURN_SECRET_FILE)
     if (!(await pathExists(file))) continue
-    const { election, secret } = await readAs(file, RETURN_SECRET_BYTES_MAX, (text) => {
-      const { data } = FILE.safeParse(jsonOf(text))
-      return data ? ok(data) : refuse('credentials-invalid', DAMAGED)
-    })
+    const { data } = FILE.safeParse(jsonOf(await readText(file, RETURN_SECRET_BYTES_MAX)))
+    if (data === undefined) throw new Refusal('credentials-invalid', say.register.damaged({ file }))
+    const { election, secret } = data
     secrets.push({ election, stored: secret, file, roll: join(folder, 'roll.json') })
   }
   return secrets
@@ -133,24 +130,21 @@ export function isEncrypted({ stored }: ReturnSecret): boolean {
 /** Fails with `return-secret-locked` if the secret is encrypted for another registrar. */
 export function requireOwner({ stored, file }: ReturnSecret, publicKey: Uint8Array): void {
   if (typeof stored === 'bigint' || stored.registrar === toHex(publicKey)) return
-  throw new OfficeError(
-    'return-secret-locked',
-    `${file} opens only with the key of the registrar ${stored.registrar}, and not with that of a ` +
-      'successor. Use that key, or make new codes with your own',
-  )
+  throw new Refusal('return-secret-locked', say.returnKey.locked({ file, registrar: stored.registrar }))
 }
 
 /** Returns k. If it is encrypted, fails with `passphrase-missing` without a key. */
 export function secretOf(returnSecret: ReturnSecret, key?: SigningKey): bigint {
   const { election, stored, file } = returnSecret
   if (typeof stored === 'bigint') return stored
-  if (key === undefined) throw new Refusal('passphrase-missing', `${file} is encrypted`, 'give-printers-key')
+  if (key === undefined)
+    throw new Refusal('passphrase-missing', say.returnKey.encrypted({ file }), 'give-printers-key')
 
   requireOwner(returnSecret, key.publicKey)
   try {
     return bigEndian(createCipher(key, election, stored.commitment).decrypt(fromHex(stored.ciphertext)!))
   } catch (error) {
-    throw new OfficeError('credentials-invalid', `${file}: ${DAMAGED}`, error)
+    throw new Refusal('credentials-invalid', say.register.damaged({ file })).causedBy(error)
   }
 }
 

@@ -16,7 +16,7 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, ofFile } from '../../base/error.ts'
+import { ofFile } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
@@ -54,7 +54,7 @@ export async function readRoll(file: string): Promise<RollFile> {
       }),
     )
   if (spares.some((index, i) => index >= voters || index <= (spares[i - 1] ?? -1)))
-    throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)
+    throw new Refusal('roll-invalid', say.register.damagedSpares({ file }))
 
   return { ...roll, ...scale, hash, ...(spares.length > 0 && { spares }) }
 }

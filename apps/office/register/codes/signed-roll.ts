@@ -12,8 +12,6 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../base/error.ts'
-import { oneLine } from '../../base/format/text.ts'
 import type { ComparedVoter } from './compare.ts'
 import type { RegisterFile } from './register.ts'
 import type { RollFile } from './roll.ts'
@@ -37,10 +35,9 @@ export function compareSpares(roll: RollFile, registers: readonly RegisterFile[]
   const hasScale = lines.every(({ weightScale = 1n }) => weightScale === (roll.weightScale ?? 1n))
   if (isNumbered && hasOneSecret && hasScale && marked.sort().join() === listed.sort().join())
     return spareLines
-  throw new OfficeError(
+  throw new Refusal(
     'register-unfit',
-    `the ${marked.length} spare codes of the roll are not the ${lines.length} of the register. ` +
-      'Do not sign; ask for both files as they were made with the codes',
+    say.register.unlikeSpares({ marked: marked.length, listed: lines.length }),
   )
 }
 
@@ -87,10 +84,7 @@ export function requireSameSpares(
       .sort()
       .join()
   if (namesOf(jointLines) === namesOf(paperLines)) return
-  throw new OfficeError(
-    'register-unfit',
-    `"${oneLine(paper.draft.name)}" has other spare codes. Do not sign; ask for new codes`,
-  )
+  throw new Refusal('register-unfit', say.register.paperSpares({ paper: paper.draft.name }))
 }
 
 /** Returns the fields that a signature names beside the roll's hash. */

@@ -9,7 +9,8 @@ import { sortDescending, tabulate } from '../../../../core/base/lists.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
-import { usageError } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
@@ -76,7 +77,7 @@ export function countUsualSpares(voters: readonly Pick<ListedVoter, 'weight'>[],
 /** Makes the lines of spares. Each weight gets one, the commonest first; the rest go in proportion. */
 export function newSpares(voters: readonly ListedVoter[], count = 0): readonly ListedVoter[] {
   if (count === 0) return []
-  if (count > MAX_SPARES) throw usageError(`a roll has at most ${MAX_SPARES} spare codes; ask for fewer`)
+  if (count > MAX_SPARES) throw new Refusal('usage', say.register.mostSpares({ most: MAX_SPARES }))
 
   const sizes = new Map<bigint, number>()
   for (const { weight } of voters) addTo(sizes, weight)

@@ -22,7 +22,6 @@ import { isBeforeCount, statusOf } from '../../../../core/ledger/record/status.t
 import type { ElectionRecord, VoterChange } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
 import { requestId, waitingRequests } from '../../network/queries/request-status.ts'
@@ -117,7 +116,7 @@ export async function loadVoterRegister<P extends PaperRegister>(
 ): Promise<VoterRegister<P>> {
   const joint = await readRegisterFile(uuid, registers.all)
   if (uuid === '' && joint.people.some(({ isSecret }) => isSecret))
-    throw usageError(`${registers.all} has the voters' secret codes; give register.csv instead`)
+    throw new Refusal('usage', say.register.hasCodes({ file: registers.all }))
 
   const noted = await loadNotedPeople(registers, joint.spares)
   const spent = new Set<number>()
@@ -344,10 +343,7 @@ function matchPeople(
   }
 
   if (new Set(known.values()).size < known.size)
-    throw new OfficeError(
-      'register-unfit',
-      'the register has a credential twice; use the one that you signed with',
-    )
+    throw new Refusal('register-unfit', say.register.credentialTwice)
 
   return elections.map(({ owners }) => {
     const credentials = new Map<string, Uint8Array>()

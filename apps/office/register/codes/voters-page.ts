@@ -6,6 +6,7 @@
 import { domainToUnicode } from 'node:url'
 import { unique } from '../../../../core/base/lists.ts'
 import { parsePageAddress } from '../../../../network/page-addresses.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../base/limits.ts'
 
@@ -20,18 +21,18 @@ export interface VotersPages {
 export function readPages(addresses: readonly string[]): VotersPages {
   const pages = addresses.map((text) => {
     const page = parsePageAddress(text)
-    if (!page.ok) throw wrongSetting('page', page.error.detail)
+    if (!page.ok) throw wrongSetting('page', say.letters.badPage({ reason: page.error.detail }))
     if (page.value.length > PAGE_LENGTH_MAX)
       throw wrongSetting(
         'page',
-        `"${page.value}" has ${page.value.length} characters; with more than ${PAGE_LENGTH_MAX}, the QR code is hard to scan, and the address is hard to type`,
+        say.letters.longPage({ page: page.value, count: page.value.length, most: PAGE_LENGTH_MAX }),
       )
     return page.value
   })
 
   const [link] = pages
   if (link === undefined || pages.length > PAGES_MAX)
-    throw wrongSetting('page', `name one address, or ${PAGES_MAX} of two institutions, not ${pages.length}`)
+    throw wrongSetting('page', say.letters.pageCount({ most: PAGES_MAX, count: pages.length }))
   return { link, printed: unique(pages.map(printedAddress)) }
 }
 

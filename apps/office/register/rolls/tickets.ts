@@ -20,7 +20,6 @@ import { listText } from '../../../../core/base/text.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/exchange/exchange.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import type { RollEntry } from '../../../../core/election/types.ts'
-import { Refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../../base/error.ts'
 import { readText, writeNewFile } from '../../base/files/read-write.ts'
@@ -91,12 +90,11 @@ export async function generateTickets(
 
   const left = weightsWithoutExchange(exchanges, table.voters)
   if (left.length > 0)
-    throw new Refusal(
+    throw new OfficeError(
       'voters-invalid',
       `${options.voters}: the election has no exchange for voters with ` +
         `${listText(left.map((weight) => `weight ${votesText(weight, shown.weightScale)}`))}, so they could not vote`,
-      'draft-with-voters',
-    )
+    ).withRemedy('draft-with-voters')
   requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
 
   const made: ExchangeLetters[] = []
@@ -145,7 +143,10 @@ export async function generateTickets(
 function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
   const full = skip.map((uuid) => {
     const exchange = exchanges.find((candidate) => candidate.uuid === uuid)
-    if (exchange === undefined) throw wrongSetting('skip', `the election has no exchange ${uuid}`)
+    if (exchange === undefined)
+      throw usageError(`the election has no exchange ${uuid}`).withRemedy('correct-setting', {
+        setting: 'skip',
+      })
     return exchange
   })
   return exchanges.filter(
@@ -174,7 +175,7 @@ function draftText({ name, election, timeZone, organiser }: z.infer<typeof FILE>
 async function readElection(path: string): Promise<z.infer<typeof FILE>> {
   const read = FILE.safeParse(jsonOf(await readText(path, DRAFT_BYTES_MAX)))
   if (read.success) return read.data
-  throw new Refusal('election-invalid', `${path} names no exchanges`, 'save-election-json')
+  throw new OfficeError('election-invalid', `${path} names no exchanges`).withRemedy('save-election-json')
 }
 
 /**

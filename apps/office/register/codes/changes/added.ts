@@ -15,8 +15,8 @@ import { seriesIdIn } from '../../../../../core/ledger/record/series.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { pathExists } from '../../../../../node/home/home.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../base/error.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
 import { readText } from '../../../base/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../base/limits.ts'
@@ -79,11 +79,7 @@ async function loadNotes(directory: string): Promise<readonly ListedPerson[]> {
   try {
     return NOTES.parse(JSON.parse(text))
   } catch (error) {
-    throw new OfficeError(
-      'register-invalid',
-      `${path} is damaged; delete it, and type the added voters again`,
-      error,
-    )
+    throw new Refusal('register-invalid', say.register.damagedNotes({ file: path })).causedBy(error)
   }
 }
 

@@ -17,10 +17,9 @@ import { present } from '../../../../../core/base/present.ts'
 import { companionOf } from '../../../../../core/ledger/record/companion.ts'
 import { madeChanges, provisionsOf } from '../../../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
-import { say, someOf, warn } from '../../../base/diagnostics/message.ts'
+import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../base/error.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { requiredScale, rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
@@ -144,7 +143,7 @@ export async function loadEndedRegister(
 ): Promise<VoterRegister> {
   const record = (await readOriginals(client, copy)).at(-1)?.record
   if (record === undefined)
-    throw new Refusal('usage', `${copy.draft.uuid} is no corrected copy`, 'draft-copy')
+    throw new Refusal('usage', say.register.noCopy({ election: copy.draft.uuid }), 'draft-copy')
 
   const corrects = record.draft.uuid
   const former = await loadVoterRegister(singleRegister(record, oldRegister))
@@ -154,10 +153,7 @@ export async function loadEndedRegister(
     ? first && (await client.voter(corrects, first.credentialOf())).isOnRoll
     : (await readSealedUuid(oldRegister)) === corrects
   if (fits) return former
-  throw new OfficeError(
-    'register-unfit',
-    `${oldRegister} is not the register of the roll of ${corrects}; give that one`,
-  )
+  throw new Refusal('register-unfit', say.register.otherOriginal({ file: oldRegister, election: corrects }))
 }
 
 /** Returns the voters whose revoked code is valid again by a copy's register, because its codes are too old. */
@@ -237,14 +233,7 @@ export function correctList(
 
 function unclearError(unanswered: readonly ListedPerson[], missing: readonly ListedPerson[]): Refusal {
   const [names, former] = [unanswered.map(labelOf), missing.map(labelOf)]
-  const some = (t: Parameters<typeof someOf>[0], labels: readonly string[]): string =>
-    someOf(t, labels, (text) => t.list.quoted({ text }))
-  return new Refusal(
-    'voter-unclear',
-    (t) => t.register.unclear({ names: some(t, names), former: some(t, former) }),
-    'identify-names',
-    { names, former },
-  )
+  return new Refusal('voter-unclear', say.register.unclear({ names, former }), 'identify-names')
 }
 
 function marksOf({ name, id, email }: ListedPerson): ListedPerson {

@@ -11,8 +11,8 @@
 
 import { setOf } from '../../../../../core/base/collections.ts'
 import { compact, unique, without } from '../../../../../core/base/lists.ts'
-import { usageError } from '../../../base/error.ts'
-import { oneLine } from '../../../base/format/text.ts'
+import { say } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../../importing/voters/directory.ts'
 import { nameKey } from '../../../importing/voters/names.ts'
 import { finderOf, labelOf } from '../compare.ts'
@@ -111,23 +111,23 @@ function resolveAnswers<V extends ListedPerson, P extends FormerVoter>(
   }
 
   for (const [name, before] of [...Object.entries(same), ...different.map((name) => [name] as const)]) {
-    const voter = pick(names, name, 'new name on the list')
-    if (answered.has(voter)) throw usageError(`"${labelOf(voter)}" has two answers; give one`)
-    const person = before === undefined ? undefined : pick(people, before, 'former voter whom the list lacks')
+    const voter = pick(names, name, true)
+    if (answered.has(voter)) throw new Refusal('usage', say.register.twoAnswers({ name: labelOf(voter) }))
+    const person = before === undefined ? undefined : pick(people, before, false)
     answered.set(voter, person)
   }
 
   const chosen = compact([...answered.values()])
   const twice = chosen.find((person, i) => chosen.indexOf(person) < i)
-  if (twice) throw usageError(`two new names cannot both be "${labelOf(twice)}"; take one off the list`)
+  if (twice) throw new Refusal('usage', say.register.sameFormer({ name: labelOf(twice) }))
   return answered
 }
 
-function pick<T extends ListedPerson>(people: readonly T[], text: string, what: string): T {
+function pick<T extends ListedPerson>(people: readonly T[], text: string, isNew: boolean): T {
   const match =
     people.find((person) => labelOf(person) === text) ?? new PersonDirectory(people).find({ name: text })
   if (typeof match === 'object') return match
-  throw usageError(`"${oneLine(text)}" is ${match ? 'more than one' : 'no'} ${what}`)
+  throw new Refusal('usage', say.register.unmatched({ name: text, isSeveral: match !== undefined, isNew }))
 }
 
 type Mark = 'name' | 'id' | 'email'

@@ -19,7 +19,6 @@ import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../base/error.ts'
 import { localTime } from '../../../base/format/local-time.ts'
 import { count } from '../../../base/format/text.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../base/limits.ts'
@@ -63,10 +62,8 @@ export async function requireExchanged(
   const missing = known.difference(offered).size
   throw new Refusal(
     'roll-differs',
-    `${roll.file} is not the roll that follows from the exchanges of election ${uuid}: ` +
-      `${added} of its voters did not come out of them, and ${missing} are missing`,
+    say.exchanges.otherRoll({ file: roll.file, election: uuid, added, missing }),
     'write-exchanged-roll',
-    { election: uuid },
   )
 }
 
@@ -187,9 +184,8 @@ export function requireOwnTickets(record: ElectionRecord, roll: OtherRoll): void
     ({ credential }) => groupOf(credential, stated.groups) !== stated.group,
   )
   if (strays.length > 0)
-    throw new OfficeError(
+    throw new Refusal(
       'roll-differs',
-      `${roll.file} has tickets of another group than that of exchange ${uuid} ` +
-        `(${strays.length} of ${roll.voters}); use the roll that was made for this exchange`,
+      say.exchanges.strays({ file: roll.file, exchange: uuid, count: strays.length, voters: roll.voters }),
     )
 }

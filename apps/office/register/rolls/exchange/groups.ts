@@ -32,7 +32,7 @@ import { compareCredentials } from '../../../../../core/election/voters/credenti
 import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { pathExists } from '../../../../../node/home/home.ts'
-import { say, warn } from '../../../base/diagnostics/message.ts'
+import { say, type TranslatableMessage, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
@@ -279,12 +279,8 @@ export async function requireOneGroupEach(
   const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
   const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
   if (twice !== undefined && !despiteExchange)
-    throw new Refusal(
-      'people-differ',
-      `${twice}. Do not sign; call the registrar who made the rolls`,
-      'despite-exchange',
-    )
-  if (twice !== undefined) reporter.warn(`${twice}.`)
+    throw new Refusal('people-differ', say.exchanges.doNotSign({ fault: twice }), 'despite-exchange')
+  if (twice !== undefined) warn(reporter, (texts) => `${twice(texts)}.`)
 
   whole.push(...noted.filter(({ isWhole }) => isWhole))
   const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
@@ -322,7 +318,7 @@ export async function warnOfUncomparedGroups(
 }
 
 /** Returns a message that names the people who have tickets in two groups; undefined if there are none. */
-function twiceText(holderSets: readonly TicketHolders[]): string | undefined {
+function twiceText(holderSets: readonly TicketHolders[]): TranslatableMessage | undefined {
   const first = new Map<string, TicketHolders>()
   const names = new Set<string>()
   const uuids = new Set<string>()
@@ -335,10 +331,11 @@ function twiceText(holderSets: readonly TicketHolders[]): string | undefined {
     }
 
   if (names.size === 0) return undefined
-  return (
-    `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, ` +
-    `so they could vote twice: ${quotedNames([...names])}`
-  )
+  return say.exchanges.twoGroups({
+    count: names.size,
+    exchanges: quotedNames([...uuids]),
+    names: quotedNames([...names]),
+  })
 }
 
 /**
@@ -346,16 +343,13 @@ function twiceText(holderSets: readonly TicketHolders[]): string | undefined {
  * a ticket would affect the voter in the first group, even if the registrars meant the voter in the second
  * group.
  */
-function sharedText(holderSets: readonly TicketHolders[]): string | undefined {
+function sharedText(holderSets: readonly TicketHolders[]): TranslatableMessage | undefined {
   const first = new Map<string, TicketHolders>()
   for (const holders of holderSets)
     for (const ticket of holders.tickets) {
       const earlier = first.getOrInsert(ticket, holders)
       if (groupKey(earlier.exchange) !== groupKey(holders.exchange))
-        return (
-          `the ticket ${ticket} is on the rolls of the exchanges ` +
-          `${quotedNames([earlier.uuid, holders.uuid])}, so one voter could be struck off in another's place`
-        )
+        return say.exchanges.sharedTicket({ ticket, exchanges: quotedNames([earlier.uuid, holders.uuid]) })
     }
   return undefined
 }

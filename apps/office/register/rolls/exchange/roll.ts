@@ -6,7 +6,6 @@ import { countWhere } from '../../../../../core/base/lists.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../base/error.ts'
 import { rescale, statedScale } from '../../../importing/voters/scale.ts'
 import type { VotersFile } from '../../../importing/voters/voters-file.ts'
 import { writeRoll } from '../../codes/credentials.ts'
@@ -40,42 +39,26 @@ export async function writeExchangedRoll(
   const scale = statedScale(election.record) ?? 1n
   const list = options.list && { ...options.list, voters: rescale(options.list.voters, scale) }
   const exchanges = await client.exchanges(election)
-  if (exchanges.length === 0)
-    throw new OfficeError(
-      'no-exchange',
-      `election ${uuid} was drafted without an exchange; its roll is that of its voting codes, or of the voters who logged in`,
-    )
+  if (exchanges.length === 0) throw new Refusal('no-exchange', say.exchanges.none({ election: uuid }))
 
   const roll = await exchangedRoll(client, uuid, exchanges, { ...options, listed: list?.voters }, reporter)
-  const excess = list && findExcess(list.voters, roll)
-  if (excess)
-    throw new OfficeError(
-      'roll-differs',
-      `${excess.tickets} were exchanged, but ${list!.path} has only ${excess.people}; ` +
-        'somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign',
-    )
+  if (list) requireNoExcess(list, roll)
   if (roll.entries.length === 0) throw new Refusal('roll-empty', say.exchanges.empty)
 
   const file = await writeRoll(options.out, roll.entries, roll.isWeighted, scale)
   return { ...roll, file, hash: rollHash(roll), eligible: list?.voters.length }
 }
 
-/**
- * Checks whether there are more tickets than people on the list of voters, in total or for any one weight. If
- * so, returns both counts as text. If not, the roll's total weight cannot exceed the list's total weight.
- */
-function findExcess(
-  voters: readonly { readonly weight: bigint }[],
-  { exchanges }: ExchangedRoll,
-): { readonly tickets: string; readonly people: string } | undefined {
-  const ticketsIn = (some: typeof exchanges): number => sumOf(some, (exchange) => exchange.tickets)
-  if (ticketsIn(exchanges) > voters.length)
-    return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
-  for (const [weight, alike] of groupBy(exchanges, (exchange) => exchange.weight)) {
-    const tickets = ticketsIn(alike)
-    const people = countWhere(voters, (voter) => voter.weight === BigInt(weight))
+/** Fails if there are more tickets than people on the list, in total or for any one weight. */
+function requireNoExcess({ path: file, voters }: VotersFile, { exchanges }: ExchangedRoll): void {
+  for (const [weight, alike] of [
+    [0, exchanges] as const,
+    ...groupBy(exchanges, (exchange) => exchange.weight),
+  ]) {
+    const isOfWeight = weight > 0
+    const tickets = sumOf(alike, (exchange) => exchange.tickets)
+    const people = countWhere(voters, (voter) => !isOfWeight || voter.weight === BigInt(weight))
     if (tickets > people)
-      return { tickets: `${tickets} tickets of weight ${weight}`, people: `${people} people of this weight` }
+      throw new Refusal('roll-differs', say.exchanges.excess({ tickets, isOfWeight, weight, file, people }))
   }
-  return undefined
 }

@@ -9,11 +9,10 @@ import { sumBigInts } from '../../../../../core/base/collections.ts'
 import { itemsAt } from '../../../../../core/base/lists.ts'
 import { choicesIn } from '../../../../../core/election/rules/choice.ts'
 import { memberUuids } from '../../../../../core/ledger/record/series.ts'
+import { say } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
-import { OfficeError } from '../../../base/error.ts'
-import { readText } from '../../../base/files/read-write.ts'
-import { ROLL_BYTES_MAX } from '../../../base/limits.ts'
-import { loadPapers, type PapersPlan } from '../../../network/queries/papers.ts'
+import type { PapersPlan } from '../../../network/queries/papers.ts'
 import {
   type CredentialsOptions,
   type IssuedFiles,
@@ -25,7 +24,6 @@ import {
 } from '../../codes/credentials.ts'
 import { pointsFor } from '../../codes/issue.ts'
 import { warnOfWeights } from '../../codes/roll.ts'
-import { isRollOf } from '../../codes/roll-forms.ts'
 import { wantedSpares } from '../../codes/wanted-spares.ts'
 import { weightsOf } from '../../codes/weight-report.ts'
 import { limitedPaperName, requireAllotment } from './allot.ts'
@@ -46,11 +44,7 @@ export async function generatePapers(
   options: CredentialsOptions,
   reporter: Reporter,
 ): Promise<PapersCodes> {
-  if (choicesIn(series).length > 0)
-    throw new OfficeError(
-      'draft-invalid',
-      'voters choose a ballot paper when they log in, so none can get a letter',
-    )
+  if (choicesIn(series).length > 0) throw new Refusal('draft-invalid', say.register.chosenPapers)
   const { out } = options
   const writing = { ...options, returnCodes, linkOf: linksFor(options) }
   const indexes = requireAllotment(series, table)
@@ -89,20 +83,4 @@ export async function generatePapers(
   await packRegisters(registers, files)
   const totalWeight = sumBigInts(weightsOf(table.voters))
   return { ...issued, voters: table.voters.length, totalWeight, roll: registers, papers }
-}
-
-/** Fails if the saved output of `election show` says that a paper has accepted a roll of other codes. */
-export async function requireAcceptedCodes(directory: string, shown: string): Promise<void> {
-  const papers = await loadPapers(shown)
-  if (!papers) return
-  for (const uuid of memberUuids(papers.id, papers.series)) {
-    const file = join(directory, uuid, 'roll.json')
-    const accepted = papers.rolls.get(uuid)
-    if (accepted !== undefined && !isRollOf(await readText(file, ROLL_BYTES_MAX), accepted))
-      throw new OfficeError(
-        'roll-differs',
-        `${file}: this ballot paper has accepted another roll, so these codes cannot vote on it. ` +
-          `Print the letters from the directory whose ${REGISTERS_FILE} was published`,
-      )
-  }
 }

@@ -28,7 +28,7 @@ export async function withGroupRegisters<T>(
   use: (registers: PapersRegisters, registered: (read: CertifiedElection) => RegisteredPaper) => Promise<T>,
 ): Promise<T> {
   if (packed === undefined)
-    throw new Refusal('usage', `${group.id} has several ballot papers`, 'give-registers', {
+    throw new Refusal('usage', say.register.severalPapers({ id: group.id }), 'give-registers', {
       file: REGISTERS_FILE,
     })
   const ofCopies = new Map<string | undefined, string>()

@@ -8,7 +8,8 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { memberUuids } from '../../../../../core/ledger/record/series.ts'
-import { OfficeError } from '../../../base/error.ts'
+import { say } from '../../../base/diagnostics/message.ts'
+import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { encryptLike, storedChunks } from '../../../base/files/encryption.ts'
 import { readInput, readText, unwritable, writeNewFileOf } from '../../../base/files/read-write.ts'
 import { streamZip } from '../../../base/files/zip.ts'
@@ -55,12 +56,7 @@ export async function withRegisters<T>(
   // The names in the zip are only looked up, so its maker cannot choose where a file is written.
   const extract = async (uuid: string, ...names: readonly string[]): Promise<string> => {
     const name = names.find((candidate) => Object.hasOwn(parts, `${uuid}/${candidate}`))
-    if (name === undefined)
-      throw new OfficeError(
-        'register-unfit',
-        `${path} does not have the rolls and registers of the ballot papers ${id}. ` +
-          `Give the file ${REGISTERS_FILE} as it was made with their codes`,
-      )
+    if (name === undefined) throw new Refusal('register-unfit', say.register.otherZip({ file: path, id }))
     const file = join(directory.path, `${uuid}-${name}`)
     await writeFile(file, storedChunks(file, [parts[`${uuid}/${name}`]!]), { mode: 0o600 }).catch(
       unwritable(file),

@@ -9,7 +9,7 @@ import { openingOf, provisionsOf } from '../../../core/ledger/record/course.ts'
 import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { custodyText } from '../../office/acts/draft/custody.ts'
 import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
-import { planSettledRolls, type SettledRollPlan } from '../../office/acts/roll/earlier-paper.ts'
+import { planSettledRolls, ROLL, type SettledRollPlan } from '../../office/acts/roll/earlier-paper.ts'
 import { awaitsReturnKey } from '../../office/acts/roll/return-key.ts'
 import {
   type CheckedRoll,
@@ -19,7 +19,7 @@ import {
   type RollPlan,
 } from '../../office/acts/roll/roll-signing.ts'
 import { rollStatusOf } from '../../office/acts/roll/roll-transactions.ts'
-import { ROLL, subjectOf, viewSubject } from '../../office/acts/roll/view.ts'
+import { subjectOf, viewSubject } from '../../office/acts/roll/view.ts'
 import { englishLines } from '../../office/acts/view-lines.ts'
 import { problemLine } from '../../office/base/diagnostics/problem.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'

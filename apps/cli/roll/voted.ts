@@ -1,7 +1,7 @@
 /** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
 import { checkRegisters } from '../../office/acts/strike/registers.ts'
-import { writeCastList } from '../../office/mail/cast.ts'
+import { writeCastList } from '../../office/mail/audience.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { type AttendanceOptions, writeAttendance } from '../../office/register/turnout/attendance.ts'
 import { withNetwork, withOffice } from '../connect.ts'

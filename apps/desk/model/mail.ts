@@ -4,9 +4,14 @@ import { splitTelephone } from '../../../client/queries/telephone.ts'
 import { isUpcoming } from '../../../core/ledger/record/status.ts'
 import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { oneLine } from '../../office/base/format/text.ts'
-import { indexChanged, isMailingInTime } from '../../office/mail/audience.ts'
+import { isMailingInTime } from '../../office/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../office/mail/limits.ts'
-import { loadRecipients, type MailRecipient, readRecipients } from '../../office/mail/recipients.ts'
+import {
+  indexChanged,
+  loadRecipients,
+  type MailRecipient,
+  readRecipients,
+} from '../../office/mail/recipients.ts'
 import type { MailRecord } from '../../office/mail/record.ts'
 import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/mail/text.ts'
 import { findContact } from '../store/letters.ts'

@@ -4,12 +4,8 @@ import { randomBytes } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { listFilesBelow } from '../../../../apps/desk/store/files.ts'
-import {
-  codesIn,
-  forgetCredentials,
-  LETTERS_MARK,
-  planForgetting,
-} from '../../../../apps/office/register/codes/forget.ts'
+import { codesIn, LETTERS_MARK } from '../../../../apps/office/register/codes/forget.ts'
+import { forgetCredentials, planForgetting } from '../../../../apps/office/register/codes/forgetting.ts'
 import { createCredential } from '../../../../core/election/voters/credentials.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 

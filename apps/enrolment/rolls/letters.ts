@@ -53,7 +53,7 @@ export function makeRolls(
  * each option is either `UUID=DIRECTORY` or a directory with a subdirectory for each exchange. Refuses
  * letters for people who are already on a roll, because they could vote twice.
  */
-async function readLetters(
+export async function readLetters(
   options: readonly string[],
   rolls: ReadonlyMap<string, readonly Enrollee[]>,
   people: VoterIndex,

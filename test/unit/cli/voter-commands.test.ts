@@ -586,7 +586,7 @@ describe('psephos roll check', () => {
       assert.match(run.stdout, new RegExp(`has accepted it\\. Signed by ${registrar?.name}.*must sign`))
       assert.match(
         (await check(1)).stderr,
-        /^error: roll-differs: .* has accepted another roll, of 2 voters/m,
+        /^error: roll-differs: .* has accepted a roll of 2 voters/m,
       )
     }))
 })

@@ -128,7 +128,7 @@ describe('psephos credentials collect: a file that shows one voter and enrols an
       const out = join(directory, 'roll')
       const table = readFileSync(join(out, 'entries-matched.csv'), 'utf8')
       assert.match(table, /^Cid,4321,"line 1",.*mal "$/m)
-      await runCommand(['credentials', 'forget', out, '--keep-register', '--yes'])
+      await runCommand(['credentials', 'forget', out, '--yes'])
       assert.deepEqual(readdirSync(out), ['roll.json'])
     }))
 

@@ -67,11 +67,7 @@ export async function takeLock(
 function requireThisComputer(page: string, lockFile: string): void {
   const computer = COMPUTER.exec(page)?.[1]
   if (computer === undefined || computer === html`${hostname()}`.text) return
-  throw new OfficeError(
-    'desk-in-use',
-    `this desk is open on the computer "${printable(computer)}": close it there first. ` +
-      `If you are sure that it is closed, or if this folder is a copy, delete the file ${lockFile}`,
-  )
+  throw new Refusal('desk-in-use', say.connection.deskInUse({ computer: printable(computer), file: lockFile }))
 }
 
 /** Removes the lock file if it belongs to the desk at `url`. */

@@ -200,11 +200,7 @@ async function listenOnLoopback(server: FastifyInstance, port: number): Promise<
   try {
     return new URL(await server.listen({ host: '127.0.0.1', port })).host
   } catch (error) {
-    throw new OfficeError(
-      'address-in-use',
-      `port ${port} of this machine cannot be used; leave out --port, or name another one`,
-      error,
-    )
+    throw new Refusal('address-in-use', say.connection.portInUse({ port: `${port}` }), 'correct-setting', { setting: 'port' }).causedBy(error)
   }
 }
 
@@ -214,7 +210,7 @@ async function openRealFolder(path: string): Promise<DeskFolder> {
   // The pages report a damaged genesis file.
   const trust = await folder.trust().catch(ignoreError)
   if (trust?.genesis.practice !== true) return folder
-  throw new OfficeError('not-a-desk', `${folder.path} is a desk's practice; name the folder that contains it`)
+  throw new Refusal('not-a-desk', say.connection.isPractice({ folder: folder.path }))
 }
 
 const HEADERS = {

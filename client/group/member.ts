@@ -47,6 +47,9 @@ export interface Member {
   readonly description: string
   /** The questions as voters see them, with a budget's projects. */
   readonly questions: ElectionDraft['questions']
+  readonly rules: Companion['rules']
+  /** The number of pictures and documents that the administrator has yet to publish. */
+  readonly missingFiles: number
   readonly status: ElectionStatus
   /** Only for `--json`, which has always had it. All else asks `status`. */
   readonly phase: ElectionRecord['phase']
@@ -90,6 +93,10 @@ export interface Member {
   /** The number of ballots on the board, and of voters who have one that counts. */
   readonly ballots: number
   readonly voted: number
+  /** Set from the opening until the count, if the ballots are too few for a secret count. */
+  readonly shortage: BallotShortage | undefined
+  /** Whether a registrar has begun to strike a voter off. */
+  readonly hasStrikes: boolean
   /** The number of voters who are struck off, because they vote on paper. */
   readonly votersOnPaper: number
   /** The number of strikes that lack signatures. */
@@ -132,7 +139,7 @@ export function memberOf<T extends Pick<Member, 'record'>>(holder: T): T & Membe
 /** Returns the facts of a record. */
 export const memberFor: (record: ElectionRecord) => Member = memoize((record: ElectionRecord) => {
   const { uuid, name, description, questions, registrarThreshold, administratorName } = shownDraft(record)
-  const { timeZone, corrects, series } = companionOf(record)
+  const { timeZone, corrects, series, rules } = companionOf(record)
   const { draft, roll, ballots, voted, course, ending } = record
   return {
     record,
@@ -140,6 +147,8 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     title: name,
     description: splitDescription(description).text,
     questions,
+    rules,
+    missingFiles: missingPieces(record),
     status: statusOf(record),
     phase: record.phase,
     waitsFor: findAwaited(record),
@@ -167,6 +176,8 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     voters: eligibleOf(record)?.voters ?? 0,
     ballots,
     voted,
+    shortage: shortageOf(record),
+    hasStrikes: record.paper !== undefined,
     votersOnPaper: votersOnPaper(record),
     undecidedStrikes: undecidedStrikes(record),
     hasPaperTotals: agreedTotals(record) !== undefined,

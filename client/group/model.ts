@@ -10,6 +10,9 @@ import { type CertifiedMember, type Member, memberOf } from './member.ts'
 export interface ModelMember extends GroupMember, CertifiedMember {
   readonly read: CertifiedMember
   readonly corrected: readonly CertifiedMember[]
+  readonly looseCopy?: CertifiedMember
+  /** The member as it was first drafted. */
+  readonly first: CertifiedMember
 }
 
 export type MemberSets<M = ModelMember> = readonly (readonly M[])[]
@@ -55,7 +58,9 @@ export function modelOf<G extends ElectionGroup>(group: G): ModelOf<G> {
 function deriveModel(group: ElectionGroup): GroupModel {
   const members = group.members.map((member): ModelMember => {
     const read = memberOf(member.read)
-    return { ...member, ...read, read, corrected: member.corrected.map(memberOf) }
+    const corrected = member.corrected.map(memberOf)
+    const { looseCopy, ...place } = member
+    return { ...place, ...read, read, corrected, first: corrected[0] ?? read, ...(looseCopy && { looseCopy: memberOf(looseCopy) }) }
   })
   const placed = { ...group, members, selected: group.selected.map(memberOf) }
   const contests = contestsIn(placed) as MemberSets

@@ -100,7 +100,7 @@ const STAGES: Readonly<Record<ElectionStatus, MotionStage>> = {
   cancelled: 'cancelled',
 }
 
-function stageOf({ record, time }: CertifiedElection): MotionStage {
+export function stageOf({ record, time }: CertifiedElection): MotionStage {
   const stage = STAGES[statusOf(record)]
   if (stage === 'keying' && record.roll === undefined) return 'unsigned'
   // A signed closing takes effect after a short notice.

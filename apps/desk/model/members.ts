@@ -225,10 +225,7 @@ export async function noteRolls(
   await rollSetsFile(folder).change((before) => {
     const set = (replaces ? undefined : before.sets[toHex(wholeHash)]) ?? Object.fromEntries(hashes)
     if (hashes.some(([uuid, hash]) => set[uuid] !== hash))
-      throw new OfficeError(
-        'register-unfit',
-        'this desk knows the same codes with other rolls; ask for new codes',
-      )
+      throw new Refusal('register-unfit', say.connection.otherRolls())
     return { ...before, sets: { ...before.sets, [toHex(wholeHash)]: set } }
   })
 }

@@ -33,6 +33,6 @@ export function namesText(texts: LocalTexts, names: readonly string[]): string {
 }
 
 /** Writes the name of an election or ballot paper. */
-export function recordName({ draft }: ElectionRecord): Html {
-  return userText(draft.name)
+export function recordName(election: AnyElection): Html {
+  return userText(toRecord(election).draft.name)
 }

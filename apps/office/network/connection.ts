@@ -38,9 +38,9 @@ export interface NetworkConnection {
 
 export async function trustOf({ home, genesis, checkpoint }: ConnectionOptions): Promise<TrustRoot> {
   if (home !== undefined && genesis !== undefined)
-    throw new Refusal('usage', 'the network is named twice', 'name-network')
+    throw new Refusal('usage', say.connection.named({ isTwice: true }), 'name-network')
   if (genesis !== undefined) return readTrust(genesis, checkpoint)
-  if (home === undefined) throw new Refusal('usage', 'no network is named', 'name-network')
+  if (home === undefined) throw new Refusal('usage', say.connection.named({ isTwice: false }), 'name-network')
   return withCheckpoint(await readHome(home), home, checkpoint)
 }
 
@@ -77,7 +77,7 @@ export async function withClient<T>(
     return await use(connection)
   } catch (error) {
     if (!(trust.hasOtherLineEnds && isFailure(error, 'no-peer'))) throw error
-    throw new OfficeError('no-peer', `${OTHER_LINE_ENDS}. If this is the original: ${error.message}`, error)
+    throw new Refusal('no-peer', say.connection.otherLineEnds({ reason: error.message })).causedBy(error)
   } finally {
     await connection.close()
   }
@@ -91,7 +91,7 @@ export async function openClient(
   more: MoreOptions = {},
 ): Promise<NetworkConnection & { close(): Promise<void> }> {
   if (peers.length === 0)
-    throw new Refusal('no-peer', 'the genesis file has no address of a peer', 'give-peer')
+    throw new Refusal('no-peer', say.connection.noAddress(), 'give-peer')
 
   const signal = reporter.signal()
   const { trustingPeriodMs, canDial, validators, ...dependencies } = more

@@ -25,38 +25,31 @@ export function lacksSecrecy(read: CertifiedGovernance): boolean {
 }
 
 /** Whether a network's version, or the one under which an election was drafted, is below 6. */
-export function isTooOld(subject: number | ElectionRecord | Member): boolean {
+export function isTooOld(subject: number | AnyElection): boolean {
   if (typeof subject === 'number') return !applies('reconciliation', subject)
-  return !applies('reconciliation', 'record' in subject ? subject.record : subject)
+  return !applies('reconciliation', toRecord(subject))
 }
 
 /** Fails with `wrong-version` on an older network. */
 export function requireCurrentNetwork(read: CertifiedGovernance): void {
   const version = versionIn(read)
   if (!isTooOld(version)) return
-  throw new Refusal(
-    'wrong-version',
-    `this network has protocol version ${version}, and this step needs version 6.`,
-    'upgrade-network',
-  )
+  throw new Refusal('wrong-version', say.connection.oldNetwork({ version: `${version}` }), 'upgrade-network')
 }
 
 /** Fails with `wrong-version` if one of these elections is older. */
-export function requireCurrent(records: readonly ElectionRecord[]): void {
-  const draft = records.find(isTooOld)?.draft
-  if (draft === undefined) return
-  throw new OfficeError(
-    'wrong-version',
-    `${draft.uuid} "${oneLine(draft.name)}" was drafted before protocol version 6. ` +
-      'Finish this election with psephos 0.9',
-  )
+export function requireCurrent(elections: readonly AnyElection[]): void {
+  const old = elections.find(isTooOld)
+  if (old === undefined) return
+  const { uuid, name } = toRecord(old).draft
+  throw new Refusal('wrong-version', say.connection.oldElection({ uuid, name }))
 }
 
 /** Like {@link requireCurrent}, but an ended election of any version takes its disposal, and the successors for it. */
 export function requireCurrentFor(
   kind: WholeAct['kind'] | undefined,
-  records: readonly ElectionRecord[],
+  elections: readonly AnyElection[],
 ): void {
   const servesDisposal = kind === 'dispose' || kind === 'succeed'
-  requireCurrent(records.filter((record) => !(servesDisposal && hasEnded(record))))
+  requireCurrent(elections.filter((election) => !(servesDisposal && hasEnded(election))))
 }

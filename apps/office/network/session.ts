@@ -55,17 +55,14 @@ export async function openSession(
   const other = office === 'registrar' ? 'administrator' : 'registrar'
   const holder = findHolder(genesis.everyone(other), publicKey)
   if (holder && !findHolder(genesis.everyone(office), publicKey))
-    throw foreignKeyError(path, office, `: it is the key of the ${other} "${holder.name}"`)
+    throw foreignKeyError(path, office, 'otherOffice', holder.name)
 
   const decided = holdersOf(genesis.at(Number.POSITIVE_INFINITY), office)
   const { name } = requireHolder(publicKey, path, [...genesis.everyone(office), ...decided], office)
   if (genesis.nameOf(office, publicKey) === undefined)
-    throw new OfficeError(
-      `unknown-${office}`,
-      `"${name}" is admitted, but not in office yet: try again later`,
-    )
+    throw new Refusal(`unknown-${office}`, say.connection.notInOffice({ name }))
   if (!findHolder(holdersOf(genesis.next, office), publicKey))
-    throw foreignKeyError(path, office, `: the validators have removed "${name}"`, 'name-successor')
+    throw foreignKeyError(path, office, 'removed', name)
 
   return { ...connection, ...waiting, genesis, key: { publicKey, privateKey }, keyFile: path }
 }
@@ -92,19 +89,17 @@ function requireHolder(
 ): Party {
   const party = findHolder(parties, publicKey)
   if (party) return party
-  throw foreignKeyError(path, office, `; its public key is ${toHex(publicKey)}`)
+  throw foreignKeyError(path, office, 'unknown', toHex(publicKey))
 }
 
 function findHolder(parties: readonly Party[], publicKey: Uint8Array): Party | undefined {
   return parties.find((party) => equalBytes(party.publicKey, publicKey))
 }
 
-function foreignKeyError(path: string, office: SigningOffice, detail: string, remedy?: Remedy): Refusal {
-  return new Refusal(
-    `unknown-${office}`,
-    `the key in ${path} belongs to no ${office} of this network${detail}`,
-    remedy,
-  )
+/** `holder` is the name of the key's holder, or the public key if it has none. */
+function foreignKeyError(path: string, office: SigningOffice, cause: 'otherOffice' | 'removed' | 'unknown', holder: string): Refusal {
+  const message = say.connection.foreignKey({ path, office, cause, holder })
+  return new Refusal(`unknown-${office}`, message, cause === 'removed' ? 'name-successor' : undefined)
 }
 
 /** Signs a transaction with the officer's key. */

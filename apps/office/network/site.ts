@@ -51,12 +51,8 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
   }
 }
 
-function notASite(address: string): OfficeError {
-  return new OfficeError(
-    'site-invalid',
-    `${address} answers, but it is not the address of a psephos voting page; ` +
-      "compare it with a voter's letter, or ask the institution that runs the page",
-  )
+function notASite(address: string): Refusal {
+  return new Refusal('site-invalid', say.connection.noSite({ address }))
 }
 
 async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promise<Uint8Array> {
@@ -68,6 +64,6 @@ async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promi
   } catch (error) {
     if (isFailure(error)) throw error
     const [, reason] = (await loadFailureExplainer())(error)
-    throw new OfficeError('site-unreachable', `${url.host} does not answer: ${reason}`, error)
+    throw new Refusal('site-unreachable', say.connection.silentSite({ host: url.host, reason })).causedBy(error)
   }
 }

@@ -60,13 +60,12 @@ export async function send(
 }
 
 function toFailure({ reason, isAgreed, isAnyBusy }: ReturnType<typeof summariseSubmission>): OfficeError {
-  if (reason === undefined) return new OfficeError('busy', 'all peers are too busy; try again later')
-  if (isAgreed) return new OfficeError(reason.code, reason.detail)
+  if (reason === undefined) return new Refusal('busy', say.connection.busy())
+  if (isAgreed) return toError(reason)
 
-  const claim = `peer ${reason.peer} says: ${reason.detail}. Too few other peers confirm this`
   return isAnyBusy
-    ? new OfficeError('busy', `peers are too busy; try again later (${claim})`)
-    : new UnconfirmedRejectionError(reason.code, `${claim}; try again with more peers`)
+    ? new Refusal('busy', say.connection.busyOrRefused({ peer: reason.peer, detail: reason.detail }))
+    : new UnconfirmedRejectionError(reason.code, `peer ${reason.peer} says: ${reason.detail}. Too few other peers confirm this; try again with more peers`)
 }
 
 /** Submits transactions and waits until the election's record satisfies `isDone`. */

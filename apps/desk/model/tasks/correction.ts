@@ -37,12 +37,13 @@ export interface PendingCorrection {
 
 export type CorrectionStage = 'edit' | 'cancel' | 'publish' | 'roll'
 
-export function isAdministratorOf(record: ElectionRecord, { administrator }: ElectionSnapshot): boolean {
-  return isSameKey(administrator, administratorOf(record))
+export function isAdministratorOf(election: AnyElection, { administrator }: ElectionSnapshot): boolean {
+  return isSameKey(administrator, administratorOf(toRecord(election)))
 }
 
 /** Whether a copy could take an election's place, now or after a cancellation. */
-export function isCorrectable(record: ElectionRecord, now: number): boolean {
+export function isCorrectable(election: AnyElection, now: number): boolean {
+  const record = toRecord(election)
   if (record.disposal?.scheduled) return false
   return isChangeable(record, now) || (canElectionBeCopied(record) && record.course?.successor === undefined)
 }
@@ -65,7 +66,7 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
 export function cancellationsOf(
-  { original, edit }: Pick<PendingCorrection, 'original' | 'edit'>,
+  { original, edit }: { readonly original: AnyElection; readonly edit?: string | undefined },
   now: number,
 ): readonly SignatureRequest[] {
   return requestsOf([original], now).filter(

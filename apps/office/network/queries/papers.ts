@@ -61,8 +61,8 @@ export function isPaperGroup<G extends ElectionGroup>(group: G): group is G & Pa
 export function requirePapers<G extends ElectionGroup>(group: G): G & PaperGroup {
   const { id, kind, members, missing } = group
   if (kind === 'meeting')
-    throw new Refusal('unknown-election', `${id} is a meeting`, 'use-meeting', { roster: memberUuid(id, 0) })
-  if (!isPaperGroup(group)) throw new OfficeError('unknown-election', `there is no series ${id}`)
+    throw new Refusal('unknown-election', say.connection.noPapers({ id, kind }), 'use-meeting', { roster: memberUuid(id, 0) })
+  if (!isPaperGroup(group)) throw new Refusal('unknown-election', say.connection.noPapers({ id, kind }))
   if (missing.length === 0) return group
   throw new Refusal(
     'unknown-election',
@@ -75,7 +75,7 @@ export function requirePapers<G extends ElectionGroup>(group: G): G & PaperGroup
 export async function fetchCodeGroup(client: Pick<Client, 'group'>, id: string): Promise<GroupModel> {
   const group = await fetchModel(client, id)
   if (group.kind === 'poll')
-    throw new OfficeError('unknown-election', `${id} is a poll; give the uuid of one electorate`)
+    throw new Refusal('unknown-election', say.connection.isPoll({ id }))
   return group.kind === 'election' ? group : requirePapers(group)
 }
 
@@ -135,29 +135,17 @@ export function cancelledWithSpares({ members }: ElectionGroup): readonly Certif
 export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): void {
   const records = recordsRead(members.filter(({ corrected }) => corrected.length === 0)).filter(canHaveResult)
   for (const record of records) {
-    const fault = findTermsFault(record, records[0]!) ?? findNameFault(record, records)
+    const fault = findFault(record, records)
     if (fault === undefined) continue
-    throw new OfficeError(
-      'papers-unlike',
-      `ballot paper "${oneLine(record.draft.name)}" ${fault}. ` +
-        'Do not sign; ask the administrator to withdraw the papers and draft new ones',
-    )
+    const [name, first] = draftNames([record, records[0]!]) as [string, string]
+    throw new Refusal('papers-unlike', say.connection.papersUnlike({ name, fault, first }))
   }
 }
 
-function findTermsFault(paper: ElectionRecord, first: ElectionRecord): string | undefined {
-  if (isCorrectedElectionCopy(paper))
-    return 'corrects another election, so its count would not wait for the other papers'
-  return isDeepStrictEqual(provisionsOf(paper), provisionsOf(first))
-    ? undefined
-    : `has other provisions than "${oneLine(first.draft.name)}", but one letter states the rules for both`
-}
-
-function findNameFault(paper: ElectionRecord, papers: readonly ElectionRecord[]): string | undefined {
-  if (!provisionsOf(paper).returnCodes) return undefined
-  return findLookalike(draftNames(papers)) === paper.draft.name
-    ? 'has a name that looks like that of another paper, so voters could not tell their check numbers apart'
-    : undefined
+function findFault(paper: ElectionRecord, papers: readonly ElectionRecord[]): 'copy' | 'terms' | 'name' | undefined {
+  if (isCorrectedElectionCopy(paper)) return 'copy'
+  if (!isDeepStrictEqual(provisionsOf(paper), provisionsOf(papers[0]!))) return 'terms'
+  return provisionsOf(paper).returnCodes && findLookalike(draftNames(papers)) === paper.draft.name ? 'name' : undefined
 }
 
 /** Returns the output of `election show --json`. Its times are those at which all papers are open. */

@@ -6,6 +6,13 @@ import { hasEndedWithoutResult, type WithStatus } from '../../../../core/ledger/
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { fetchExchangesOf, type MemberExchange } from './members.ts'
 
+/** An election as a screen has it, or as a plan does. */
+export type AnyElection = Member | ElectionRecord
+
+export function toRecord(election: AnyElection): ElectionRecord {
+  return 'record' in election ? election.record : election
+}
+
 export function recordsIn(holders: readonly { readonly record: ElectionRecord }[] = []): ElectionRecord[] {
   return holders.map(({ record }) => record)
 }

@@ -52,6 +52,7 @@ export interface RequestedChange<A extends WholeAct = PlanChange> {
 }
 
 export interface ChangeStatus<A extends WholeAct = PlanChange> extends RequestedChange<A> {
+  readonly member: Member
   /** A request has *lapsed* if it has expired, has no signature, has become impossible, or is outdated. */
   readonly state: 'made' | 'waiting' | 'lapsed'
   /** The seats of the registrars whose signatures hold. */
@@ -181,7 +182,7 @@ export function outcomeOf<A extends WholeAct>(
 ): ChangeStatus<A> {
   const { record, request, vacant } = asked
   const pending = now < request.expiresAt ? pendingOf(asked) : undefined
-  const common = { record, request, whole: asked.whole ?? pending?.whole, vacant }
+  const common = { record, member: memberFor(record), request, whole: asked.whole ?? pending?.whole, vacant }
 
   const made = agreementOn(asked)
   if (made) return { ...common, state: 'made', signers: made.signers, missing: 0 }
@@ -219,16 +220,16 @@ export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequeste
 
 /** Returns the requests of these elections that can still be signed, whatever their act. */
 export function waitingActs(
-  records: readonly ElectionRecord[],
+  records: readonly AnyElection[],
   now: number = Date.now(),
-  group: readonly ElectionRecord[] = records,
+  group: readonly AnyElection[] = records,
 ): readonly AnyStatus[] {
   return listStatuses(records, now, group).filter(({ state }) => state === 'waiting')
 }
 
 /** Returns the requests for changes of plans that can still be signed. */
 export function waitingRequests(
-  records: readonly ElectionRecord[],
+  records: readonly AnyElection[],
   now: number = Date.now(),
 ): readonly ChangeStatus[] {
   return waitingActs(records, now).filter(isChange)
@@ -239,7 +240,7 @@ export function waitingRequests(
  * closings that more ballots can make possible.
  */
 export function dormantRequests(
-  records: readonly ElectionRecord[],
+  records: readonly AnyElection[],
   now: number = Date.now(),
 ): readonly AnyStatus[] {
   return listStatuses(records, now, records).filter(({ record, state, signers, request, outdatedBy }) => {
@@ -249,11 +250,12 @@ export function dormantRequests(
 }
 
 function listStatuses(
-  records: readonly ElectionRecord[],
+  elections: readonly AnyElection[],
   now: number,
-  group: readonly ElectionRecord[],
+  group: readonly AnyElection[],
 ): readonly AnyStatus[] {
-  return records.flatMap(pendingIn).map((pending) => outcomeOf(pending, now, group))
+  const others = group.map(toRecord)
+  return elections.map(toRecord).flatMap(pendingIn).map((pending) => outcomeOf(pending, now, others))
 }
 
 /** Returns the registrars that have signed a waiting request and retracted. They cannot sign it again. */
@@ -274,11 +276,12 @@ export function awaitedBy(outcome: AnyStatus): readonly number[] {
 
 /** Names the present holders of these seats. With `time`, names those who held them then. */
 export function registrarNames(
-  { draft, requests }: Pick<ElectionRecord, 'draft' | 'requests'>,
+  election: Member | Pick<ElectionRecord, 'draft' | 'requests'>,
   seats: readonly number[],
   genesis: Pick<CertifiedGenesis, 'nameOf'>,
   time: number = Infinity,
 ): readonly string[] {
+  const { draft, requests } = 'record' in election ? election.record : election
   const successions = requests?.successions.filter((succession) => succession.time < time)
   const keys = registrarsOf(successions ? { draft, requests: { ...requests!, successions } } : { draft })
   return seats.map((seat) => nameOf(genesis, 'registrar', keys[seat]!))

@@ -84,10 +84,11 @@ export interface SignatureRequest extends SignatureProgress {
  * whole poll or series.
  */
 export function requestsOf(
-  records: readonly ElectionRecord[],
+  elections: readonly AnyElection[],
   now: number,
-  group: readonly ElectionRecord[] = records,
+  whole: readonly AnyElection[] = elections,
 ): readonly SignatureRequest[] {
+  const [records, group] = [elections.map(toRecord), whole.map(toRecord)]
   return records
     .flatMap((record) =>
       isTooOld(record)
@@ -115,8 +116,8 @@ export function listRequests(
 }
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
-export function lastSpareLetters(record: ElectionRecord, now: number): readonly SignatureRequest[] {
-  return listChangeRequests(record, now, []).filter(
+export function lastSpareLetters(election: AnyElection, now: number): readonly SignatureRequest[] {
+  return listChangeRequests(toRecord(election), now, []).filter(
     (request) => request.missing === 0 && request.follows === 'spare-letter' && !isRevoked(request),
   )
 }
@@ -124,9 +125,9 @@ export function lastSpareLetters(record: ElectionRecord, now: number): readonly 
 /** Returns the time from which an act can no longer be signed in all these elections. Totals have none. */
 export function requestDeadline(
   act: 'roll' | 'return-key' | 'strikes' | ChangeRequest,
-  records: readonly ElectionRecord[],
+  elections: readonly AnyElection[],
 ): number | undefined {
-  const times = records.map((record) => {
+  const times = elections.map(toRecord).map((record) => {
     if (typeof act !== 'string') return lapsesAt({ record, request: act })
     if (act === 'strikes') return countDeadline(record, provisionsOf(record).release)
     return record.course?.awaitsOpening ? closingOf(record) : openingOf(record)

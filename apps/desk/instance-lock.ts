@@ -21,7 +21,8 @@ import { join } from 'node:path'
 import { ignoreError } from '../../core/base/unknown.ts'
 import { fetchDirectly } from '../../network/http/direct-fetch.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
-import { OfficeError } from '../office/base/error.ts'
+import { say } from '../office/base/diagnostics/message.ts'
+import { Refusal } from '../office/base/diagnostics/refusal.ts'
 import { changeFile } from '../office/base/files/change-file.ts'
 import { unreadable, unwritable } from '../office/base/files/read-write.ts'
 import { html } from '../office/base/format/html.ts'
@@ -67,7 +68,10 @@ export async function takeLock(
 function requireThisComputer(page: string, lockFile: string): void {
   const computer = COMPUTER.exec(page)?.[1]
   if (computer === undefined || computer === html`${hostname()}`.text) return
-  throw new Refusal('desk-in-use', say.connection.deskInUse({ computer: printable(computer), file: lockFile }))
+  throw new Refusal(
+    'desk-in-use',
+    say.connection.deskInUse({ computer: printable(computer), file: lockFile }),
+  )
 }
 
 /** Removes the lock file if it belongs to the desk at `url`. */

@@ -15,7 +15,8 @@ import { limitHttpSocketsAndRequests } from '../../network/http/server-limits.ts
 import { ServerCloser } from '../../node/system/http/server-closer.ts'
 import { systemRandom } from '../../node/system/random.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
-import { OfficeError } from '../office/base/error.ts'
+import { say } from '../office/base/diagnostics/message.ts'
+import { Refusal } from '../office/base/diagnostics/refusal.ts'
 import { encryptBelow } from '../office/base/files/encryption.ts'
 import { html } from '../office/base/format/html.ts'
 import { HANDOVER_BYTES_MAX, VOTERS_BYTES_MAX } from '../office/base/limits.ts'
@@ -200,7 +201,9 @@ async function listenOnLoopback(server: FastifyInstance, port: number): Promise<
   try {
     return new URL(await server.listen({ host: '127.0.0.1', port })).host
   } catch (error) {
-    throw new Refusal('address-in-use', say.connection.portInUse({ port: `${port}` }), 'correct-setting', { setting: 'port' }).causedBy(error)
+    throw new Refusal('address-in-use', say.connection.portInUse({ port: `${port}` }), 'correct-setting', {
+      setting: 'port',
+    }).causedBy(error)
   }
 }
 

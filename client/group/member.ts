@@ -6,10 +6,11 @@
 import { equalBytes } from '../../core/base/bytes.ts'
 import { memoize } from '../../core/base/memoize.ts'
 import { exchangeIn } from '../../core/election/exchange/exchange.ts'
-import { splitDescription } from '../../core/election/rules/companion.ts'
+import { type Companion, splitDescription } from '../../core/election/rules/companion.ts'
 import type { ElectionSeries, Provisions } from '../../core/election/rules/provisions.ts'
 import { agreedTotals, lacksRequiredPaperTotals } from '../../core/ledger/paper/paper-totals.ts'
-import { companionOf, shownDraft } from '../../core/ledger/record/companion.ts'
+import { draftedAt } from '../../core/ledger/protocol-version.ts'
+import { companionOf, publishesBallots, shownDraft } from '../../core/ledger/record/companion.ts'
 import {
   closingOf,
   eligibleOf,
@@ -21,8 +22,9 @@ import {
 } from '../../core/ledger/record/course.ts'
 import { isDisposed } from '../../core/ledger/record/disposal.ts'
 import { isCorrectedElectionCopy } from '../../core/ledger/record/group.ts'
-import { lacksReturnKey } from '../../core/ledger/record/preconditions.ts'
-import { administratorOf, registrarsOf } from '../../core/ledger/record/registrars.ts'
+import { lacksReturnKey, missingPieces } from '../../core/ledger/record/preconditions.ts'
+import { administratorOf, anyRegistrarSeatOf, registrarsOf } from '../../core/ledger/record/registrars.ts'
+import { countsEveryBallot } from '../../core/ledger/record/secrecy.ts'
 import { isRoster, type Membership, membershipOf, memberUuid } from '../../core/ledger/record/series.ts'
 import { type ElectionStatus, isCancelledAfterCount, statusOf } from '../../core/ledger/record/status.ts'
 import { allTrustees } from '../../core/ledger/record/trustees.ts'
@@ -30,6 +32,7 @@ import { undecidedStrikes } from '../../core/ledger/tickets/tickets.ts'
 import type { MadeChange } from '../../core/ledger/types/changes.ts'
 import type { CountAwaits } from '../../core/ledger/types/ending.ts'
 import type { ElectionDraft, ElectionRecord } from '../../core/ledger/types.ts'
+import { type BallotShortage, shortageOf } from '../queries/short-members.ts'
 import type { CertifiedElection } from '../types.ts'
 
 /** What an election waits for: its preparation, a time, the causes that hold up a count, or an act of registrars. */
@@ -48,6 +51,7 @@ export interface Member {
   /** The questions as voters see them, with a budget's projects. */
   readonly questions: ElectionDraft['questions']
   readonly rules: Companion['rules']
+  readonly appearance: Companion['appearance']
   /** The number of pictures and documents that the administrator has yet to publish. */
   readonly missingFiles: number
   readonly status: ElectionStatus
@@ -66,7 +70,12 @@ export interface Member {
   readonly codesId: string
   /** The draft's provisions. */
   readonly terms: Provisions
+  /** Whether the ballots are counted however few they are, and whether they are published one by one. */
+  readonly countsEveryBallot: boolean
+  readonly hasPublicBallots: boolean
   readonly timeZone: string | undefined
+  /** 0 if an older record does not have it. */
+  readonly draftedAt: number
   /** It means nothing while `awaitsOpening` is set. */
   readonly opensAt: number
   readonly awaitsOpening: boolean
@@ -88,6 +97,9 @@ export interface Member {
   readonly roll: ElectionRecord['roll']
   /** The rolls that wait for signatures. */
   readonly pendingRolls: ElectionRecord['rolls']
+  readonly hasReturnKey: boolean
+  /** Whether some spare letters are not given out. */
+  readonly hasLettersLeft: boolean
   /** The number of people who may vote; 0 until the roll is accepted. */
   readonly voters: number
   /** The number of ballots on the board, and of voters who have one that counts. */
@@ -109,6 +121,8 @@ export interface Member {
   /** The uuids of the election that this one corrects, and of the copy that has taken its place. */
   readonly corrects: string | undefined
   readonly successor: string | undefined
+  /** The ledger's sentence on why the election has ended without a result. */
+  readonly reason: string | undefined
   readonly cancelledAt: number | undefined
   /** Whether the cancellation came after the count. */
   readonly isVoided: boolean
@@ -139,7 +153,7 @@ export function memberOf<T extends Pick<Member, 'record'>>(holder: T): T & Membe
 /** Returns the facts of a record. */
 export const memberFor: (record: ElectionRecord) => Member = memoize((record: ElectionRecord) => {
   const { uuid, name, description, questions, registrarThreshold, administratorName } = shownDraft(record)
-  const { timeZone, corrects, series, rules } = companionOf(record)
+  const { timeZone, corrects, series, rules, appearance } = companionOf(record)
   const { draft, roll, ballots, voted, course, ending } = record
   return {
     record,
@@ -148,6 +162,7 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     description: splitDescription(description).text,
     questions,
     rules,
+    appearance,
     missingFiles: missingPieces(record),
     status: statusOf(record),
     phase: record.phase,
@@ -158,7 +173,10 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     isExchange: exchangeIn(questions) !== undefined,
     codesId: codesIdOf(record),
     terms: provisionsOf(record),
+    countsEveryBallot: countsEveryBallot(record),
+    hasPublicBallots: publishesBallots(record),
     timeZone,
+    draftedAt: draftedAt(record),
     opensAt: openingOf(record),
     awaitsOpening: course?.awaitsOpening === true,
     closesAt: closingOf(record),
@@ -173,6 +191,8 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     trustees: allTrustees(draft),
     roll,
     pendingRolls: record.rolls,
+    hasReturnKey: record.returnKey !== undefined,
+    hasLettersLeft: Boolean(record.changes?.unusedSpares.length),
     voters: eligibleOf(record)?.voters ?? 0,
     ballots,
     voted,
@@ -185,6 +205,7 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     changes: madeChanges(record),
     corrects,
     successor: course?.successor,
+    reason: record.reason,
     cancelledAt: course?.cancelledAt,
     isVoided: isCancelledAfterCount(record),
     hasBoard: record.board !== undefined,
@@ -231,6 +252,11 @@ function findAwaited(record: ElectionRecord): Awaited | undefined {
 /** Whether a key is known, and is that of one of an election's present registrars. */
 export function isRegistrarOf({ registrars }: Member, key: Uint8Array | undefined): boolean {
   return key !== undefined && registrars.some((registrar) => equalBytes(registrar, key))
+}
+
+/** Whether a key holds a registrar's seat, or has held one. */
+export function wasRegistrarOf({ record }: Member, key: Uint8Array): boolean {
+  return anyRegistrarSeatOf(record, key) >= 0
 }
 
 /** Returns the election that a copy corrects, then the one which that corrects, and so on. */

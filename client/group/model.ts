@@ -60,7 +60,14 @@ function deriveModel(group: ElectionGroup): GroupModel {
     const read = memberOf(member.read)
     const corrected = member.corrected.map(memberOf)
     const { looseCopy, ...place } = member
-    return { ...place, ...read, read, corrected, first: corrected[0] ?? read, ...(looseCopy && { looseCopy: memberOf(looseCopy) }) }
+    return {
+      ...place,
+      ...read,
+      read,
+      corrected,
+      first: corrected[0] ?? read,
+      ...(looseCopy && { looseCopy: memberOf(looseCopy) }),
+    }
   })
   const placed = { ...group, members, selected: group.selected.map(memberOf) }
   const contests = contestsIn(placed) as MemberSets

@@ -24,7 +24,8 @@ import { isRoster } from '../../../core/ledger/record/series.ts'
 import { hasEnded, statusOf, type WithStatus } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord, ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import { hexSchema } from '../../../node/system/files/json-files.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { includesBytes } from '../../office/base/lists.ts'
 import { isPaperGroup, type PaperGroup } from '../../office/network/queries/papers.ts'
 import { canHaveResult, recordsIn } from '../../office/network/queries/records.ts'
@@ -225,7 +226,7 @@ export async function noteRolls(
   await rollSetsFile(folder).change((before) => {
     const set = (replaces ? undefined : before.sets[toHex(wholeHash)]) ?? Object.fromEntries(hashes)
     if (hashes.some(([uuid, hash]) => set[uuid] !== hash))
-      throw new Refusal('register-unfit', say.connection.otherRolls())
+      throw new Refusal('register-unfit', say.connection.otherRolls)
     return { ...before, sets: { ...before.sets, [toHex(wholeHash)]: set } }
   })
 }

@@ -12,11 +12,12 @@ import { interleaveValidatorAddresses } from '../../../network/page-addresses.ts
 import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/peers/addresses.ts'
 import type { Transport } from '../../../network/types.ts'
 import { loadCheckpoint, loadCheckpointRoot, toGenesisRoot } from '../../../node/home/checkpoint.ts'
-import { OTHER_LINE_ENDS, parseGenesisOrThrow, readHome } from '../../../node/home/home.ts'
+import { parseGenesisOrThrow, readHome } from '../../../node/home/home.ts'
 import { accessNamedPath } from '../../../node/home/owner.ts'
+import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
-import { interrupted, isFailure, OfficeError } from '../base/error.ts'
+import { interrupted, isFailure } from '../base/error.ts'
 import { readInput } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../base/limits.ts'
 import { fetchThroughProxy } from './proxy-fetch.ts'
@@ -90,8 +91,7 @@ export async function openClient(
   reporter: Pick<Reporter, 'signal' | 'warn'>,
   more: MoreOptions = {},
 ): Promise<NetworkConnection & { close(): Promise<void> }> {
-  if (peers.length === 0)
-    throw new Refusal('no-peer', say.connection.noAddress(), 'give-peer')
+  if (peers.length === 0) throw new Refusal('no-peer', say.connection.noAddress, 'give-peer')
 
   const signal = reporter.signal()
   const { trustingPeriodMs, canDial, validators, ...dependencies } = more

@@ -4,14 +4,13 @@
  * drafted.
  */
 
-import type { Member } from '../../../client/group/member.ts'
 import type { CertifiedGovernance } from '../../../client/types.ts'
 import { applies } from '../../../core/ledger/protocol-version.ts'
 import { hasEnded } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord, WholeAct } from '../../../core/ledger/types.ts'
+import type { WholeAct } from '../../../core/ledger/types.ts'
+import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
-import { OfficeError } from '../base/error.ts'
-import { oneLine } from '../base/format/text.ts'
+import { type MemberOrRecord, toRecord } from './queries/records.ts'
 
 /** Returns the protocol version in force at the height of this certified answer. */
 export function versionIn({ governance, height }: CertifiedGovernance): number {
@@ -25,7 +24,7 @@ export function lacksSecrecy(read: CertifiedGovernance): boolean {
 }
 
 /** Whether a network's version, or the one under which an election was drafted, is below 6. */
-export function isTooOld(subject: number | AnyElection): boolean {
+export function isTooOld(subject: number | MemberOrRecord): boolean {
   if (typeof subject === 'number') return !applies('reconciliation', subject)
   return !applies('reconciliation', toRecord(subject))
 }
@@ -38,7 +37,7 @@ export function requireCurrentNetwork(read: CertifiedGovernance): void {
 }
 
 /** Fails with `wrong-version` if one of these elections is older. */
-export function requireCurrent(elections: readonly AnyElection[]): void {
+export function requireCurrent(elections: readonly MemberOrRecord[]): void {
   const old = elections.find(isTooOld)
   if (old === undefined) return
   const { uuid, name } = toRecord(old).draft
@@ -48,7 +47,7 @@ export function requireCurrent(elections: readonly AnyElection[]): void {
 /** Like {@link requireCurrent}, but an ended election of any version takes its disposal, and the successors for it. */
 export function requireCurrentFor(
   kind: WholeAct['kind'] | undefined,
-  elections: readonly AnyElection[],
+  elections: readonly MemberOrRecord[],
 ): void {
   const servesDisposal = kind === 'dispose' || kind === 'succeed'
   requireCurrent(elections.filter((election) => !(servesDisposal && hasEnded(election))))

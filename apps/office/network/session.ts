@@ -9,10 +9,9 @@ import type { Transaction } from '../../../core/ledger/transactions/transaction.
 import type { ElectionRecord, Party } from '../../../core/ledger/types.ts'
 import { loadKey } from '../../../node/keys/files/key-files.ts'
 import { requireNonPracticeKey } from '../../../node/keys/files/practice.ts'
+import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
-import type { Remedy } from '../base/diagnostics/remedy.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
-import { OfficeError } from '../base/error.ts'
 import type { NetworkConnection } from './connection.ts'
 import { isTooOld, requireCurrentNetwork } from './require-version.ts'
 
@@ -97,7 +96,12 @@ function findHolder(parties: readonly Party[], publicKey: Uint8Array): Party | u
 }
 
 /** `holder` is the name of the key's holder, or the public key if it has none. */
-function foreignKeyError(path: string, office: SigningOffice, cause: 'otherOffice' | 'removed' | 'unknown', holder: string): Refusal {
+function foreignKeyError(
+  path: string,
+  office: SigningOffice,
+  cause: 'otherOffice' | 'removed' | 'unknown',
+  holder: string,
+): Refusal {
   const message = say.connection.foreignKey({ path, office, cause, holder })
   return new Refusal(`unknown-${office}`, message, cause === 'removed' ? 'name-successor' : undefined)
 }

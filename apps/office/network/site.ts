@@ -10,7 +10,9 @@ import { loadFailureExplainer } from '../../../network/hosts/libp2p-transport.ts
 import { isWebAddress } from '../../../network/http/requests.ts'
 import { parsePageAddress } from '../../../network/page-addresses.ts'
 import { GENESIS_FILE } from '../../../node/web/files.ts'
-import { isFailure, OfficeError, orFail } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
+import { isFailure, orFail } from '../base/error.ts'
 import { readAtMost } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from '../base/limits.ts'
 import { fetchThroughProxy } from './proxy-fetch.ts'
@@ -64,6 +66,8 @@ async function fetchFile(url: URL, bytesMax: number, signal: AbortSignal): Promi
   } catch (error) {
     if (isFailure(error)) throw error
     const [, reason] = (await loadFailureExplainer())(error)
-    throw new Refusal('site-unreachable', say.connection.silentSite({ host: url.host, reason })).causedBy(error)
+    throw new Refusal('site-unreachable', say.connection.silentSite({ host: url.host, reason })).causedBy(
+      error,
+    )
   }
 }

@@ -6,7 +6,9 @@ import type { CertifiedElection } from '../../../client/types.ts'
 import { summariseSubmission } from '../../../client/voting/submit.ts'
 import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { OfficeError, orFail } from '../base/error.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
+import { OfficeError, orFail, toError } from '../base/error.ts'
 import { POLL_INTERVAL_MS, PROPAGATION_MS } from '../base/limits.ts'
 import type { NetworkConnection } from './connection.ts'
 
@@ -60,12 +62,15 @@ export async function send(
 }
 
 function toFailure({ reason, isAgreed, isAnyBusy }: ReturnType<typeof summariseSubmission>): OfficeError {
-  if (reason === undefined) return new Refusal('busy', say.connection.busy())
+  if (reason === undefined) return new Refusal('busy', say.connection.busy)
   if (isAgreed) return toError(reason)
 
   return isAnyBusy
     ? new Refusal('busy', say.connection.busyOrRefused({ peer: reason.peer, detail: reason.detail }))
-    : new UnconfirmedRejectionError(reason.code, `peer ${reason.peer} says: ${reason.detail}. Too few other peers confirm this; try again with more peers`)
+    : new UnconfirmedRejectionError(
+        reason.code,
+        `peer ${reason.peer} says: ${reason.detail}. Too few other peers confirm this; try again with more peers`,
+      )
 }
 
 /** Submits transactions and waits until the election's record satisfies `isDone`. */

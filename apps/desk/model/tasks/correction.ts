@@ -12,6 +12,7 @@ import { hasEndedWithoutResult, isCancelledAfterCount } from '../../../../core/l
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
 import { isChangeable } from '../../../office/acts/requests/subjects.ts'
+import { type MemberOrRecord, toRecord } from '../../../office/network/queries/records.ts'
 import { requestsOf, type SignatureRequest } from '../../../office/network/queries/requests.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { isSameKey } from '../../store/keys.ts'
@@ -37,12 +38,12 @@ export interface PendingCorrection {
 
 export type CorrectionStage = 'edit' | 'cancel' | 'publish' | 'roll'
 
-export function isAdministratorOf(election: AnyElection, { administrator }: ElectionSnapshot): boolean {
+export function isAdministratorOf(election: MemberOrRecord, { administrator }: ElectionSnapshot): boolean {
   return isSameKey(administrator, administratorOf(toRecord(election)))
 }
 
 /** Whether a copy could take an election's place, now or after a cancellation. */
-export function isCorrectable(election: AnyElection, now: number): boolean {
+export function isCorrectable(election: MemberOrRecord, now: number): boolean {
   const record = toRecord(election)
   if (record.disposal?.scheduled) return false
   return isChangeable(record, now) || (canElectionBeCopied(record) && record.course?.successor === undefined)
@@ -66,7 +67,7 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
 export function cancellationsOf(
-  { original, edit }: { readonly original: AnyElection; readonly edit?: string | undefined },
+  { original, edit }: { readonly original: MemberOrRecord; readonly edit?: string | undefined },
   now: number,
 ): readonly SignatureRequest[] {
   return requestsOf([original], now).filter(

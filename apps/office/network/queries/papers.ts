@@ -34,8 +34,7 @@ import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, ofFile } from '../../base/error.ts'
-import { oneLine } from '../../base/format/text.ts'
+import { ofFile } from '../../base/error.ts'
 import { findLookalike } from '../../importing/drafts/labels.ts'
 import { isYes } from '../../importing/drafts/provisions.ts'
 import { loadShown } from '../../importing/tables/election-json.ts'
@@ -61,7 +60,9 @@ export function isPaperGroup<G extends ElectionGroup>(group: G): group is G & Pa
 export function requirePapers<G extends ElectionGroup>(group: G): G & PaperGroup {
   const { id, kind, members, missing } = group
   if (kind === 'meeting')
-    throw new Refusal('unknown-election', say.connection.noPapers({ id, kind }), 'use-meeting', { roster: memberUuid(id, 0) })
+    throw new Refusal('unknown-election', say.connection.noPapers({ id, kind }), 'use-meeting', {
+      roster: memberUuid(id, 0),
+    })
   if (!isPaperGroup(group)) throw new Refusal('unknown-election', say.connection.noPapers({ id, kind }))
   if (missing.length === 0) return group
   throw new Refusal(
@@ -74,8 +75,7 @@ export function requirePapers<G extends ElectionGroup>(group: G): G & PaperGroup
 /** Reads the elections that share one set of codes: all ballot papers of a series, or exactly one election. */
 export async function fetchCodeGroup(client: Pick<Client, 'group'>, id: string): Promise<GroupModel> {
   const group = await fetchModel(client, id)
-  if (group.kind === 'poll')
-    throw new Refusal('unknown-election', say.connection.isPoll({ id }))
+  if (group.kind === 'poll') throw new Refusal('unknown-election', say.connection.isPoll({ id }))
   return group.kind === 'election' ? group : requirePapers(group)
 }
 
@@ -142,10 +142,15 @@ export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): v
   }
 }
 
-function findFault(paper: ElectionRecord, papers: readonly ElectionRecord[]): 'copy' | 'terms' | 'name' | undefined {
+function findFault(
+  paper: ElectionRecord,
+  papers: readonly ElectionRecord[],
+): 'copy' | 'terms' | 'name' | undefined {
   if (isCorrectedElectionCopy(paper)) return 'copy'
   if (!isDeepStrictEqual(provisionsOf(paper), provisionsOf(papers[0]!))) return 'terms'
-  return provisionsOf(paper).returnCodes && findLookalike(draftNames(papers)) === paper.draft.name ? 'name' : undefined
+  return provisionsOf(paper).returnCodes && findLookalike(draftNames(papers)) === paper.draft.name
+    ? 'name'
+    : undefined
 }
 
 /** Returns the output of `election show --json`. Its times are those at which all papers are open. */

@@ -7,9 +7,9 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { fetchExchangesOf, type MemberExchange } from './members.ts'
 
 /** An election as a screen has it, or as a plan does. */
-export type AnyElection = Member | ElectionRecord
+export type MemberOrRecord = Member | ElectionRecord
 
-export function toRecord(election: AnyElection): ElectionRecord {
+export function toRecord(election: MemberOrRecord): ElectionRecord {
   return 'record' in election ? election.record : election
 }
 

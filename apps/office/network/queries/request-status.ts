@@ -3,6 +3,7 @@
  * version 4 on, and all other acts of several registrars from version 5 on.
  */
 
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
@@ -39,6 +40,7 @@ import type {
 } from '../../../../core/ledger/types.ts'
 import { nameOf } from '../party-names.ts'
 import { type Decision, findLaterDecisions } from './later-decisions.ts'
+import { type MemberOrRecord, toRecord } from './records.ts'
 import { hasSealedBallots } from './sealed-totals.ts'
 
 /** A request in one election. */
@@ -220,16 +222,16 @@ export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequeste
 
 /** Returns the requests of these elections that can still be signed, whatever their act. */
 export function waitingActs(
-  records: readonly AnyElection[],
+  records: readonly MemberOrRecord[],
   now: number = Date.now(),
-  group: readonly AnyElection[] = records,
+  group: readonly MemberOrRecord[] = records,
 ): readonly AnyStatus[] {
   return listStatuses(records, now, group).filter(({ state }) => state === 'waiting')
 }
 
 /** Returns the requests for changes of plans that can still be signed. */
 export function waitingRequests(
-  records: readonly AnyElection[],
+  records: readonly MemberOrRecord[],
   now: number = Date.now(),
 ): readonly ChangeStatus[] {
   return waitingActs(records, now).filter(isChange)
@@ -240,7 +242,7 @@ export function waitingRequests(
  * closings that more ballots can make possible.
  */
 export function dormantRequests(
-  records: readonly AnyElection[],
+  records: readonly MemberOrRecord[],
   now: number = Date.now(),
 ): readonly AnyStatus[] {
   return listStatuses(records, now, records).filter(({ record, state, signers, request, outdatedBy }) => {
@@ -250,12 +252,15 @@ export function dormantRequests(
 }
 
 function listStatuses(
-  elections: readonly AnyElection[],
+  elections: readonly MemberOrRecord[],
   now: number,
-  group: readonly AnyElection[],
+  group: readonly MemberOrRecord[],
 ): readonly AnyStatus[] {
   const others = group.map(toRecord)
-  return elections.map(toRecord).flatMap(pendingIn).map((pending) => outcomeOf(pending, now, others))
+  return elections
+    .map(toRecord)
+    .flatMap(pendingIn)
+    .map((pending) => outcomeOf(pending, now, others))
 }
 
 /** Returns the registrars that have signed a waiting request and retracted. They cannot sign it again. */

@@ -37,7 +37,7 @@ import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ChangeRequest, ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { includesBytes } from '../../base/lists.ts'
 import { isTooOld } from '../require-version.ts'
-import { recordsIn } from './records.ts'
+import { type MemberOrRecord, recordsIn, toRecord } from './records.ts'
 import {
   type AnyStatus,
   countDeadline,
@@ -84,9 +84,9 @@ export interface SignatureRequest extends SignatureProgress {
  * whole poll or series.
  */
 export function requestsOf(
-  elections: readonly AnyElection[],
+  elections: readonly MemberOrRecord[],
   now: number,
-  whole: readonly AnyElection[] = elections,
+  whole: readonly MemberOrRecord[] = elections,
 ): readonly SignatureRequest[] {
   const [records, group] = [elections.map(toRecord), whole.map(toRecord)]
   return records
@@ -116,7 +116,7 @@ export function listRequests(
 }
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
-export function lastSpareLetters(election: AnyElection, now: number): readonly SignatureRequest[] {
+export function lastSpareLetters(election: MemberOrRecord, now: number): readonly SignatureRequest[] {
   return listChangeRequests(toRecord(election), now, []).filter(
     (request) => request.missing === 0 && request.follows === 'spare-letter' && !isRevoked(request),
   )
@@ -125,7 +125,7 @@ export function lastSpareLetters(election: AnyElection, now: number): readonly S
 /** Returns the time from which an act can no longer be signed in all these elections. Totals have none. */
 export function requestDeadline(
   act: 'roll' | 'return-key' | 'strikes' | ChangeRequest,
-  elections: readonly AnyElection[],
+  elections: readonly MemberOrRecord[],
 ): number | undefined {
   const times = elections.map(toRecord).map((record) => {
     if (typeof act !== 'string') return lapsesAt({ record, request: act })

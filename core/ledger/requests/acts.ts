@@ -6,7 +6,8 @@
 import { unreachable } from '../../base/assert.ts'
 import { equalBytes } from '../../base/bytes.ts'
 import { exchangeIn } from '../../election/exchange/exchange.ts'
-import { faultOfChange, findActStatusError } from '../changes/allowed.ts'
+import { findActStatusError, findChangeFault } from '../changes/allowed.ts'
+import { type ActFault, actFault } from '../changes/fault.ts'
 import { includesKey } from '../checks.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { faultOfTotals } from '../paper/budget-totals.ts'
@@ -46,30 +47,54 @@ import type {
 import { disposalFigures, releaseFigures, resultFigures } from './figures.ts'
 import { findUnstrikeError } from './unstrike.ts'
 
-const NO_PAPER = 'the draft says that there are no paper ballots'
-const NO_TOTALS = 'the registrars must first agree on the paper totals'
+const NO_PAPER: ActFault = { code: 'noPaper', detail: 'the draft says that there are no paper ballots' }
+const NO_TOTALS: ActFault = {
+  code: 'noTotals',
+  detail: 'the registrars must first agree on the paper totals',
+}
 
-/**
- * Describes why an act cannot be made in this election at `time`; undefined if its record allows it. Only a
- * release depends on the request's `reason`. Without one, the most permissive is assumed.
- */
+/** Returns the sentence of {@link findActFault}. */
 export function findRegistrarActError(
   record: ElectionRecord,
   act: Act,
   time: number,
-  reason: string = DISCLOSURE_ACCEPTED,
+  reason?: string,
 ): string | undefined {
+  return findActFault(record, act, time, reason)?.detail
+}
+
+/** Like {@link findActFault}, but also for a change of plans in an election of protocol version 4. */
+export function findObstacle(
+  record: ElectionRecord,
+  act: Act,
+  time: number,
+  reason?: string,
+): ActFault | undefined {
+  return isPlanChange(act) ? findChangeFault(record, act, time) : findActFault(record, act, time, reason)
+}
+
+/**
+ * Says why an act cannot be made in this election at `time`; undefined if its record allows it. Only a
+ * release depends on the request's `reason`. Without one, the most permissive is assumed.
+ */
+export function findActFault(
+  record: ElectionRecord,
+  act: Act,
+  time: number,
+  reason: string = DISCLOSURE_ACCEPTED,
+): ActFault | undefined {
   if (act.kind !== 'succeed' || isDisposed(record)) {
     const disposed = findDisposedError(record)
-    if (disposed !== undefined) return disposed
+    if (disposed !== undefined)
+      return actFault(isDisposed(record) ? 'disposed' : 'disposalScheduled', disposed)
   }
   // A declared election needs its registrars for its disposal, and its administrator if none of them remains.
   if (act.kind === 'succeed' && act.office !== 'trustee' && statusOf(record) === 'declared')
     return findSeatChangeError(record, act)
 
   if (act.kind !== 'succeed' && act.kind !== 'dispose' && !applies('requests', record))
-    return 'the election was drafted before protocol version 5'
-  if (isPlanChange(act)) return faultOfChange(record, act, time)
+    return actFault('tooOld', 'the election was drafted before protocol version 5', { version: 5 })
+  if (isPlanChange(act)) return findChangeFault(record, act, time)
 
   const isAccepting = applies('secrecy', record) && isDisclosureReason(reason)
   if (act.kind === 'release' && isAccepting && canOpenSealedBallots(record, time))
@@ -80,7 +105,7 @@ export function findRegistrarActError(
 
   switch (act.kind) {
     case 'roll':
-      return record.roll === undefined ? undefined : 'the roll is accepted already'
+      return record.roll === undefined ? undefined : actFault('rollAccepted', 'the roll is accepted already')
     case 'strike':
     case 'ticketStrike':
       return provisionsOf(record).paper === false ? NO_PAPER : undefined
@@ -97,7 +122,7 @@ export function findRegistrarActError(
     case 'dispose':
       return equalBytes(act.figures, disposalFigures(record))
         ? undefined
-        : 'the election was held, or its result has changed, since this request'
+        : actFault('disposalOutdated', 'the election was held, or its result has changed, since this request')
     default:
       return unreachable(act)
   }
@@ -107,48 +132,70 @@ function findNewTotalsError(
   record: ElectionRecord,
   totals: PaperTotals | undefined,
   time: number,
-): string | undefined {
+): ActFault | undefined {
   if (provisionsOf(record).paper === false) return NO_PAPER
 
   const { awaits, count } = record.ending!
   if (awaits === 'voting')
-    return 'another electorate or ballot paper still votes, and must not know these totals'
+    return actFault(
+      'othersVote',
+      'another electorate or ballot paper still votes, and must not know these totals',
+    )
   if (count !== undefined && time >= count.begunAt + MAX_TOTALS_MS)
-    return 'the count is more than 180 days ago, so its paper totals can no longer change'
+    return actFault(
+      'totalsTooLate',
+      'the count is more than 180 days ago, so its paper totals can no longer change',
+    )
 
   if (totals === undefined) return undefined
   if (totals.sealed && !applies('secrecy', record))
-    return 'the election was drafted before protocol version 7, so its totals cannot have sealed ballots'
+    return actFault(
+      'tooOld',
+      'the election was drafted before protocol version 7, so its totals cannot have sealed ballots',
+      { version: 7 },
+    )
   const agreed = agreedTotals(record)
-  if (agreed !== undefined && areSameTotals(agreed, totals)) return 'these totals are agreed already'
-  return faultOfTotals(record, totals)
+  if (agreed !== undefined && areSameTotals(agreed, totals))
+    return actFault('totalsAgreed', 'these totals are agreed already')
+  const detail = faultOfTotals(record, totals)
+  return detail === undefined ? undefined : actFault('wrongTotals', detail, { detail })
 }
 
 function findCountReleaseError(
   record: ElectionRecord,
   figures: Uint8Array,
   isAccepting: boolean,
-): string | undefined {
-  if (record.ending?.release !== undefined) return 'the count is released already'
+): ActFault | undefined {
+  if (record.ending?.release !== undefined) return actFault('released', 'the count is released already')
   if (findFatalBallotShortage(record) !== undefined && !isAccepting)
-    return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
+    return actFault(
+      'tooFewToCount',
+      `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`,
+      { least: provisionsOf(record).leastBallots!, voted: record.voted },
+    )
   if (provisionsOf(record).reconcile && lacksRequiredPaperTotals(record)) return NO_TOTALS
   return findReleaseFiguresError(record, figures)
 }
 
-function findReleaseFiguresError(record: ElectionRecord, figures: Uint8Array): string | undefined {
+function findReleaseFiguresError(record: ElectionRecord, figures: Uint8Array): ActFault | undefined {
   return equalBytes(figures, releaseFigures(record))
     ? undefined
-    : 'the ballots or strikes have changed since this request'
+    : actFault('ballotsChanged', 'the ballots or strikes have changed since this request')
 }
 
-function findDeclarationError(record: ElectionRecord, act: DeclarationAct): string | undefined {
+function findDeclarationError(record: ElectionRecord, act: DeclarationAct): ActFault | undefined {
   const { figures, lots } = act
   if (act.acceptsDifference && !applies('reconciliation', record))
-    return 'the election was drafted before protocol version 6, so its declaration cannot name a difference'
-  if (exchangeIn(record.draft.questions) !== undefined) return 'an exchange has no result to declare'
+    return actFault(
+      'tooOld',
+      'the election was drafted before protocol version 6, so its declaration cannot name a difference',
+      { version: 6 },
+    )
+  if (exchangeIn(record.draft.questions) !== undefined)
+    return actFault('exchangeResult', 'an exchange has no result to declare')
   if (lacksRequiredPaperTotals(record)) return NO_TOTALS
-  if (!equalBytes(figures, resultFigures(record))) return 'the paper totals have changed since this request'
+  if (!equalBytes(figures, resultFigures(record)))
+    return actFault('totalsChanged', 'the paper totals have changed since this request')
 
   const { questions } = shownDraft(record)
   const isValidLot = ({ question, order }: Lot, i: number): boolean =>
@@ -156,7 +203,9 @@ function findDeclarationError(record: ElectionRecord, act: DeclarationAct): stri
     order.length >= 2 &&
     new Set(order).size === order.length &&
     order.every((answer) => answer < (questions[question]?.answers.length ?? 0))
-  return lots.every(isValidLot) ? undefined : 'a lot must order two or more different answers of one question'
+  return lots.every(isValidLot)
+    ? undefined
+    : actFault('wrongLot', 'a lot must order two or more different answers of one question')
 }
 
 /** Returns the keys that hold the seats of an office in this election now. */
@@ -169,18 +218,22 @@ export function listOfficeSeatHolders(record: ElectionRecord, office: ElectionOf
 function findSeatChangeError(
   record: ElectionRecord,
   { office, leaving, joining }: SuccessionAct,
-): string | undefined {
+): ActFault | undefined {
   const holders = listOfficeSeatHolders(record, office)
   const successions = successionsOf(record)
-  if (!includesKey(holders, leaving)) return `the leaving ${office} has no seat in this election`
+  if (!includesKey(holders, leaving))
+    return actFault('noSeat', `the leaving ${office} has no seat in this election`, { office })
 
   const former = successions
     .filter((succession) => succession.office === office)
     .map((succession) => succession.leaving)
-  if (includesKey([...holders, ...former], joining)) return 'the successor has or had a seat in this election'
+  if (includesKey([...holders, ...former], joining))
+    return actFault('hadSeat', 'the successor has or had a seat in this election')
   return successions.length < MAX_SUCCESSIONS
     ? undefined
-    : `${MAX_SUCCESSIONS} seats have got successors already`
+    : actFault('tooManySuccessions', `${MAX_SUCCESSIONS} seats have got successors already`, {
+        count: MAX_SUCCESSIONS,
+      })
 }
 
 /**

@@ -260,14 +260,14 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
     const error =
       (isIncomplete && !servesDisposal(record, act, at) ? INCOMPLETE_POLL : undefined) ??
       (act.kind === 'succeed' && !applies('disposals', at)
-        ? findActStatusError(record, act.kind, at.time)
+        ? findActStatusError(record, act.kind, at.time)?.detail
         : undefined) ??
       findRegistrarActError(record, act, at.time, request.reason) ??
       (isVoterChange(act) ? findChangedCredentialsError(requireLiveElection(election), act) : undefined) ??
       (act.kind === 'unstrike'
         ? findIrreversibleStrikeError(requireLiveElection(election), act)
         : undefined) ??
-      (act.kind === 'succeed' ? findSeatSuccessionError(at.state, record, act) : undefined)
+      (act.kind === 'succeed' ? findSeatSuccessionError(at.state, record, act)?.detail : undefined)
     if (error !== undefined)
       return refuse(
         REJECTION_CODES[act.kind] ?? 'change-invalid',

@@ -15,6 +15,7 @@
  */
 import { assert } from '../../base/assert.ts'
 import { equalBytes } from '../../base/bytes.ts'
+import { type ActFault, actFault } from '../changes/fault.ts'
 import { administratorOf, buildCurrentDraft, registrarSeatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { withoutRollSignature } from '../roll/roll-signature.ts'
@@ -43,19 +44,26 @@ export function findSeatSuccessionError(
   network: Amended,
   record: ElectionRecord,
   act: SuccessionAct,
-): string | undefined {
+): ActFault | undefined {
   const { office, leaving } = act
   if (!hasLeftOffice(network, office, leaving, Number.POSITIVE_INFINITY))
-    return `the validators have not removed the leaving ${office}`
+    return actFault('notRemoved', `the validators have not removed the leaving ${office}`, { office })
 
   const successor = findAdmittedSeatSuccessor(network, act)
-  if (successor === undefined) return `the validators have not admitted the successor as this ${office}`
+  if (successor === undefined)
+    return actFault('notAdmitted', `the validators have not admitted the successor as this ${office}`, {
+      office,
+    })
 
   const trustees = office === 'trustee' ? allTrustees(buildCurrentDraft(record)) : []
   const isNamesake = trustees.some(
     ({ name, publicKey }) => name === successor.name && !equalBytes(publicKey, leaving),
   )
-  return isNamesake ? `another trustee of the election is called "${successor.name}"` : undefined
+  return isNamesake
+    ? actFault('namesake', `another trustee of the election is called "${successor.name}"`, {
+        name: successor.name,
+      })
+    : undefined
 }
 
 /**

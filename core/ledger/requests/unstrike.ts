@@ -9,6 +9,7 @@
  */
 import { toHex } from '../../base/bytes.ts'
 import { compareCredentials } from '../../election/voters/credential-order.ts'
+import { type ActFault, actFault } from '../changes/fault.ts'
 import { MAX_STRIKES, MAX_UNSTRIKES } from '../limits.ts'
 import { findVoterUnstrikeError, unstrikeVoter } from '../paper/paper.ts'
 import { applies } from '../protocol-version.ts'
@@ -52,21 +53,31 @@ function listUnstruckVoters(record: ElectionRecord, { voters, tickets }: Unstrik
 }
 
 /** Describes why an election's record does not allow the act; undefined if it does. */
-export function findUnstrikeError(record: ElectionRecord, act: Unstrike): string | undefined {
+export function findUnstrikeError(record: ElectionRecord, act: Unstrike): ActFault | undefined {
   if (!applies('reconciliation', record))
-    return 'the election was drafted before protocol version 6, so its strikes are final'
+    return actFault(
+      'tooOld',
+      'the election was drafted before protocol version 6, so its strikes are final',
+      { version: 6 },
+    )
 
   const voterIds = listUnstruckVoters(record, act)
   if (voterIds.length < 1 || voterIds.length > MAX_STRIKES)
-    return `${voterIds.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`
-  if (new Set(voterIds).size < voterIds.length) return 'the list names a voter twice'
+    return actFault('listLength', `${voterIds.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`, {
+      count: voterIds.length,
+      max: MAX_STRIKES,
+    })
+  if (new Set(voterIds).size < voterIds.length) return actFault('listedTwice', 'the list names a voter twice')
 
   const unstrikeCount = record.unstrikes?.length ?? 0
-  if (unstrikeCount >= MAX_UNSTRIKES) return `strikes were taken back ${MAX_UNSTRIKES} times`
+  if (unstrikeCount >= MAX_UNSTRIKES)
+    return actFault('tooManyUnstrikes', `strikes were taken back ${MAX_UNSTRIKES} times`, {
+      count: MAX_UNSTRIKES,
+    })
   return act.step === unstrikeCount ||
     listWaitingUnstrikes(record).some((other) => isSameRegistrarAct(other, act)) // [U3]
     ? undefined
-    : 'other strikes were taken back since this request; make a new one'
+    : actFault('unstrikeOutdated', 'other strikes were taken back since this request; make a new one')
 }
 
 /** Describes why one of the act's strikes cannot be taken back [U1]; undefined if all can. */

@@ -19,13 +19,13 @@ import type { NetworkCache } from './network-cache.ts'
 export async function readGroupAt(
   { network }: Desk,
   { uuid }: { readonly uuid: string },
-): Promise<ElectionGroup> {
+): Promise<GroupModel> {
   return readGroupForActs(await network!.client(), uuid)
 }
 
 /** Returns the ids of the folders that one declaration ends. Each electorate of a poll has a folder of its own. */
 export function folderIdsOf({ joint, folder }: PublishedElection): readonly string[] {
-  return joint?.kind === 'poll' ? uuidsOf(currentRecords(joint)) : [folder.uuid]
+  return joint?.addsUp ? uuidsOf(joint.members) : [folder.uuid]
 }
 
 /** Notes steps after the count in each of those folders, which share one declaration and dossier. */
@@ -37,14 +37,6 @@ export async function noteForWholeVote(
   for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(steps)
 }
 
-/** Whether a provisional result has a tie that only a lot can decide. */
-export function hasOpenTie(group: ElectionGroup): boolean {
-  const records = currentRecords(group)
-  const provisional = records.filter((record) => isDeclarable(record) && statusOf(record) === 'tallied')
-  const isPoll = group.kind === 'poll'
-  if (provisional.length === 0 || (isPoll && !haveSameQuestions(records))) return false
-  return contestsOf(isPoll ? group : narrowGroup(group, provisional)).some(({ ties }) => ties.length > 0)
-}
 
 /** Returns the time of the latest declaration among these elections; 0 if there is none. */
 export function declaredAt(records: readonly ElectionRecord[]): number {

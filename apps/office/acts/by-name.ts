@@ -78,13 +78,10 @@ export async function planNamedChange(
   const named = groupForActs(await client.group(id))
   const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
 
-  const endsMeeting = change.kind === 'cancel' && currentRecords(group).some(isRoster)
-  const records = endsMeeting
-    ? affectedBy('cancel', await readGroupForActs(client, id), Date.now())
-    : currentRecords(group)
-  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(records))
-    return planNamedRelease(session, id, { reason })
-  return planChange(records, resolveIntent(group, id, change), reason, key)
+  const endsMeeting = change.kind === 'cancel' && group.roster !== undefined
+  const members = endsMeeting ? affectedBy('cancel', await readGroupForActs(client, id), Date.now()) : group.members
+  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(group)) return planNamedRelease(session, id, { reason })
+  return planChange(members, resolveIntent(group, id, change), reason, key)
 }
 
 /** Plans the release of the counts that wait. `files` stand in for the registers that are noted beside the key. */
@@ -98,7 +95,7 @@ export async function planNamedRelease(
   const group = groupForActs(whole)
   const records = selectedRecords(group)
   requireCurrent(records)
-  if (files && whole.kind !== 'papers')
+  if (files && !hasPapers(whole))
     throw usageError('registers are only for several ballot papers; give the id of their series')
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
@@ -125,7 +122,7 @@ export async function planNamedDeclaration(
   id: string,
   { reason, lot = [], leaveTie: leavesTies, acceptDifference: acceptsDifference }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
-  const group = await readWithPoll(client, await client.group(id))
+  const group = await readWithPoll(client, await fetchModel(client, id))
   requireCurrent(selectedRecords(group))
   const plan = planDeclaration(group, key, {
     lots: lotsFrom(group, lot),
@@ -155,7 +152,7 @@ export async function planNamedSignature(
   // The signer has named this request, which does not ask for the removal.
   const [only, other] = uuidsOf(currentRecords(asked))
   const message = `nothing was signed. ${problemLine(plan.problems[0]!)}`
-  throw new Refusal('change-invalid', message, 'release-instead', { id: only && !other ? only : id })
+  throw new OfficeError('change-invalid', message).withRemedy('release-instead', { id: only && !other ? only : id })
 }
 
 /** Refuses a release that a waiting cancellation would undo. */
@@ -164,7 +161,7 @@ function requireCancellationFirst(plan: AnyPlan, group: ElectionGroup, { key }: 
   const prior = isRelease && findPriorCancellation(group, key)
   if (!prior) return
   const message = `nothing was signed, because the waiting cancellation of ${electionName(prior.record)} would undo this release.`
-  throw new Refusal('change-invalid', message, 'sign-request', { id: group.id, request: prior.id })
+  throw new OfficeError('change-invalid', message).withRemedy('sign-request', { id: group.id, request: prior.id })
 }
 
 /** Plans to take back a signature under a request. */
@@ -178,24 +175,23 @@ export async function planNamedRetraction(
 }
 
 /** Reads the poll of a group that is one of its electorates. Any other group stays as it is. */
-async function readWithPoll(client: Client, named: ElectionGroup): Promise<ElectionGroup> {
-  const around = named.kind === 'election' ? await readGroupForActs(client, named.id) : named
-  return groupForActs(around.kind === 'poll' ? around : named)
+async function readWithPoll(client: Client, named: GroupModel): Promise<GroupModel> {
+  const around = named.only ? await readGroupForActs(client, named.id) : named
+  return groupForActs(around.addsUp ? around : named)
 }
 
 /** Whether all voting has ended, and a count waits. */
-function isOnlyCountLeft(records: readonly ElectionRecord[]): boolean {
-  const isVoting = records.some((record) => isBeforeClosing(record) && !isRoster(record))
-  return !isVoting && records.some((record) => statusOf(record) === 'closed')
+function isOnlyCountLeft({ votes }: GroupModel): boolean {
+  return !votes.some(isBeforeClosing) && votes.some(({ status }) => status === 'closed')
 }
 
-function resolveIntent(group: ElectionGroup, id: string, change: NamedChange): ChangeIntent {
+function resolveIntent(group: GroupModel, id: string, change: NamedChange): ChangeIntent {
   if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: findCandidate(group, id, change) }
   if (change.kind !== 'move') return { kind: change.kind }
   const to = readTime(
     change.to,
     change.now ?? Date.now(),
-    companionOf(currentRecords(group)[0]!).timeZone ?? machineTimeZone(),
+    group.members[0]!.timeZone ?? machineTimeZone(),
   )
   if (!to.ok) throw usageError(`the new closing: ${to.error.detail}`)
   return { kind: 'move', to: to.value }
@@ -206,14 +202,9 @@ function findCandidate(
   id: string,
   { name, question }: NamedCandidate,
 ): WithdrawableCandidate {
-  // A candidate on a list is also called "Name (List)".
   const matches = candidatesOf(currentRecords(group), group.kind).filter((candidate) => {
-    const { record, change } = candidate.wishes[0]!
-    const isAsked = question === undefined || question === change.question + 1
-    return (
-      isAsked &&
-      [candidate.name, withdrawnName(change, shownDraft(record))].map(nameKey).includes(nameKey(name))
-    )
+    const isAsked = question === undefined || question === candidate.wishes[0]!.change.question + 1
+    return isAsked && [candidate.name, candidate.fullName].map(nameKey).includes(nameKey(name))
   })
   if (matches.length === 1) return matches[0]!
 
@@ -231,7 +222,7 @@ function findCandidate(
     }))
   const message =
     choices.length > 0 ? 'Several have this name.' : `No candidate or list is called "${oneLine(name)}".`
-  throw new Refusal('usage', message, 'choose-candidate', { id, choices })
+  throw new OfficeError('usage', message).withRemedy('choose-candidate', { id, choices })
 }
 
 /** The holder of a vacant seat and the successor, each by a name or the beginning of a key. Default: the only one. */
@@ -258,13 +249,9 @@ export async function planNamedSuccession(
     publicKey: vacancy.leaving,
   }))
   if (seats.length === 0) return undefined
-  const { office, leaving, name, successors } = chooseParty(seats, options.leaving, 'leaving')
-  if (successors.length === 0)
-    throw new OfficeError(
-      'change-invalid',
-      `the validators have admitted no ${office} who can take the seat of "${oneLine(name)}"; ` +
-        'ask them first',
-    )
+  const seat = chooseParty(seats, options.leaving, 'leaving')
+  const { office, leaving, successors } = seat
+  if (successors.length === 0) throw noSuccessorRefusal(seat, genesis)
 
   const joining = chooseParty(successors, options.joining, 'joining').publicKey
   return planSuccession(records, { office, leaving, joining }, decisions, key, options)
@@ -282,5 +269,5 @@ function chooseParty<T extends { readonly name: string; readonly publicKey: Uint
   )
   if (matches.length === 1) return matches[0]!
   const choices = parties.map(({ name, publicKey }) => [name, toHex(publicKey).slice(0, 16)])
-  throw new Refusal('usage', `It is not clear who is ${role}.`, 'choose-holder', { role, choices })
+  throw new OfficeError('usage', `It is not clear who is ${role}.`).withRemedy('choose-holder', { role, choices })
 }

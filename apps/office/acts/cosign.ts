@@ -21,8 +21,6 @@ import type { RequestSigner } from './requests/requests.ts'
 import { narrowGroup, selectedRecords } from './requests/subjects.ts'
 import { viewSuccession } from './succession.ts'
 
-const UNREADABLE =
-  'Your key does not open the totals of this request. State your own totals, which your colleagues can then sign.'
 
 export interface CosigningPlan extends ReleasePlan {
   /** The results that a declaration fixes, with its lots. */
@@ -48,24 +46,24 @@ export function planSignature(
   if (act.kind === 'unstrike')
     throw new Refusal(
       'usage',
-      'This request is about voters, who must be found in your own register.',
+      say.changeError.ofVoters,
       'sign-unstrike',
     )
   if (act.kind === 'dispose')
     throw new Refusal('evidence-missing', say.disposal.refused.evidence, 'give-evidence', { id: group.id })
   if (act.kind === 'succeed') return { ...plan, view: viewSuccession }
   if (act.kind === 'release')
-    return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, signer, options)
+    return missed.length > 0 ? planRevocation(signer, options) : withReleaseChecks(plan, signer, options)
 
   if (act.kind === 'totals') {
-    if (act.totals === undefined) throw new Refusal('totals-invalid', UNREADABLE)
+    if (act.totals === undefined) throw new Refusal('totals-invalid', say.changeError.unreadable)
     const { record } = parts[0]!
     const { problems, warnings = [] } = planTotals(
       record,
       signer.publicKey,
       act.totals,
       now,
-      options.group ?? current,
+      options.group ? recordsIn(options.group.map(asMember)) : current,
     )
     const action = say.totals.sign({ ballots: act.totals.ballots })
     const view = {
@@ -82,14 +80,15 @@ export function planSignature(
     record.draft.uuid,
     'lots' in change ? change.lots : [],
   ])
+  const { addsUp } = modelOf(group)
   // The declaration itself accepts the ballots of revoked codes.
   const needsAcceptance = (record: ElectionRecord): boolean =>
-    group.kind === 'poll' || hasUncertainBallots(record)
+    addsUp || hasUncertainBallots(record)
   const accepted = parts.flatMap(({ record, request }) =>
     isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
   )
 
-  const declared = group.kind === 'poll' ? group : narrowGroup(group, recordsIn(parts))
+  const declared = addsUp ? group : narrowGroup(group, recordsIn(parts))
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
   requireOpened(contests, group, now)
   return {
@@ -114,6 +113,12 @@ export function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup
   const selected = selectedRecords(group)
   const { whole, request } = requestsCalled(id, selected)[0]!
   const { kind } = request.change
-  if (group.kind === 'poll' && (whole || kind === 'withdraw') && isOfAllElectorates(kind, group)) return group
+  if (modelOf(group).addsUp && (whole || kind === 'withdraw') && isOfAllElectorates(kind, group)) return group
   return narrowGroup(group, whole ? recordsIn(requestsCalled(id, currentRecords(group))) : selected)
+}
+
+/** Plans a further signature under a change of plans, or a retraction from any request, in any member of a group. */
+export function planAnswer(group: GroupModel, id: string, does: 'sign' | 'retract', signer: RequestSigner): AnyPlan {
+  const asked = narrowToRequest(selectAll(group), id)
+  return does === 'sign' ? planCosigning(asked, id, signer) : planRetraction(currentRecords(asked), id, signer)
 }

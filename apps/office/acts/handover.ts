@@ -83,10 +83,7 @@ export function encryptHandover(
 ): Uint8Array {
   const { networkId, election, step, registrars } = handover
   if (sumOf(Object.values(parts), (part) => part.length) > HANDOVER_BYTES_MAX)
-    throw new OfficeError(
-      'file-too-large',
-      `the files have over ${HANDOVER_BYTES_MAX} bytes; copy the desk's folder`,
-    )
+    throw new Refusal('file-too-large', say.handoverError.tooLarge({ bytes: `${HANDOVER_BYTES_MAX}` }))
 
   const key = random(32)
   const secret = random(32)
@@ -124,7 +121,7 @@ export function openHandover(file: Uint8Array, handover: HandoverStep, recipient
   const wrapped = header.keys[toHex(recipient.publicKey)]
   const isExpected = network === toHex(handover.networkId) && election === handover.election
   if (!isExpected || step !== handover.step || wrapped === undefined)
-    throw new OfficeError('handover-misplaced', 'the file is for another election, step or person')
+    throw new Refusal('handover-misplaced', say.handoverError.misplaced)
 
   const bytes = sumOf(header.lengths, ([, length]) => length)
   return orDamaged(() => {
@@ -162,10 +159,6 @@ function orDamaged<T>(read: () => T): T {
   try {
     return read()
   } catch (error) {
-    throw new OfficeError(
-      'handover-damaged',
-      'the file is damaged, or not from a registrar; ask for it again',
-      error,
-    )
+    throw new Refusal('handover-damaged', say.handoverError.damaged).causedBy(error)
   }
 }

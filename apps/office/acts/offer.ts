@@ -11,6 +11,10 @@ export interface Asker {
   readonly administrator?: Uint8Array | undefined
   readonly registrar?: Uint8Array | undefined
   readonly now: number
+  /** With them, a refusal can name an officer. */
+  readonly genesis?: Pick<CertifiedGenesis, 'nameOf'>
+  /** Only successors and disposals depend on them. */
+  readonly decisions?: ValidatorDecisions | undefined
 }
 
 /** What an act can be about. A check can add its range and its suggested values. */

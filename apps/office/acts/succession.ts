@@ -59,7 +59,6 @@ export interface VacantSeat {
 
 export type SuccessionPlan = ChangePlan<SuccessionAct>
 
-const NO_REGISTRAR = 'no registrar remains, so its administrator must seat one'
 
 const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
 
@@ -78,9 +77,10 @@ export async function readDecisions({
 
 /** Lists the vacant seats of these elections. */
 export function vacanciesOf(
-  elections: readonly ElectionRecord[],
+  vote: readonly (ElectionRecord | Member)[],
   decisions: ValidatorDecisions,
 ): readonly VacantSeat[] {
+  const elections = recordsIn(vote.map(asMember))
   const seats = elections.flatMap((record) =>
     OFFICES.filter((office) => needsOfficer(record, office, elections, decisions)).flatMap((office) =>
       listOfficeSeatHolders(record, office)
@@ -98,6 +98,38 @@ export function vacanciesOf(
     const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
     return { office, leaving, records, successors, orphans }
   })
+}
+
+export interface SuccessionScope extends Scope {
+  /** The administrator signs if no registrar remains. */
+  readonly office: 'administrator' | 'registrar'
+  /** The successions that the asker can sign, each with its successor's name. */
+  readonly choices: readonly (SuccessionAct & { readonly name: string })[]
+}
+
+/** Returns the vacant seats that the asker can give to a successor. Without the asker's `decisions`, none is known. */
+export function checkSuccession({ members }: GroupModel, { administrator, registrar, decisions, genesis }: Asker): SuccessionScope {
+  requireCurrentFor('succeed', recordsIn(members))
+  const vacant = decisions ? vacanciesOf(members, decisions) : []
+  if (vacant.length === 0) throw new Refusal('change-invalid', say.changeError.noneVacant)
+
+  const orphaned = vacant.filter((seat) => awaitsAdministrator(seat, administrator))
+  const office = orphaned.length > 0 ? 'administrator' : 'registrar'
+  const seats = office === 'administrator' ? orphaned : vacant.filter(({ records, orphans }) => orphans.length < records.length)
+  if (seats.length === 0) throw rejectionError(vacant[0]!.records[0]!, { code: 'noRegistrar' }, 'seat-as-administrator')
+  if (office === 'registrar') requireSeat(members, registrar)
+
+  const choices = seats.flatMap(({ office, leaving, successors }) =>
+    successors.map(({ name, publicKey: joining }) => ({ kind: 'succeed', office, leaving, joining, name }) as const),
+  )
+  if (choices.length === 0) throw noSuccessorRefusal(seats[0]!, genesis)
+  return { members, office, choices }
+}
+
+/** Says that the validators must first admit a successor for a seat. */
+export function noSuccessorRefusal({ office, leaving }: VacantSeat, genesis: Asker['genesis']): Refusal {
+  const name = genesis ? nameOf(genesis, office, leaving) : toHex(leaving).slice(0, 16)
+  return new Refusal('change-invalid', say.changeError.noSuccessor({ office, name }))
 }
 
 /** Returns the seats without which a registrar's succession is made. */
@@ -121,10 +153,11 @@ function needsOfficer(
   vote: readonly ElectionRecord[],
   { hasDisposals }: ValidatorDecisions,
 ): boolean {
-  if (isDisposed(record)) return false
+  const member = memberFor(record)
+  if (member.isDisposed) return false
   if (hasDisposals && office !== 'trustee' && vote.every(hasEnded))
     return record.course?.successor === undefined
-  if (hasEndedWithoutResult(record)) return !isMeetingMotion(record) && record.course?.successor === undefined
+  if (hasEndedWithoutResult(record)) return !(isOfMeeting(member) && member.isVotedOn) && record.course?.successor === undefined
   return findActStatusError(record, 'succeed', 0) === undefined
 }
 
@@ -132,8 +165,8 @@ function findFault(
   record: ElectionRecord,
   act: SuccessionAct,
   decisions: ValidatorDecisions,
-): string | undefined {
-  return findRegistrarActError(record, act, 0) ?? findSeatSuccessionError(decisions, record, act)
+): Fault | undefined {
+  return findActFault(record, act, 0) ?? findSeatSuccessionError(decisions, record, act)
 }
 
 /**
@@ -141,17 +174,18 @@ function findFault(
  * administrator signs for those in which no registrar remains, and registrars sign for the others.
  */
 export function planSuccession(
-  elections: readonly ElectionRecord[],
+  vote: readonly (ElectionRecord | Member)[],
   { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
   decisions: ValidatorDecisions,
   signer: RequestSigner,
   { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): SuccessionPlan {
   const change = { kind: 'succeed', office, leaving, joining } as const
+  const elections = recordsIn(vote.map(asMember))
   const seated = elections.filter((record) => includesBytes(listOfficeSeatHolders(record, office), leaving))
   const records = seated.filter((record) => needsOfficer(record, office, elections, decisions))
   if (records.length === 0)
-    throw rejectionError(elections[0]!, `the leaving ${office} has no seat that needs a successor`)
+    throw rejectionError(elections[0]!, { code: 'noVacancy', values: { office } })
   for (const record of records) {
     const fault = findFault(record, change, decisions)
     if (fault !== undefined) throw rejectionError(record, fault)
@@ -162,13 +196,13 @@ export function planSuccession(
   )
   const isAdministrator = orphans.length > 0
   const signed = isAdministrator ? orphans : records.filter((record) => !isOrphan(record, decisions))
-  if (signed.length === 0) throw rejectionError(records[0]!, NO_REGISTRAR, 'seat-as-administrator')
+  if (signed.length === 0) throw rejectionError(records[0]!, { code: 'noRegistrar' }, 'seat-as-administrator')
 
   const wishes = signed.map((record) => ({ record, change }))
   const requests = isAdministrator
     ? newRequest(wishes, reason === undefined ? '' : checkedReason(reason), now + PROMPT_REQUEST_MS)
     : planRequests(wishes, reason, signer, now)
-  const why = isAdministrator ? 'its own registrars must sign' : NO_REGISTRAR
+  const why = isAdministrator ? 'its own registrars must sign' : textOf(say.fault.noRegistrar)
   const plan: SuccessionPlan = {
     ...changePlan(
       requests.map((request) => ({ ...request, vacant: findVacantSeats(request.record, decisions) })),

@@ -226,7 +226,7 @@ export async function copyHtml(
 export function lettersOfCopyHtml(
   texts: LocalTexts,
   snapshot: ElectionSnapshot,
-  { roll }: ElectionRecord,
+  { roll }: Pick<Member, 'roll'>,
 ): Html | false {
   const { copyStory } = hasDigits(snapshot) ? texts.digits : texts.plans
   return !snapshot.files.logsIn && roll !== undefined && paragraph(copyStory)

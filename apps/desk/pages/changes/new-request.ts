@@ -46,14 +46,10 @@ import { changeSigningPage } from './signing.ts'
 
 export const newRequestPage: DeskPage = actPage('change', answerChange, ['changes'])
 
-interface Asking {
+interface Asking extends ChangeScope {
   readonly request: DeskPageRequest
   readonly act: ChangeAct
-  readonly records: readonly ElectionRecord[]
-  readonly candidates: readonly WithdrawableCandidate[]
 }
-
-const DAY_MS = 86_400_000
 
 /** The fields that the signing page passes on. */
 const TYPED = ['act', 'reason', 'end-date', 'end-time', 'candidate']
@@ -63,106 +59,98 @@ async function answerChange(
   election: DeskElection,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, query, now } = request
+  const { texts, query } = request
   const { uuid, snapshot } = election
   const t = texts.plans
   const back = [linkTo('changes', uuid), t.title] as const
-  const act = (form?.text('act') ?? query.act) as ChangeAct
-  const group = await readGroupAt(request, election)
-  const records = Object.hasOwn(ACTS, act) ? selectSubjects(act, group, snapshot) : []
-  if (records.length === 0) return messageScreen({ title: t.title, back }, t.refused)
+  const act = CHANGE_ACTS.find((one) => one === (form?.text('act') ?? query.act))
+  if (act === undefined) return messageScreen({ title: t.title, back }, t.refused)
 
   const frame = { title: actName(texts, act), back }
-  const links = records.map(({ draft }) => link(linkTo('change', draft.uuid, { act }), userText(draft.name)))
+  const group = await readGroupAt(request, election)
+  const offer = findOffer(act, group, snapshot)
+  if (!offer.ok) return { ...frame, body: errorHtml(texts, offer.error) }
+
+  const { members } = offer.value
+  const links = members.map((member) => link(linkTo('change', member.uuid, { act }), userText(member.title)))
   const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
 
-  const asking = { request, act, records, candidates: remainingCandidates(records, group.kind, now) }
+  const asking = { ...offer.value, request, act }
+  const isCancellation = CHANGE_KINDS[act] === 'cancel'
   const drawForm = (errors: FieldErrors): DeskScreen => ({
     ...frame,
     errors,
     body: electionForm('change', uuid, [
       hidden('act', act),
       drawMessage(texts, say.request.effects[act === 'shorten' ? 'move' : act]),
-      act === 'correct' && lettersOfCopyHtml(texts, snapshot, records[0]!),
+      act === 'correct' && lettersOfCopyHtml(texts, snapshot, members[0]!),
       drawFields(asking, errors, form),
-      election.papers && ACTS[act] === 'cancel' && details(texts.correction.onePaper, papers),
+      election.papers && isCancellation && details(texts.correction.onePaper, papers),
     ]),
   })
   if (form === undefined || form.does === 'edit') return drawForm({})
 
   const typed = form.text('reason')
-  const plain = ACTS[act] === 'cancel' ? announcingNothing(typed) : typed
+  const plain = isCancellation ? announcingNothing(typed) : typed
   const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : plain
   const intent = takeIntent(asking, form)
   const fault = reasonError(reason)
   if ('errors' in intent || fault)
     return drawForm({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
 
-  const isWithdrawal = act === 'draft' || (act === 'correct' && chooseEnding(group, snapshot) === 'draft')
-  let plan: AnyPlan
-  try {
-    const lacking = records.filter((record) => intent.kind !== 'move' || closingOf(record) !== intent.to)
-    plan = isWithdrawal
-      ? planDraftWithdrawal(records, reason, { publicKey: snapshot.administrator! })
-      : planChange(lacking, intent, reason, { publicKey: snapshot.registrar! })
-  } catch (error) {
-    if (isFailure(error, 'change-invalid')) return drawForm({ '': errorText(texts, error) })
-    throw error
-  }
+  const plan = offerOf(() => planOfferedChange(offer.value, reason, snapshot, intent))
+  if (!plan.ok) return drawForm({ '': errorText(texts, plan.error) })
 
   const fields = pickFields(form, TYPED)
   const more = electionForm('change', uuid, [hiddenFields(fields), button(texts.back, 'edit', 'plain')])
-  return changeSigningPage(request, election, { plan, path: 'change', fields, more }, form)
+  return changeSigningPage(request, election, { plan: plan.value, path: 'change', fields, more }, form)
 }
 
 function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): PageContent {
-  const { request, act, records, candidates } = asking
+  const { request, act, members, range, candidates } = asking
   const { texts } = request
   const t = texts.plans
   const end = form ? timeFrom(form, 'end') : proposeEnd(asking)
   const reason = form?.text('reason') ?? (act === 'end' ? texts.meeting.reasons.usual : '')
-  const options = candidates.map(({ id, wishes }) => {
-    const { record, change } = wishes[0]!
-    const { question } = record.draft.questions[change.question]!
-    const hint = wishes.length < records.length ? `${record.draft.name}: ${question}` : question
-    return { value: id, text: userText(withdrawnName(change, shownDraft(record))), hint: userText(hint) }
+  const options = candidates?.map(({ id, fullName, wishes }) => {
+    const { title, questions, change } = memberOf(wishes[0]!)
+    const { question } = questions[change.question]!
+    const hint = wishes.length < members.length ? `${title}: ${question}` : question
+    return { value: id, text: userText(fullName), hint: userText(hint) }
   })
   const value = form?.text('candidate') ?? ''
 
   return [
-    ACTS[act] === 'move' &&
-      timeFields(texts, { name: 'end', label: t.newEnd, hint: rangeText(asking), value: end }, errors),
-    act === 'withdraw' && choices({ name: 'candidate', legend: t.candidate, value, options }, errors),
+    range && timeFields(texts, { name: 'end', label: t.newEnd, hint: rangeText(asking), value: end }, errors),
+    options && choices({ name: 'candidate', legend: t.candidate, value, options }, errors),
     field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: reason, ...PROPOSED }, errors),
     submitRow(texts.continue, 'check'),
   ]
 }
 
-/** Proposes a further day, or as much as the draft allows. The clerk must choose an earlier end unaided. */
-function proposeEnd({ request: { now }, act, records }: Asking): string {
-  if (act === 'shorten') return ''
-  const end = Math.max(now, ...records.map(closingOf)) + DAY_MS
-  return fieldTime(Math.min(end, closingRange(act, records, now).to), zoneOfElection(records[0]!))
+/** The clerk must choose an earlier end unaided. */
+function proposeEnd({ act, members, suggested }: Asking): string {
+  return suggested.kind === 'move' && act !== 'shorten' ? fieldTime(suggested.to, zoneOfElection(members[0]!)) : ''
 }
 
-function rangeText({ request: { texts, now }, act, records }: Asking): string {
-  const { from, to } = closingRange(act, records, now)
-  const at = (time: number): string => formatOf(texts).timeWithZone(time, zoneOfElection(records[0]!))
-  return texts.plans.range({ from: at(from), to: at(to) })
+function rangeText({ request: { texts }, members, range }: Asking): string {
+  const at = (time: number): string => formatOf(texts).timeWithZone(time, zoneOfElection(members[0]!))
+  return texts.plans.range({ from: at(range!.from), to: at(range!.to) })
 }
 
 function takeIntent(asking: Asking, form: SubmittedForm): ChangeIntent | { readonly errors: FieldErrors } {
-  const { request, act, records, candidates } = asking
-  const kind = ACTS[act]
-  if (kind === 'withdraw') {
+  const { request, members, suggested, range, candidates } = asking
+  if (candidates) {
     const candidate = candidates.find(({ id }) => id === form.text('candidate'))
-    return candidate ? { kind, candidate } : { errors: { candidate: request.texts.plans.candidate } }
+    return candidate ? { kind: 'withdraw', candidate } : { errors: { candidate: request.texts.plans.candidate } }
   }
-  if (kind !== 'move') return { kind }
 
-  const end = readTime(timeFrom(form, 'end'), request.now, zoneOfElection(records[0]!))
-  const { from, to } = closingRange(act, records, request.now)
-  const fits = end.ok && end.value >= from && end.value <= to
-  return fits ? { kind, to: end.value } : { errors: { 'end-date': rangeText(asking) } }
+  // The fields cannot tell apart the two hours that are alike when summer time ends.
+  const typed = timeFrom(form, 'end')
+  if (range === undefined || typed === proposeEnd(asking) && typed !== '') return suggested
+
+  const end = readTime(typed, request.now, zoneOfElection(members[0]!))
+  const fits = end.ok && end.value >= range.from && end.value <= range.to
+  return fits ? { kind: 'move', to: end.value } : { errors: { 'end-date': rangeText(asking) } }
 }

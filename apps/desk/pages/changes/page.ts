@@ -58,7 +58,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   if (record === undefined) return messageScreen(t.title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
-  const records = affectedBy('close', group, now)
+  const records = recordsIn(affectedBy('close', group, now))
   const selected = group.kind === 'meeting' ? records : selectedRecords(group)
   const words = await loadChangeLocale(texts, record)
   // A change of one voter has another id on each ballot paper.
@@ -74,12 +74,9 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     ),
   )
 
-  const needless = chooseEnding(group, snapshot) === 'draft' ? 'cancel' : 'draft'
-  const offers: PageContent[] = (Object.keys(ACTS) as ChangeAct[])
-    .filter(
-      (act) =>
-        ![needless, 'correct', 'reopen'].includes(act) && selectSubjects(act, group, snapshot).length > 0,
-    )
+  const offered = CHANGE_ACTS.filter((act) => act !== 'correct' && act !== 'reopen' && findOffer(act, group, snapshot).ok)
+  // The withdrawal of a draft needs fewer signatures than its cancellation.
+  const offers: PageContent[] = without(offered, offered.includes('draft') ? ['cancel'] : [])
     .map((act) => link(linkTo('change', uuid, { act }), actName(texts, act)))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(linkToPage('spares', uuid, texts.spares.title))

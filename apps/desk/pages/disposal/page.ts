@@ -79,7 +79,7 @@ function canSign({ election, group }: Visit): boolean {
   return (
     group.obstacle === undefined &&
     !isRemoved &&
-    group.members.some((record) => holdsSeat(record, registrar)) &&
+    group.members.some((one) => isRegistrarOf(one, registrar)) &&
     pendingRequestsFor('dispose', group.members, election).signed.length === 0
   )
 }
@@ -112,7 +112,7 @@ async function drawRequest(visit: Visit, errors: FieldErrors, form?: SubmittedFo
   const { texts, network } = request
   const t = texts.disposal
   try {
-    requireDisposable(group)
+    checkDisposal(group, election.snapshot)
   } catch (error) {
     // The state above has named the hold.
     return !isFailure(error, 'disposal-held') && errorHtml(texts, error, election.uuid)

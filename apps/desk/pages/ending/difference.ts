@@ -37,12 +37,12 @@ export async function drawAcceptance(
     )
   const voiding = links.length > 0 && (isSingle ? paragraph(links) : [heading(t.void), list(links)])
 
-  const countingLink = ({ draft }: ElectionRecord) =>
-    link(linkTo('totals', draft.uuid), html`${t.count}: ${userText(draft.name)}`)
+  const countingLink = (member: Member) =>
+    link(linkTo('totals', member.uuid), html`${t.count}: ${userText(member.title)}`)
   const sealed = contests.filter((contest) => listDecisiveSealed(contest, now).length > 0)
   const opening = sealed.flatMap((contest) => {
-    const records = listDecisiveSealed(contest, now)
-    if (!records.some(hasSealedBallots)) return records.map(countingLink)
+    const members = listDecisiveSealed(contest, now)
+    if (!members.some(({ record }) => hasSealedBallots(record))) return members.map(countingLink)
     const page = linkTo('release', uuid, { open: 'yes', paper: contest.election })
     return link(page, isSingle ? t.open : html`${t.open}: ${nameOf(contest)}`)
   })

@@ -28,10 +28,10 @@ export interface PendingRequests {
 
 export function pendingRequestsFor(
   kind: WholeAct['kind'],
-  records: readonly ElectionRecord[],
+  members: readonly (ElectionRecord | Member)[],
   { snapshot: { registrar, now } }: DeskElection,
 ): PendingRequests {
-  const parts = waitingActs(records, now).filter(({ request }) => request.change.kind === kind)
+  const parts = waitingActs(recordsIn(members.map(asMember)), now).filter(({ request }) => request.change.kind === kind)
   const whole = [...groupBy(parts, idOf).values()].filter(
     (statuses) => statuses.length === statuses[0]!.whole?.elections,
   )

@@ -191,7 +191,7 @@ async function answerForOthers(
   const figures = wordShortages(group, papers, await loadChangeLocale(texts, slowest.record))
   const newReason = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
   const reason =
-    requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
+    listRequests(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
   const earlier = readEarlierPaper(form)
   const plan = planCountOfOthers(group, reason, { publicKey }, { ...releaseFacts, ...earlier, now })
   if (plan.revocation) return showRevocation(request, election, 'count-others', plan, plan.revocation, form)

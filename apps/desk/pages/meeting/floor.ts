@@ -120,7 +120,7 @@ export function drawMotionButtons(floor: MotionFloor): PageContent {
   const {
     signed,
     unsigned: [asked],
-  } = requestsFor(motion.record, 'cancel', registrar, motion.time)
+  } = requestsFor(motion, 'cancel', registrar, motion.time)
   return [
     drawNextStep(floor),
     asked === undefined
@@ -156,7 +156,7 @@ function drawNextStep(floor: MotionFloor): PageContent {
   const waiting = paragraph(t.waits, { class: 'waiting' })
 
   const offer = (kind: 'open' | 'close'): PageContent => {
-    const { signed, unsigned } = requestsFor(record, kind, registrar, time)
+    const { signed, unsigned } = requestsFor(motion, kind, registrar, time)
     if (signed.length > 0 && unsigned.length === 0) return waiting
     return drawActForm(
       floor,

@@ -18,6 +18,7 @@ export interface DeclaredContest {
   /** The uuid of the first of them. It names the contest. */
   readonly election: string
   readonly records: readonly ElectionRecord[]
+  readonly members: readonly Member[]
   readonly lots: readonly Lot[]
   /** What the votes and `lots` decide. */
   readonly decision: DecidedElection
@@ -39,15 +40,16 @@ export function contestsOf(
   drawn: DrawnLots = {},
   accepted: readonly ElectionRecord[] = [],
 ): readonly DeclaredContest[] {
-  if (group.kind === 'poll') requireSameQuestions(currentRecords(group))
-  return contestsIn(group).flatMap((members) => {
+  const { addsUp, contests } = modelOf(group)
+  if (addsUp) requireSameQuestions(currentRecords(group))
+  return contests.flatMap((members) => {
     const electorates = currentRecords({ members })
     const records = electorates.filter((record) => statusOf(record) === 'tallied')
     const [first] = records
     if (first === undefined) return []
 
     const election = first.draft.uuid
-    const counted = group.kind === 'poll' ? addFigures(electorates.map(recordFigures))! : recordFigures(first)
+    const counted = addsUp ? addFigures(electorates.map(recordFigures))! : recordFigures(first)
     const figures: ElectionFigures = includesAny(accepted, records)
       ? { ...counted, isAccepted: true }
       : counted
@@ -55,17 +57,14 @@ export function contestsOf(
     const lots = drawn[election] ?? []
     const unfit = lots.find((lot) => !fitsTies(figures, lot))
     if (unfit !== undefined)
-      throw new OfficeError(
-        'lot-unfit',
-        `${electionName(first)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
-      )
+      throw new Refusal('lot-unfit', say.changeError.lotUnfit({ election: electionName(first), question: unfit.question + 1 }))
 
     const decided = decide({ ...figures, lots })
     const isUncertain = decided.questions.some((question) => question.isUncertain)
     // A declaration accepts no ballots that cannot change a verdict.
     const harmless = !isUncertain && decided.uncertain
     const decision = harmless ? { ...decided, uncertain: { ...harmless, isAccepted: false } } : decided
-    return { election, records, lots, decision, ties: openTies(decision), isUncertain }
+    return { election, records, members: records.map(memberFor), lots, decision, ties: openTies(decision), isUncertain }
   })
 }
 
@@ -78,4 +77,17 @@ function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
     used = withLot(used, { question, order: intersect(order, tie.answers) })
   }
   return used[0]?.order.length === order.length
+}
+
+/** Returns a group with only the contests that pass a test. A poll is declared only as a whole. */
+export function narrowToContests(group: GroupModel, isKept: (contest: readonly Member[]) => boolean): GroupModel {
+  return narrowGroup(group, group.contests.filter(isKept).flat())
+}
+
+/** Whether a provisional result has a tie that only a lot can decide. */
+export function hasOpenTie(group: ElectionGroup): boolean {
+  const model = modelOf(group)
+  const due = narrowToContests(model, (contest) => contest.some(({ status }) => status === 'tallied'))
+  if (due.members.length === 0 || (model.addsUp && !haveSameQuestions(currentRecords(group)))) return false
+  return contestsOf(due).some(({ ties }) => ties.length > 0)
 }

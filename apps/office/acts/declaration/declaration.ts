@@ -47,6 +47,40 @@ export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
   readonly contests: readonly DeclaredContest[]
 }
 
+export interface DeclarationScope extends Scope {
+  /** The results without lots. Their `ties` and `isUncertain` say what the registrar must answer first. */
+  readonly contests: readonly DeclaredContest[]
+}
+
+/** Returns the provisional results that the asker can declare now. */
+export function checkDeclaration(group: GroupModel, { registrar, now }: Asker): DeclarationScope {
+  const { contests } = findDeclarable(group, now)
+  const members = contests.flatMap((contest) => contest.members)
+  if (members.length === 0) throw rejectionError(group.slowest.record, { code: 'declared' })
+  requireSeat(members, registrar)
+  return { members, contests }
+}
+
+/** The check that offer and plan share. It finds no contests, without failing, if all results are declared. */
+function findDeclarable(
+  group: GroupModel,
+  now: number,
+  lots?: DrawnLots,
+): Pick<DeclarationScope, 'contests'> & { readonly leftOut: readonly Obstacle[] } {
+  const members = group.members.filter((member) => group.members.length === 1 || isDeclarable(member))
+  if (members.length === 0) throw rejectionError(group.members[0]!.record, { code: 'noResult' })
+
+  const open = recordsIn(members.filter(({ status }) => status !== 'declared'))
+  requireCurrent(open)
+  const leftOut = listObstacles(open.map((record) => ({ record, change: buildDeclaration(record, []) })), now)
+  if (group.addsUp || leftOut.length === open.length) requireNoObstacle(leftOut)
+
+  const ready = without(currentRecords(group), recordsIn(leftOut))
+  const contests = contestsOf(narrowGroup(group, ready), lots, ready)
+  requireOpened(contests, group, now)
+  return { contests, leftOut }
+}
+
 /**
  * Plans to declare all provisional results of a group, or of some of its ballot papers or motions. A poll is
  * declared only as a whole. The plan has no requests if all results are declared already.
@@ -57,22 +91,7 @@ export function planDeclaration(
   input: DeclarationInput = {},
 ): DeclarationPlan {
   const { lots, leavesTies, acceptsDifference, reason, now = Date.now() } = input
-  const current = currentRecords(group)
-  const members = current.filter((record) => current.length === 1 || isDeclarable(record))
-  const open = members.filter((record) => statusOf(record) !== 'declared')
-
-  const leftOut = findLeftOut(
-    open.map((record) => ({ record, change: buildDeclaration(record, []) })),
-    now,
-  )
-  const [first] = leftOut
-  if (members.length === 0) throw rejectionError(current[0]!, 'there is no result to declare')
-  if (first && (group.kind === 'poll' || leftOut.length === open.length))
-    throw rejectionError(first.record, first.why)
-
-  const ready = current.filter((record) => !recordsIn(leftOut).includes(record))
-  const contests = contestsOf(narrowGroup(group, ready), lots, ready)
-  requireOpened(contests, group, now)
+  const { contests, leftOut } = findDeclarable(modelOf(group), now, lots)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
   if (uncertain && !acceptsDifference) throw differenceError(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
@@ -83,7 +102,7 @@ export function planDeclaration(
   )
   const requests = planRequests(wishes, reason, signer, now)
   if (uncertain && requests.some(({ request }) => request.reason === ''))
-    throw new Refusal('usage', 'Accepting the difference needs a public reason.', 'give-reason')
+    throw new Refusal('usage', say.changeError.differenceReason, 'give-reason')
 
   return withLeftOut(
     {
@@ -110,8 +129,8 @@ function buildDeclaration(
 }
 
 /** Whether an election needs a declaration, or has one. */
-export function isDeclarable(record: ElectionRecord): boolean {
-  return !isRoster(record) && !hasEndedWithoutResult(record)
+export function isDeclarable(election: ElectionRecord | Member): boolean {
+  return asMember(election).isVotedOn && !hasEndedWithoutResult(election)
 }
 
 /** Whether the registrars can void a contest instead of accepting its difference. */
@@ -120,16 +139,16 @@ export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
 }
 
 /** Returns the elections of a contest that have more struck-off voters than counted paper ballots. */
-export function lackingBallots({ records }: DeclaredContest): readonly ElectionRecord[] {
-  return records.filter((record) => countUncertainBallots(record).missing > 0)
+export function lackingBallots({ members }: DeclaredContest): readonly Member[] {
+  return members.filter(({ record }) => countUncertainBallots(record).missing > 0)
 }
 
 /** Returns the elections of a contest whose sealed ballots can be opened, if these alone could change a verdict. */
 export function listDecisiveSealed(
-  { records, isUncertain }: DeclaredContest,
+  { members, records, isUncertain }: DeclaredContest,
   now: number,
-): readonly ElectionRecord[] {
-  const sealed = records.filter((record) => canOpenSealedBallots(record, now))
+): readonly Member[] {
+  const sealed = members.filter(({ record }) => canOpenSealedBallots(record, now))
   return isUncertain && sealed.length > 0 && couldSealedBallotsDecide(records) ? sealed : []
 }
 
@@ -138,37 +157,33 @@ export function requireOpened(contests: readonly DeclaredContest[], group: Elect
   for (const contest of contests) {
     const sealed = listDecisiveSealed(contest, now)
     if (sealed.length === 0) continue
-    const message = say.release.decisive({ names: draftNames(sealed) })
-    if (!sealed.some(hasSealedBallots))
-      throw new Refusal('difference-open', message, 'count-opened', { id: sealed[0]!.draft.uuid })
-    const id = group.kind === 'poll' ? group.id : contest.election
+    const message = say.release.decisive({ names: sealed.map(({ title }) => title) })
+    if (!recordsIn(sealed).some(hasSealedBallots))
+      throw new Refusal('difference-open', message, 'count-opened', { id: sealed[0]!.uuid })
+    const id = modelOf(group).addsUp ? group.id : contest.election
     throw new Refusal('difference-open', message, 'open-sealed', { id })
   }
 }
 
 function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusal {
   const { election, records, decision } = contest
-  const isPoll = group.kind === 'poll'
-  const id = isPoll ? group.id : election
-  const lacking = lackingBallots(contest)[0]?.draft.uuid
-  const sentences = compact([
-    `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict.`,
+  const { addsUp } = modelOf(group)
+  const id = addsUp ? group.id : election
+  const lacking = lackingBallots(contest)[0]?.uuid
+  const message = say.changeError.uncertain({ election: addsUp ? `poll ${id}` : electionName(records[0]!) })
+  const values = { lacking, voidable: isVoidable(contest) && id }
+  return withEnglishDetails(new Refusal('difference-open', message, 'accept-difference', values), compact([
     ...uncertainLines(decision, ENGLISH_VERDICTS),
     records.some(agreedTotals) && 'Correct any wrong paper totals.',
     lacking && 'First count the missing paper ballots, such as a late letter.',
-  ])
-  const values = { lacking, voidable: isVoidable(contest) && id }
-  return new Refusal('difference-open', sentences.join(' '), 'accept-difference', values)
+  ]))
 }
 
 function tieError({ records, ties: [tie] }: DeclaredContest, drawn: readonly string[] = []): Refusal {
-  const question = `question ${tie!.question + 1}`
-  const fault =
-    drawn.length === 0
-      ? `${question} has a tie.`
-      : `your lot fits, but ${question} has a further tie: ${oneLine(tie!.names.join(', '))}. Keep your lot, and add these names after it.`
-  const ties = [[...drawn, ...tie!.names]]
-  return new Refusal('tie-open', `${electionName(records[0]!)}: ${fault}`, 'give-lot', { ties })
+  const { question, names } = tie!
+  const values = { election: electionName(records[0]!), question: question + 1, names: names.join(', ') }
+  const message = say.changeError[drawn.length === 0 ? 'tie' : 'furtherTie'](values)
+  return new Refusal('tie-open', message, 'give-lot', { ties: [[...drawn, ...names]] })
 }
 
 /** Lists what a declaration would fix for ever, although it is unfinished. */

@@ -34,7 +34,7 @@ export function lotsFrom(
 
   const ties = contests.flatMap((contest) => contest.ties.map((tie) => [...used, ...tie.names]))
   if (ties.length === 0) throw new OfficeError('lot-unfit', 'no tie is open; leave the lot out')
-  throw new Refusal('lot-unfit', 'The names of the lot fit no tie.', 'give-lot', { ties })
+  throw new OfficeError('lot-unfit', 'The names of the lot fit no tie.').withRemedy('give-lot', { ties })
 }
 
 /** Returns the tied answers in the order of the first names; undefined if these are not exactly their names. */

@@ -18,7 +18,7 @@ import type { DeclaredContest } from './contests.ts'
 
 export function viewDeclaration(group: ElectionGroup, contests: readonly DeclaredContest[]): Partial<View> {
   return {
-    title: group.kind === 'meeting' ? say.declaration.titleOfAll : say.declaration.title,
+    title: say.declaration.title({ kind: group.kind }),
     parts: [listContests(group, contests), say.declaration.story],
     details: listFigures(contests, contests.length > 1),
   }
@@ -26,7 +26,7 @@ export function viewDeclaration(group: ElectionGroup, contests: readonly Declare
 
 /** Draws the outcomes. Each lot stands under its question, because no count can check it. */
 export function listContests(group: ElectionGroup, contests: readonly DeclaredContest[]): Part {
-  const all = currentRecords(group)
+  const { addsUp, members, votes } = modelOf(group)
   return (t, locale) => {
     const paperOf = (contest: DeclaredContest): OverviewPaper => ({
       decision: contest.decision,
@@ -38,11 +38,9 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
       }),
     })
     const papers =
-      group.kind === 'poll' || all.length === 1
+      addsUp || members.length === 1
         ? contests.map(paperOf)
-        : all
-            .filter((record) => !isRoster(record))
-            .map((record) => {
+        : votes.map(({ record }) => {
               const contest = contests.find(({ election }) => election === record.draft.uuid)
               return contest
                 ? { ...paperOf(contest), name: record.draft.name }

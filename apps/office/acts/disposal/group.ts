@@ -27,14 +27,16 @@ export interface DisposalGroup {
   /** The id by which the officer has named it. */
   readonly id: string
   /** The elections that a request names. Empty once they are disposed of. */
-  readonly members: readonly ElectionRecord[]
+  readonly members: readonly Member[]
   /** Also has the elections that they correct, and all exchanges. */
   readonly records: readonly ElectionRecord[]
+  /** The same elections, for screens. */
+  readonly reached: readonly Member[]
   /** Why the ledger would refuse a disposal now. */
   readonly obstacle: DisposalError | undefined
   /** The name of the election that is in the way. */
   readonly obstacleName: string
-  readonly decisions: ValidatorDecisions
+  readonly decisions: ValidatorDecisions | undefined
 }
 
 /** Fails with `wrong-version` if the network has no disposals. */
@@ -51,12 +53,12 @@ export async function fetchDisposalGroup(
 ): Promise<DisposalGroup> {
   const { client } = connection
   await requireDisposals(client)
-  const whole = await client.wholeGroup(id)
+  const whole = await fetchWholeModel(client, id)
   const { record: named, time } = whole.selected[0]!
 
   const known = new Map<string, ElectionRecord | undefined>()
   // No later draft can join a complete poll, so its further uuids need no reads.
-  if (whole.kind === 'poll' && named.ending?.electorates !== undefined)
+  if (whole.addsUp && named.ending?.electorates !== undefined)
     for (const uuid of tabulate(MAX_ELECTORATES, (n) => electorateUuid(whole.id, n)))
       known.set(uuid, undefined)
   for (const record of [...allRecords(whole), named]) known.set(record.draft.uuid, record)
@@ -74,16 +76,26 @@ export async function fetchDisposalGroup(
   }
 
   const drafts = records.some(hasEndedWithoutResult) ? await fetchDrafts(client) : []
-  const obstacle = findDisposalError(named, find, timeAfter(time), drafts)
+  return { id, ...judgeDisposal(named, find, timeAfter(time), drafts), decisions: await readDecisions(connection) }
+}
+
+/** Returns what a model alone shows of a disposal. It lacks the exchanges, and the copies that wait for a roll. */
+export function disposalGroupOf({ id, selected, lineage }: GroupModel, { now, decisions }: Asker): DisposalGroup {
+  const known = indexBy([...lineage, ...selected], ({ uuid }) => uuid)
+  return { id, ...judgeDisposal(selected[0]!.record, (uuid) => known.get(uuid)?.record, now, []), decisions }
+}
+
+function judgeDisposal(
+  named: ElectionRecord,
+  find: FindRecord,
+  now: number,
+  drafts: readonly ElectionRecord[],
+): Omit<DisposalGroup, 'id' | 'decisions'> {
+  const records = listDisposalGroup(named, find)
+  const obstacle = findDisposalError(named, find, now, drafts)
   const blocking = [...records, ...drafts].find(({ draft }) => draft.uuid === obstacle?.uuid) ?? named
-  return {
-    id,
-    members: listDisposalMembers(named, find),
-    records,
-    obstacle,
-    obstacleName: blocking.draft.name,
-    decisions: await readDecisions(connection),
-  }
+  const members = listDisposalMembers(named, find).map(memberFor)
+  return { members, records, reached: records.map(memberFor), obstacle, obstacleName: blocking.draft.name }
 }
 
 /** Reads records by their uuids. That of an unknown election is undefined. */

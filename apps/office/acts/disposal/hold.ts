@@ -49,14 +49,14 @@ export interface HoldReport {
   readonly isHeld: boolean
 }
 
-/** `records` are the elections of one vote. The signer needs its office in only one of them. */
+/** The signer needs its office in only one election of the vote. */
 export function planHold(
-  records: readonly ElectionRecord[],
+  vote: readonly (ElectionRecord | Member)[],
   { publicKey }: RequestSigner,
   { office, isLifting, reason }: HoldInput,
 ): HoldPlan {
   const t = say.disposal.refused
-  const kept = records.filter((record) => !isDisposed(record))
+  const kept = recordsIn(vote.map(asMember)).filter((record) => !isDisposed(record))
   if (kept.length === 0) throw new Refusal('disposed', t.disposed)
   const own = kept.filter((record) => mayHold(record, office, publicKey))
   if (own.length === 0) throw new Refusal(`unknown-${office}`, t.notYours)
@@ -82,9 +82,10 @@ export function planHold(
 }
 
 /** Whether a key that holds this office in the network can hold this election. */
-export function mayHold(record: ElectionRecord, office: HolderOffice, key: Uint8Array): boolean {
-  if (office === 'registrar') return registrarSeatOf(record, key) >= 0
-  return office === 'validator' || equalBytes(administratorOf(record), key)
+export function mayHold(election: ElectionRecord | Member, office: HolderOffice, key: Uint8Array): boolean {
+  const member = asMember(election)
+  if (office === 'registrar') return isRegistrarOf(member, key)
+  return office === 'validator' || equalBytes(member.administrator, key)
 }
 
 export async function planNamedHold(
@@ -93,19 +94,21 @@ export async function planNamedHold(
   input: HoldInput,
 ): Promise<HoldPlan> {
   await requireDisposals(client)
-  return planHold(await fetchHeldRecords(client, id), key, input)
+  return planHold(await fetchHeldMembers(client, id), key, input)
 }
 
 /** Reads the elections of a vote, the named one first. */
-export async function fetchHeldRecords(
-  client: SigningSession['client'],
-  id: string,
-): Promise<readonly ElectionRecord[]> {
-  const group = await client.wholeGroup(id)
-  const named = group.selected[0]!.record
-  const others = allRecords(group).filter(({ draft }) => draft.uuid !== named.draft.uuid)
+export async function fetchHeldMembers(client: SigningSession['client'], id: string): Promise<readonly Member[]> {
+  const { selected, lineage } = await fetchWholeModel(client, id)
+  const named = selected[0]!
+  const others = lineage.filter(({ uuid }) => uuid !== named.uuid)
   // A copy without a roll has no place in its original's group.
-  return others.length < allRecords(group).length ? [named, ...others] : [named]
+  return others.length < lineage.length ? [named, ...others] : [named]
+}
+
+/** Like {@link fetchHeldMembers}, for audits. */
+export async function fetchHeldRecords(client: SigningSession['client'], id: string): Promise<readonly ElectionRecord[]> {
+  return recordsIn(await fetchHeldMembers(client, id))
 }
 
 /** Its outcome is the named election's record. */

@@ -29,8 +29,8 @@ export function planDisposal(
   signer: RequestSigner,
   { evidence, reason }: DisposalInput,
 ): DisposalPlan {
-  requireDisposable(group)
-  if (group.obstacle !== undefined) return changePlan([])
+  if (group.obstacle && !findDisposalRefusal(group)) return changePlan([])
+  checkDisposal(group, { registrar: signer.publicKey })
   if (evidence === undefined)
     throw new Refusal('evidence-missing', say.disposal.refused.evidence, 'give-evidence', { id: group.id })
 
@@ -61,20 +61,20 @@ function evidenceText(evidence: Uint8Array | 'none'): string {
   return evidence === 'none' ? evidence : toHex(evidence)
 }
 
-/** Fails if a disposal is neither possible nor decided. */
-export function requireDisposable(group: DisposalGroup): void {
+/** Returns the elections whose disposal the asker can sign now. */
+export function checkDisposal(group: DisposalGroup, { registrar }: Pick<Asker, 'registrar'>): Scope {
+  const { members, obstacle, decisions, records } = group
   const refusal = findDisposalRefusal(group)
   if (refusal) throw refusal
+  if (obstacle) throw rejectionError(records[0]!, { code: obstacle.code === 'disposed' ? 'disposed' : 'disposalScheduled' })
 
-  const lacksSeats = (record: ElectionRecord): boolean => {
-    const { registrars, registrarThreshold } = record.draft
-    return (
-      registrars.length - listVacantSeatsAt(group.decisions, record, Infinity).length < registrarThreshold
-    )
-  }
-  const short = group.obstacle === undefined && group.members.find(lacksSeats)
-  if (short)
-    throw new Refusal('seats-vacant', say.disposal.refused.seats({ name: [short.draft.name] }), 'fill-seats')
+  const short = members.find(({ record, registrars, registrarThreshold }) => {
+    const vacant = decisions ? listVacantSeatsAt(decisions, record, Infinity) : []
+    return registrars.length - vacant.length < registrarThreshold
+  })
+  if (short) throw new Refusal('seats-vacant', say.disposal.refused.seats({ name: [short.title] }), 'fill-seats')
+  requireSeat(members, registrar)
+  return { members }
 }
 
 function planDisposalRequests(
@@ -82,7 +82,7 @@ function planDisposalRequests(
   signer: RequestSigner,
   reason: string | undefined,
 ): readonly RequestedChange<DisposalAct>[] {
-  const wishes = members.map((record) => ({
+  const wishes = members.map(({ record }) => ({
     record,
     change: { kind: 'dispose', figures: disposalFigures(record) } as const,
   }))
@@ -105,7 +105,7 @@ export async function planNamedDisposal(
   if (typeof evidence !== 'function' || group.obstacle !== undefined)
     return planDisposal(group, session.key, { evidence: evidence === 'none' ? evidence : undefined, reason })
 
-  requireDisposable(group)
+  checkDisposal(group, { registrar: session.key.publicKey })
   planDisposalRequests(group, session.key, reason)
   const verified = await evidence(group.records)
   return planDisposal(await fetchDisposalGroup(session, id), session.key, { evidence: verified, reason })

@@ -22,6 +22,7 @@ import { timeWriter } from '../draft/terms.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer, zoneOfElection } from '../view.ts'
 import { isExchange } from './evidence.ts'
 
+type Vote = readonly (ElectionRecord | Member)[]
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 
 const DAY_MS = 86_400_000
@@ -92,12 +93,13 @@ export function viewSignatures(signatures: readonly DisposalSignature[], genesis
 }
 
 /** Returns the holds that stand in any of these elections, each holder's once. */
-export function listHolds(records: readonly ElectionRecord[]): readonly DisposalHold[] {
-  return oncePerKey(records.flatMap(standingHoldsOf), ({ holder }) => holder)
+export function listHolds(vote: Vote): readonly DisposalHold[] {
+  return oncePerKey(recordsIn(vote.map(asMember)).flatMap(standingHoldsOf), ({ holder }) => holder)
 }
 
 /** Returns the disposal that is scheduled or done, with the signers of all these elections. */
-function findSchedule(records: readonly ElectionRecord[]) {
+function findSchedule(vote: Vote) {
+  const records = recordsIn(vote.map(asMember))
   const { scheduled, doneAt } = records.find(({ disposal }) => disposal?.scheduled)?.disposal ?? {}
   const signatures = records.flatMap(({ disposal }) => disposal?.scheduled?.signatures ?? [])
   return (
@@ -107,20 +109,20 @@ function findSchedule(records: readonly ElectionRecord[]) {
 
 /** Says whether a vote is held, or when and by whom its disposal was decided. Empty if neither is so. */
 export function viewDisposalState(
-  records: readonly ElectionRecord[],
+  vote: Vote,
   genesis: Names & Pick<CertifiedGenesis, 'time'>,
 ): Part {
-  const schedule = findSchedule(records)
+  const schedule = findSchedule(vote)
   const sayTime =
     (ms: number): Exclude<Text, string> =>
     (_, locale) =>
-      timeWriter(records[0]!, locale)(ms)
-  const holds = listHolds(records).map(
+      timeWriter(asMember(vote[0]!).record, locale)(ms)
+  const holds = listHolds(vote).map(
     ({ office, holder, time, reason }): Part =>
       ({ disposal: t }, locale) =>
         t.state.held({
           name: locale.name(nameOf(genesis, office, holder)),
-          time: timeWriter(records[0]!, locale)(time),
+          time: timeWriter(asMember(vote[0]!).record, locale)(time),
           reason: locale.name(reason),
         }),
   )
@@ -145,9 +147,9 @@ export function viewDisposalState(
 }
 
 /** Returns the field `disposal` of a vote's JSON, if it is held, scheduled or disposed of. */
-export function disposalFields(records: readonly ElectionRecord[], genesis: Names): { disposal?: object } {
-  const schedule = findSchedule(records)
-  const holds = listHolds(records).map(({ office, holder, time, reason }) => ({
+export function disposalFields(vote: Vote, genesis: Names): { disposal?: object } {
+  const schedule = findSchedule(vote)
+  const holds = listHolds(vote).map(({ office, holder, time, reason }) => ({
     holder: nameOf(genesis, office, holder),
     office,
     time: isoTime(time),

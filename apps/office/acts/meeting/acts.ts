@@ -39,6 +39,20 @@ import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../roll/roll
 import { buildMotionDraft, listUnusualTerms, type MotionWording } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
 
+/** A motion with the facts of its election. */
+export type Motion = MeetingMotion & Member
+
+/** A meeting as screens see it. */
+export interface Meeting extends MeetingProceedings {
+  readonly roster: CertifiedMember
+  readonly motions: readonly Motion[]
+}
+
+export interface MotionScope extends Scope {
+  readonly meeting: Meeting
+  readonly motion: Motion
+}
+
 export interface WordingPlan
   extends ActPlan<{ readonly number: number; readonly wording: MotionWording; readonly reason: string }> {
   readonly meeting: MeetingProceedings
@@ -55,11 +69,46 @@ export interface MotionPlan
   readonly roll: RollFile | undefined
 }
 
+/** Adds the facts of their elections to a meeting's roster and motions. */
+export function meetingOf(meeting: MeetingProceedings): Meeting {
+  return { ...meeting, roster: memberOf(meeting.roster), motions: meeting.motions.map(memberOf) }
+}
+
+/** Returns the meeting that a group is. Fails if it is none. */
+export function meetingIn({ id, series, roster, votes }: GroupModel): Meeting {
+  if (roster === undefined) throw new Refusal('unknown-election', say.motionError.noMeeting)
+  const motions = votes.map((motion) => ({ ...motion, stage: stageOf(motion) }))
+  return { id, roster, uuids: memberUuids(id, series ?? roster.series!).slice(1), motions }
+}
+
+/** Checks that the asker can word the next motion. */
+export function checkWording(meeting: MeetingProceedings, { administrator }: Pick<Asker, 'administrator'>): Scope {
+  const roster = memberOf(meeting.roster)
+  requireCurrent([roster.record])
+  if (meeting.motions.length >= meeting.uuids.length) throw motionsUsedRefusal(meeting)
+  requireSitting(meeting)
+  if (administrator === undefined || !equalBytes(administrator, roster.administrator))
+    throw new Refusal('unknown-administrator', say.motionError.notChair)
+  return { members: [roster] }
+}
+
+/** Checks a registrar's act on the current motion. The plan also compares the motion's roll with the registrar's own. */
+export function checkMotion(act: MotionAct, meeting: Meeting, { registrar }: Pick<Asker, 'registrar'>): MotionScope {
+  requireCurrent([meeting.roster.record])
+  const motion = memberOf(motionOnFloor(meeting))
+  requireSeat([motion], registrar)
+  // A plan repeats these two acts without effect.
+  if (act === 'sign' && motion.roll) throw rejectionError(motion.record, { code: 'rollAccepted' })
+  if (act === 'open' && motion.stage === 'open') throw rejectionError(motion.record, { code: 'running' })
+  requireMotionFit(act, meeting, motion)
+  return { members: [motion], meeting, motion }
+}
+
 /** Returns a motion that is still on the floor: the one with this number, or else the current one. */
 export function motionOnFloor({ motions }: MeetingProceedings, number?: number): MeetingMotion {
   const motion = number === undefined ? currentMotion(motions) : motions[number - 1]
   if (motion && isOnFloor(motion)) return motion
-  const what = motion === undefined ? 'there is no such motion' : `motion ${motion.number} is over`
+  const what = motion ? say.motionError.over({ number: motion.number }) : say.motionError.unknown
   throw new Refusal('motion-moved-on', what, 'show-meeting')
 }
 
@@ -88,14 +137,8 @@ export async function signWording(
   session: SigningSession,
 ): Promise<MeetingMotion> {
   const { number, wording, reason } = content
-  const { key } = session
+  checkWording(meeting, { administrator: session.key.publicKey })
   const draft = buildMotionDraft(meeting, wording)
-  requireSitting(meeting)
-  if (!equalBytes(key.publicKey, administratorOf(meeting.roster.record)))
-    throw new OfficeError(
-      'unknown-administrator',
-      'only the administrator who drafted a meeting words its motions',
-    )
 
   const unsigned = recordsIn(meeting.motions.filter(({ stage }) => stage === 'unsigned'))
   if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason)
@@ -134,31 +177,42 @@ export function planMotion(
 
 /** Fails if a motion cannot take the planned act. A front end calls it before it asks. */
 export function requireMotionAllowed({ act, meeting, motion, roll }: MotionPlan): void {
+  if (act === 'open' && motion.stage === 'open') return
+  requireMotionFit(act, meeting, motion)
+  if (act === 'close' || act === 'cancel') return
+
+  if (roll === undefined) throw new Refusal('motions-unfit', say.motionError.needsFile({ file: MOTIONS_FILE }))
+  const outdated = findOutdatedRoll(motion, roll)
+  if (outdated) throw outdated
+}
+
+/** Says that a motion has another roll than the one that follows from the roster now; undefined if it has not. */
+export function findOutdatedRoll({ record, number }: MeetingMotion, roll: RollFile): Refusal | undefined {
+  if (record.roll === undefined || rollStatusOf(record, roll)?.accepted) return undefined
+  return new Refusal('motion-outdated', say.motionError.outdated({ number }))
+}
+
+/** The check that offer and plan share. */
+function requireMotionFit(act: MotionAct, meeting: MeetingProceedings, motion: MeetingMotion): void {
   const { record, number } = motion
   if (act === 'close' || act === 'cancel') {
     requireChangeAllowed(record, act, meeting.roster.time)
     return
   }
-  if (act === 'open' && motion.stage === 'open') return
 
   const onFloor = act === 'open' ? motionOnFloor(meeting).number : number
   if (onFloor !== number) throw new Refusal('motion-moved-on', say.motion.errors.onFloor({ number: onFloor }))
   requireSitting(meeting)
 
-  const unusual = listUnusualTerms(meeting.roster.record, motion).join(', and ')
-  if (unusual !== '')
-    throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
-  if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
-  if (record.roll && !rollStatusOf(record, roll)?.accepted)
-    throw new OfficeError(
-      'motion-outdated',
-      `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
-    )
+  const unusual = listUnusualTerms(meeting.roster.record, motion)
+  if (unusual.length === 0) return
+  const terms = unusual.reduce((first, second) => say.motionError.and({ first, second }))
+  throw new Refusal('motion-unusual', say.motionError.unusual({ number, terms }))
 }
 
 function requireChangeAllowed(record: ElectionRecord, kind: MotionChange, time: number): void {
-  const fault = faultOfChange(record, { kind }, time)
-  if (fault !== undefined) throw new OfficeError('change-invalid', fault)
+  const fault = findChangeFault(record, { kind }, time)
+  if (fault !== undefined) throw new Refusal('change-invalid', sayFault(fault))
 }
 
 /** Signs an act. Returns the status of a closing or a cancellation. */
@@ -211,7 +265,7 @@ async function startMotion(plan: MotionPlan, session: SigningSession): Promise<v
 
 /** Returns the open requests of one kind: those that a registrar has signed, and those that it can sign. */
 export function requestsFor(
-  record: ElectionRecord,
+  { record }: Pick<Member, 'record'>,
   kind: MotionChange,
   registrar: Uint8Array,
   time: number,
@@ -240,7 +294,7 @@ async function requestOnMotion(
   const { key } = session
   const { time } = meeting.roster
   const reason = disclosure?.reason ?? content.reason
-  const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
+  const { signed, unsigned } = requestsFor({ record }, kind, key.publicKey, time)
   const known = [...unsigned, ...signed].find((request) => request.reason === reason)
 
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.
@@ -252,6 +306,6 @@ async function requestOnMotion(
 }
 
 function requireSitting({ roster: { record } }: MeetingProceedings): void {
-  if (hasEndedWithoutResult(record)) throw new OfficeError('motion-moved-on', 'the meeting is over')
+  if (hasEndedWithoutResult(record)) throw new Refusal('motion-moved-on', say.motionError.ended)
   acceptedRoll(record)
 }

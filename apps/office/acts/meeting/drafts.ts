@@ -101,16 +101,17 @@ export function writtenQuestion({
   }
 }
 
+export function motionsUsedRefusal({ uuids }: MeetingProceedings): Refusal {
+  return new Refusal('motions-used', say.motionError.used({ count: uuids.length }))
+}
+
 /** Returns the draft of a meeting's next motion. */
 export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWording): AccompaniedDraft {
   const { record, time } = meeting.roster
   const number = meeting.motions.length + 1
   const uuid = meeting.uuids[number - 1]
   if (uuid === undefined)
-    throw new OfficeError(
-      'motions-used',
-      `all ${number - 1} motions of this meeting are used; draft a new meeting`,
-    )
+    throw motionsUsedRefusal(meeting)
 
   const { questions, rules } = orFail(
     readRuled({
@@ -147,22 +148,23 @@ export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWor
 export function listUnusualTerms(
   roster: ElectionRecord,
   { record, number }: MeetingMotion,
-): readonly string[] {
+): readonly TranslatableMessage[] {
+  const t = say.motionError.terms
   const { name, questions, description, closesAt } = record.draft
   const { provisions, translations, corrects, rules, appearance } = companionOf(record)
   // An earliest closing after the wording could keep the registrars from closing the motion.
   const wordedAt = Math.min(provisions?.closing?.earliest ?? 0, draftedAt(record))
   return compact([
-    questions.length !== 1 && 'several questions',
-    questions.some(isNumbers) && 'rankings or grades',
-    name !== motionName(number, questions[0]!.question) && 'a name that differs from its wording',
-    closesAt !== roster.draft.closesAt && 'another closing than the meeting',
-    !isDeepStrictEqual(provisions, motionProvisions(roster, wordedAt)) && 'other provisions than the meeting',
-    (translations ?? readDescription(description).file) !== undefined && 'translations',
-    rules?.weightScale !== companionOf(roster).rules?.weightScale && 'another weightScale than the meeting',
-    rules?.eligible !== undefined && 'its own number of eligible voters',
-    !isDeepStrictEqual(appearance, motionAppearance(roster)) && 'another appearance than the meeting',
-    corrects !== undefined && 'a link to another election',
+    questions.length !== 1 && t.questions,
+    questions.some(isNumbers) && t.numbers,
+    name !== motionName(number, questions[0]!.question) && t.name,
+    closesAt !== roster.draft.closesAt && t.closing,
+    !isDeepStrictEqual(provisions, motionProvisions(roster, wordedAt)) && t.provisions,
+    (translations ?? readDescription(description).file) !== undefined && t.translations,
+    rules?.weightScale !== companionOf(roster).rules?.weightScale && t.scale,
+    rules?.eligible !== undefined && t.eligible,
+    !isDeepStrictEqual(appearance, motionAppearance(roster)) && t.appearance,
+    corrects !== undefined && t.link,
   ])
 }
 

@@ -42,7 +42,7 @@ export async function planNamedMotion(
   const roll = path
     ? motionRoll(motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), record, path), record, number)
     : undefined
-  const asked = act !== 'sign' && requestsFor(motion.record, act, key.publicKey, motion.time)
+  const asked = act !== 'sign' && requestsFor(motion, act, key.publicKey, motion.time)
   const usual = asked ? ((asked.unsigned[0] ?? asked.signed[0])?.reason ?? 'In the meeting') : ''
   const plan = planMotion(meeting, motion, act, reason ?? usual, roll)
   requireMotionAllowed(plan)
@@ -55,9 +55,9 @@ export function completeWording({
   ...wording
 }: Omit<MotionWording, 'answers'> & { readonly answers?: readonly string[] | undefined }): MotionWording {
   if (wording.seats === undefined && wording.majority === undefined)
-    throw wrongSetting('majority', 'say what the motion needs, such as "more than 1/2 of valid votes"')
+    throw usageError('say what the motion needs, such as "more than 1/2 of valid votes"').withRemedy('correct-setting', { setting: 'majority' })
   if (wording.seats !== undefined && answers === undefined)
-    throw wrongSetting('answers', 'name the candidates')
+    throw usageError('name the candidates').withRemedy('correct-setting', { setting: 'answers' })
   return { ...wording, answers: answers ?? ['Yes', 'No', 'Abstain'] }
 }
 

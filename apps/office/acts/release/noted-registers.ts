@@ -36,7 +36,7 @@ async function loadNotedVoters(
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister | undefined> {
   const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ record }) =>
-    isCorrectedElectionCopy(record),
+    memberFor(record).corrects,
   )
   const files: string[] = []
   for (const id of [group.id, ...uuidsOf(recordsIn(copies))]) {

@@ -63,7 +63,7 @@ export interface Registers<Voter = unknown> {
 /** What the checks need beside the released elections. {@link loadReleaseFacts} returns it. */
 export interface ReleaseFacts<Voter = unknown> {
   /** All elections of the poll, series or meeting. */
-  readonly group: readonly ElectionRecord[]
+  readonly group: readonly (ElectionRecord | Member)[]
   readonly originals: readonly ElectionRecord[]
   /** For each copy that was compared with its original by person, the voters who lack their strike. */
   readonly uncarried: ReadonlyMap<string, readonly Voter[]>
@@ -93,11 +93,11 @@ export interface ReleaseOptions extends Partial<ReleaseFacts>, EarlierPaperOptio
 /** Loads the facts about all members of a group, because the release of one member can start all counts. */
 export async function loadReleaseFacts<Voter>(
   client: Client,
-  { id, kind, members }: ElectionGroup,
+  whole: ElectionGroup,
   registers: Registers<Voter>,
 ): Promise<ReleaseFacts<Voter>> {
-  const group = currentRecords({ members })
-  const copies = group.filter((record) => isCorrectedElectionCopy(record) && awaitsCount(record))
+  const group = currentRecords(whole)
+  const copies = group.filter((record) => memberFor(record).corrects && awaitsCount(record))
 
   const originals: ElectionRecord[] = []
   const uncarried = new Map<string, readonly Voter[]>()
@@ -107,10 +107,10 @@ export async function loadReleaseFacts<Voter>(
     if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
   }
 
-  const hasCopiedPaper = kind === 'papers' && copies.length > 0
+  const hasCopiedPaper = hasPapers(whole) && copies.length > 0
   const registerWarnings: Problem[] = []
   const voters = hasCopiedPaper
-    ? await registers.loadVoters(id, (warning) => registerWarnings.push(warning))
+    ? await registers.loadVoters(whole.id, (warning) => registerWarnings.push(warning))
     : undefined
   const known = uuidsOf(recordsIn(voters?.elections))
   const isComplete = group.every(
@@ -136,7 +136,7 @@ async function fetchRemovals(
   const unremovable: ReleaseFacts['unremovable'][number][] = []
   for (const ballot of voters ? await fetchMissedRevocations(client, voters) : []) {
     const { record, change } = ballot
-    const why = obstacleTo(record, change, Date.now())
+    const why = findObstacle(record, change, Date.now())?.detail
     if (why !== undefined) {
       unremovable.push({ ...ballot, why })
       continue
@@ -148,37 +148,53 @@ async function fetchRemovals(
   return { missed, unremovable }
 }
 
+/** Returns the members whose count the asker can release now. */
+export function checkRelease(group: GroupModel, { registrar, now }: Asker): Scope {
+  const members = withoutRoster(groupForActs(group).selected)
+  const { possible } = checkReleases(members, registrar, { now })
+  const { record, releasedAt } = members[0]!
+  if (possible.length === 0) throw rejectionError(record, { code: releasedAt ? 'released' : 'counting' })
+  return { members: possible.map(({ record }) => memberFor(record)) }
+}
+
+/** The check that offer and plan share. It finds nothing possible, without failing, if no count needs a release. */
+function checkReleases(
+  members: readonly Member[],
+  registrar: Uint8Array | undefined,
+  { acceptDisclosure, now = Date.now() }: ReleaseOptions,
+): { readonly possible: readonly ProposedChange<WholeAct>[]; readonly leftOut: readonly Obstacle[] } {
+  const wishes = members
+    .filter((member) => (hasCountBegun(member) ? acceptDisclosure && needsAcceptance(member, now) : !member.releasedAt))
+    .map(({ record }) => ({ record, change: { kind: 'release', figures: releaseFigures(record) } as const }))
+  requireCurrent(recordsIn(wishes))
+
+  // Too few ballots need an acceptance. If no other count waits, the plan goes on, so that its refusal says so.
+  const plain = listObstacles(wishes, now, '')
+  const leftOut = acceptDisclosure || plain.length === members.length ? listObstacles(wishes, now) : plain
+  const possible = wishes.filter(({ record }) => !recordsIn(leftOut).includes(record))
+  if (leftOut.length === members.length) {
+    requireSeat(wishes, registrar)
+    requireNoObstacle(leftOut)
+  }
+  if (possible.length > 0) requireSeat(possible, registrar)
+  return { possible, leftOut }
+}
+
 /**
  * Plans to release those of the elections that are closed, with the figures that they have now. The plan has no
  * requests if all counts are released or have begun. Fails if none can be released.
  */
 export function planRelease(
-  records: readonly ElectionRecord[],
+  elections: readonly (ElectionRecord | Member)[],
   signer: RequestSigner,
   options: ReleaseOptions = {},
 ): ReleasePlan {
-  const { reason, acceptDisclosure, missed = [], now = Date.now() } = options
+  const { reason, missed = [], now } = options
   if (missed.length > 0) return planRevocation(signer, options)
 
-  const members = records.filter((record) => records.length === 1 || !isRoster(record))
-  const wishes = members
-    .filter((record) =>
-      hasCountBegun(record) ? acceptDisclosure && needsAcceptance(record, now) : !record.ending?.release,
-    )
-    .map((record) => ({ record, change: { kind: 'release', figures: releaseFigures(record) } as const }))
-
-  // Too few ballots need an acceptance. If no other count waits, the plan goes on, so that its refusal says so.
-  const listObstacles = (asked: string | undefined): AnyPlan['leftOut'] =>
-    wishes.flatMap(({ record, change }) => {
-      const why = findRegistrarActError(record, change, now, asked)
-      return why === undefined ? [] : { record, why }
-    })
-  const plain = listObstacles('')
-  const leftOut = acceptDisclosure || plain.length === members.length ? listObstacles(undefined) : plain
-  const possible = wishes.filter(({ record }) => !recordsIn(leftOut).includes(record))
-  const isHopeless = leftOut.length === members.length
-  const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
-  return withLeftOut(checkRelease(changePlan(requests), signer, options), leftOut)
+  const { possible, leftOut } = checkReleases(withoutRoster(elections.map(asMember)), signer.publicKey, options)
+  const plan = changePlan(planRequests(possible, reason, signer, now))
+  return withLeftOut(withReleaseChecks(plan, signer, options), leftOut)
 }
 
 /** Plans to repeat a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
@@ -218,10 +234,12 @@ export function planRevocation(
 
 /** Returns the most voters that one original of a copy has struck off; 0 if the copy takes no paper. */
 export function earlierPaperVoters(
-  copy: WithCompanion,
-  originals: readonly ElectionRecord[],
+  election: WithCompanion | Member,
+  lineage: readonly (ElectionRecord | Member)[],
   withHalfSigned = false,
 ): number {
+  const copy = 'record' in election ? election.record : election
+  const originals = recordsIn(lineage.map(asMember))
   const original = originals.find(({ draft }) => draft.uuid === companionOf(copy).corrects)
   if (original === undefined || provisionsOf(copy).paper === false) return 0
   const { struckOff, halfSigned } = reconciliationOf(original)
@@ -230,8 +248,9 @@ export function earlierPaperVoters(
 }
 
 /** Gives a plan of requests the problems, warnings and view of a release. */
-export function checkRelease(plan: AnyPlan, signer: RequestSigner, options: ReleaseOptions): ReleasePlan {
-  const { group = [], mayHaveMissed, unremovable = [], registerWarnings = [] } = options
+export function withReleaseChecks(plan: AnyPlan, signer: RequestSigner, options: ReleaseOptions): ReleasePlan {
+  const { mayHaveMissed, unremovable = [], registerWarnings = [] } = options
+  const group = recordsIn(options.group?.map(asMember))
   const records = recordsIn(plan.requests)
   if (records.length === 0) return plan
   if (records.every(hasCountBegun)) return { ...plan, view: viewOpening }
@@ -261,20 +280,22 @@ export function checkRelease(plan: AnyPlan, signer: RequestSigner, options: Rele
 }
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
-export function hasTooFewBallots(record: ElectionRecord): boolean {
+export function hasTooFewBallots(election: ElectionRecord | Member): boolean {
+  const { record } = asMember(election)
   return record.ending?.awaits === 'ballots' && shortageOf(record)?.isFatal === true
 }
 
 /** Whether only an accepting release gets an election's ballots counted: they are sealed, or too few for a count. */
-export function needsAcceptance(record: ElectionRecord, now: number): boolean {
+export function needsAcceptance(election: ElectionRecord | Member, now: number): boolean {
+  const { record } = asMember(election)
   if (hasTooFewBallots(record)) return applies('secrecy', record)
   return canOpenSealedBallots(record, now) && hasSealedBallots(record)
 }
 
 /** Whether a closed election lacks its paper totals, and could take them now. */
-export function awaitsTotals(record: ElectionRecord): boolean {
-  const canBeStated = record.ending?.awaits !== 'voting' && !hasTooFewBallots(record)
-  return statusOf(record) === 'closed' && lacksRequiredPaperTotals(record) && canBeStated
+export function awaitsTotals(election: ElectionRecord | Member): boolean {
+  const { status, lacksPaperTotals, waitsFor } = asMember(election)
+  return status === 'closed' && lacksPaperTotals && waitsFor !== 'voting' && !hasTooFewBallots(election)
 }
 
 function missingTotalsProblem({ draft }: ElectionRecord): Problem {
@@ -298,7 +319,7 @@ function countingBallotProblem({ record, person, why }: ReleaseFacts['unremovabl
 
 /** Names the cancelled elections that no copy replaces yet. A meeting's motions are counted one by one anyway. */
 function findUncorrected(group: readonly ElectionRecord[]): readonly Problem[] {
-  if (group.some(isRoster)) return []
+  if (group.some((record) => !memberFor(record).isVotedOn)) return []
   return group
     .filter((record) => statusOf(record) === 'cancelled')
     .map(({ draft }) => ({

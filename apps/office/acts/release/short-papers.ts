@@ -25,14 +25,14 @@ import { listChecks } from './view.ts'
 
 export interface HeldUpPapers {
   /** The closed papers whose count would fail. */
-  readonly short: readonly ElectionRecord[]
+  readonly short: readonly Member[]
   /** The closed papers that wait for them. */
-  readonly others: readonly ElectionRecord[]
+  readonly others: readonly Member[]
 }
 
 /** Finds the ballot papers that hold up the count of others; undefined if there are none, or no others. */
 export function findHeldUpPapers(group: ElectionGroup | undefined): HeldUpPapers | undefined {
-  const closed = group?.kind === 'papers' ? currentRecords(group).filter(awaitsCount) : []
+  const closed = group && hasPapers(group) ? modelOf(group).members.filter(awaitsCount) : []
   const short = closed.filter(hasTooFewBallots)
   const others = without(closed, short)
   return short.length > 0 && others.length > 0 ? { short, others } : undefined
@@ -47,8 +47,17 @@ export function findPriorCancellation(
   { publicKey }: RequestSigner,
   now: number = Date.now(),
 ): SignatureRequest | undefined {
-  const requests = requestsOf(findHeldUpPapers(group)?.short ?? [], now)
+  const requests = listRequests(findHeldUpPapers(group)?.short ?? [], now)
   return requests.find((request) => request.asked?.change.kind === 'cancel' && awaits(request, publicKey))
+}
+
+/** Returns the ballot papers that hold up the count of others, with those others. */
+export function checkCountOfOthers(group: ElectionGroup, { registrar }: Pick<Asker, 'registrar'>): Scope & HeldUpPapers {
+  const papers = findHeldUpPapers(group)
+  if (papers === undefined) throw new Refusal('usage', say.changeError.noneHeldUp)
+  const members = [...papers.short, ...papers.others]
+  requireSeat(members, registrar)
+  return { ...papers, members }
 }
 
 /**
@@ -61,9 +70,7 @@ export function planCountOfOthers(
   signer: RequestSigner,
   options: Omit<ReleaseOptions, 'reason'>,
 ): ReleasePlan {
-  const papers = findHeldUpPapers(group)
-  if (papers === undefined)
-    throw usageError('no ballot paper with too few ballots holds up the count of others')
+  const papers = checkCountOfOthers(group, { registrar: signer.publicKey })
 
   const release = planRelease(papers.others, signer, { group: currentRecords(group), ...options })
   if (release.revocation) return release
@@ -95,6 +102,6 @@ export function wordShortages(group: ElectionGroup, { short }: HeldUpPapers, loc
   return joinSentences(members.map((one) => shortageText(one.member.name, one, { ...locale, name: String })))
 }
 
-function wordNames(records: readonly ElectionRecord[], { format, name }: ChangeLocale): string {
-  return format.names(draftNames(records).map(name))
+function wordNames(papers: readonly Member[], { format, name }: ChangeLocale): string {
+  return format.names(papers.map(({ title }) => name(title)))
 }

@@ -44,13 +44,14 @@ export function viewOpening(): Partial<View> {
 }
 
 /** Draws the figures of the `released` papers. The others keep their rows. Paper totals show once they are agreed. */
-export function listChecks(released: readonly ElectionRecord[], group: readonly ElectionRecord[] = []): Part {
-  const all = group.length > 0 ? group : released
+export function listChecks(elections: readonly (ElectionRecord | Member)[], group: readonly (ElectionRecord | Member)[] = []): Part {
+  const released = recordsIn(elections.map(asMember))
+  const all = (group.length > 0 ? group : elections).map(asMember)
   return (t, anyZone) => {
     const locale = inZoneOf(all[0]!, anyZone)
     const papers = all
-      .filter((record) => !isRoster(record))
-      .map((record) => {
+      .filter(({ isVotedOn }) => isVotedOn)
+      .map(({ record }) => {
         const own = released.find(({ draft }) => draft.uuid === record.draft.uuid)
         return {
           ...overviewPaper(record, locale),

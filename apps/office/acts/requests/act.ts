@@ -36,8 +36,6 @@ export interface RequestReport {
   readonly requests: readonly ReturnType<typeof outcomeJson>[]
 }
 
-/** The changes of plans, as clerks know them. */
-export type ChangeAct = keyof typeof say.request.acts
 
 export const REQUEST_ACT: Act<AnyPlan, readonly AnyStatus[], RequestReport> = {
   view: viewRequest,
@@ -122,20 +120,16 @@ function viewChange(plan: AnyPlan): Partial<View> {
 /** Names the elections of a plan if their vote has several, and says if the plan leaves some of those out. */
 export function listSubjects({ requests }: AnyPlan): Part {
   const records = recordsIn(requests)
-  const parts = maxOf(records, countParts)
+  const members = records.map(memberFor)
+  const parts = maxOf(members, countParts)
   return [
-    (records.length > 1 || parts > 1 || records.some(isCorrectedElectionCopy)) && {
+    (records.length > 1 || parts > 1 || members.some(({ corrects }) => corrects)) && {
       facts: [[say.request.appliesTo, joinTexts(draftNames(records), ', ')]],
     },
     requests[0]!.request.change.kind in say.request.acts && records.length < parts && say.request.someParts,
   ]
 }
 
-/** Counts the electorates or ballot papers of an election's vote. A meeting's motions stand alone. */
-function countParts(record: ElectionRecord): number {
-  const series = membershipOf(record)?.series
-  return series?.kind === 'papers' ? series.papers.length : (record.ending?.electorates ?? 1)
-}
 
 /** Returns the ids of the other waiting requests for the same act. */
 function findRivals(part: AnyRequested): readonly string[] {
@@ -147,16 +141,9 @@ function findRivals(part: AnyRequested): readonly string[] {
 
 /** Returns the change of plans that a request amounts to; undefined if it asks for another act. */
 export function actOf({ record, request, whole }: AnyRequested): ChangeAct | undefined {
-  const { change } = request
-  const isOnHold = awaitsCount(record)
-  if (change.kind === 'cancel' && hasResult(record)) return 'void'
-  if (change.kind === 'cancel' && isMeetingRoll(record)) return 'end'
-
+  const member = memberFor(record)
+  const act = nameChange(member, request.change)
   // A reason must not make the cancellation of several papers look like the correction of one.
-  const isOfMeeting = isRoster(record) || isMeetingMotion(record)
-  if (beginsCorrection(request) && (whole?.elections ?? 1) === 1 && !isOfMeeting) return 'correct'
-  if (change.kind === 'close') return isOnHold ? 'count' : 'close'
-  if (change.kind === 'move' && isOnHold) return 'reopen'
-  if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'
-  return change.kind === 'cancel' || change.kind === 'withdraw' ? change.kind : undefined
+  const isAlone = (whole?.elections ?? 1) === 1 && !isOfMeeting(member)
+  return act === 'cancel' && isAlone && beginsCorrection(request) ? 'correct' : act
 }

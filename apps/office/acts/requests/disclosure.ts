@@ -34,7 +34,7 @@ export function acceptDisclosure<P extends ActPlan>(
 
   const words = options.reason?.trim() ?? disclosure.asked
   if (words === undefined)
-    throw new Refusal('usage', 'An accepted disclosure stays public with its reason.', 'give-reason')
+    throw new Refusal('usage', say.changeError.disclosureReason, 'give-reason')
   const reason = checkedReason(disclosureReason(words))
   const accepted = { ...plan, disclosure: { ...disclosure, reason } }
   if (!hasRequests(plan)) return accepted

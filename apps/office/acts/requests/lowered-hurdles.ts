@@ -24,7 +24,7 @@ export async function fetchLoweredHurdles(
   if (rules === undefined || !dependsOnEligible(rules)) return []
 
   const group = await readGroupForActs(client, record.draft.uuid)
-  const contest = group.kind === 'poll' ? currentRecords(group).filter(canHaveResult) : [record]
+  const contest = group.addsUp ? recordsIn(group.live) : [record]
   const rolls = contest.map(eligibleOf)
   const roll = {
     ...eligibleOf(record)!,

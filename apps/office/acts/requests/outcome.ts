@@ -85,7 +85,7 @@ export function outcomeLines(outcome: AnyStatus, genesis: Names): readonly strin
   const signers = oneLine(signerNames(outcome, genesis).join(', '))
   const what = isPlanChange(request.change) ? 'change' : 'request'
   if (state === 'made') return [`The ${what} is made. Signed by ${signers || 'the administrator'}.`]
-  if (state === 'lapsed') return [lapseLine(outcome)]
+  if (state === 'lapsed') return [lapseRefusal(outcome).message]
 
   const awaited = registrarNames(record, awaitedBy(outcome), genesis)
   const by = signers || 'registrars of its other elections'

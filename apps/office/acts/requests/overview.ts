@@ -13,11 +13,12 @@ import type { ViewLocale } from '../view.ts'
 
 /** Describes an election in any status. Pass `figures` if a recount may have found a fault in them. */
 export function overviewPaper(
-  record: ElectionRecord,
+  election: ElectionRecord | Member,
   changes: ChangeLocale,
-  figures: ElectionFigures = recordFigures(record),
+  figures?: ElectionFigures,
 ): OverviewPaper {
-  const decision = hasTurnout(record) ? decide(figures) : undefined
+  const { record } = asMember(election)
+  const decision = hasTurnout(record) ? decide(figures ?? recordFigures(record)) : undefined
   return { name: record.draft.name, state: stateText(record, changes), decision }
 }
 

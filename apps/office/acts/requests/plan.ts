@@ -1,7 +1,4 @@
-/**
- * Plans and signs every request: a new one, a further signature, and a retraction. Also plans the withdrawal of
- * a draft. `act.ts` shows these plans.
- */
+/** The plan of any request: a new one, a further signature, or a retraction. Also signs it. `act.ts` shows it. */
 
 import { isMeetingRoll } from '../../../../client/changes/status.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
@@ -79,7 +76,6 @@ export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
 /** The plan of a request for any act. */
 export type AnyPlan = ChangePlan<WholeAct>
 
-type Records = readonly ElectionRecord[]
 
 /** Returns the plan to sign exactly these requests. */
 export function changePlan<A extends WholeAct = PlanChange>(
@@ -89,7 +85,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   const records = recordsIn(requests)
   requireCurrentFor(requests[0]?.request.change.kind, records)
   const signed = act === 'change' ? requests : []
-  if (findEndedMeeting(signed)) requireMotionsOver(records)
+  if (findEndedMeeting(cancelledBy(signed))) requireMeetingCanEnd(records)
   const hasCallers = signed.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
 
   return {
@@ -112,14 +108,18 @@ export function changePlan<A extends WholeAct = PlanChange>(
   }
 }
 
-/** Returns the roster of the meeting that these requests end. */
-function findEndedMeeting(requests: readonly AnyRequested[]): ElectionRecord | undefined {
-  return recordsIn(requests.filter(({ request }) => request.change.kind === 'cancel')).find(isMeetingRoll)
+function cancelledBy(requests: readonly AnyRequested[]): readonly ElectionRecord[] {
+  return recordsIn(requests.filter(({ request }) => request.change.kind === 'cancel'))
+}
+
+/** Returns the roster of the meeting that ends if these elections are cancelled. */
+function findEndedMeeting(cancelled: readonly ElectionRecord[]): Member | undefined {
+  return cancelled.map(memberFor).find(({ isVotedOn, roll }) => !isVotedOn && roll)
 }
 
 /** Refuses a meeting's end if a motion has ballots or can get one, because the signers read that motions stand. */
-function requireMotionsOver(motions: Records): void {
-  const voted = motions.find((record) => record.ballots > 0 || takesBallots(record))
+export function requireMeetingCanEnd(records: readonly ElectionRecord[]): void {
+  const voted = findEndedMeeting(records) && records.find((record) => record.ballots > 0 || takesBallots(record))
   if (voted) throw new Refusal('change-invalid', say.request.motionFirst({ name: voted.draft.name }))
 }
 
@@ -140,67 +140,14 @@ export function hastensCount({ request: { change } }: AnyRequested): boolean {
   return change.kind === 'close' || (change.kind === 'move' && change.to < change.from)
 }
 
-/**
- * Plans a change of all these elections. It leaves out only those that do not need it, and fails if another one
- * cannot take it.
- */
-export function planChange(
-  records: Records,
-  intent: ChangeIntent,
-  reason: string | undefined,
-  signer: RequestSigner,
-): ChangePlan {
-  requireCurrent(records)
-  if (intent.kind === 'cancel') requireVoidable(records, records)
 
-  const wishes = wishesOf(records, intent)
-  const wanted = wishes.filter((wish) => findFulfilment(wish) === undefined)
-  if (wanted.length === 0)
-    return { ...changePlan([]), fulfilled: wishes.map((wish) => ({ ...wish, ...findFulfilment(wish)! })) }
 
-  const now = Date.now()
-  const [fault] = findLeftOut(
-    wanted.filter((wish) => !canDoWithout(wish)),
-    now,
-  )
-  if (fault)
-    throw rejectionError(
-      fault.record,
-      wishes.length > 1 ? `${fault.why}. So none of the elections was changed` : fault.why,
-    )
-
-  const leftOut = findLeftOut(wanted, now)
-  const possible = wanted.filter(({ record }) => !recordsIn(leftOut).includes(record))
-  const requests = planRequests(possible.length > 0 ? possible : wanted, reason, signer)
-  return withLeftOut(changePlan(requests), leftOut)
-}
-
-/** Whether the other members of a poll or series can change although this one cannot. */
-function canDoWithout({ record, change }: ProposedChange): boolean {
-  if (hasEndedWithoutResult(record) || isMeetingMotion(record)) return true
-  if (change.kind === 'move') return change.to === change.from
-  return change.kind === 'close' && !isBeforeClosing(record)
-}
-
-/** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
-function findFulfilment({ record, change }: ProposedChange): MadeChange | undefined {
-  if (faultOfChange(record, change, Date.now()) === undefined) return undefined
-  if (hasEndedWithoutResult(record) && change.kind !== 'cancel') return undefined
-
-  const made = madeChanges(record)
-  if (change.kind !== 'move' && change.kind !== 'close')
-    return made.find(({ request }) => isSameRegistrarAct(request.change, change))
-
-  const last = made.findLast(({ request }) => ['move', 'close'].includes(request.change.kind))
-  const isReached = change.kind === 'close' || change.to === change.from
-  return isReached && last?.request.change.kind === change.kind ? last : undefined
-}
 
 /**
  * Finds a request by its whole id, with its part in each election. `records` must have all elections that it
  * names. Fails if none has it.
  */
-export function requestsCalled(id: string, records: Records, now: number = Date.now()): readonly AnyStatus[] {
+export function requestsCalled(id: string, records: readonly ElectionRecord[], now: number = Date.now()): readonly AnyStatus[] {
   const requests = records.flatMap((record): readonly AnyRequested[] => [
     ...madeChanges(record).map(({ request }) => ({ record, request })),
     ...pendingIn(record),
@@ -216,17 +163,14 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
   const isOver = records.some((record) =>
     record.requests?.spent.some((spent) => id.length > 8 && toHex(spent.id).startsWith(id.toLowerCase())),
   )
-  const fault = isOver
-    ? `Request ${id} has been made or retracted.`
-    : `No request has the id ${id}, or it was retracted or has expired.`
-  throw new Refusal('unknown-request', fault, 'list-requests')
+  throw new Refusal('unknown-request', say.changeError[isOver ? 'over' : 'unknown']({ id }), 'list-requests')
 }
 
 /** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
 function splitIntoRequests<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
   const wholes = groupByRequest(parts)
   if (wholes.some((parts) => parts.length < (parts[0]!.whole?.elections ?? 1)))
-    throw new Refusal('usage', 'This request names further elections.', 'give-group')
+    throw new Refusal('usage', say.changeError.further, 'give-group')
   return wholes.sort((a, b) => b.length - a.length)
 }
 
@@ -234,22 +178,22 @@ function splitIntoRequests<T extends AnyRequested>(parts: readonly T[]): readonl
 export function planCosigning(group: ElectionGroup, id: string, signer: RequestSigner): ChangePlan {
   const records = currentRecords(group)
   const parts = requestsCalled(id, records).filter(isChange)
-  if (parts.length === 0) throw usageError(`request ${id} is no change of plans`)
+  assert(parts.length > 0, 'the request asks for a change of plans')
   if (areMade(parts)) return { ...changePlan([]), fulfilled: parts }
 
   const { change } = parts[0]!.request
   if (isVoterChange(change))
     throw new Refusal(
       'usage',
-      'This request is about a voter, who must be found in your own register.',
+      say.changeError.ofVoter,
       'sign-by-voter',
       { kind: change.kind },
     )
   const member = group.members.find(({ read }) => read.record === parts[0]!.record)
-  if (change.kind === 'open' && group.kind === 'meeting' && member)
+  if (change.kind === 'open' && member && isOfMeeting(memberOf(member.read)))
     throw new Refusal(
       'usage',
-      'This request opens a motion, whose codes must still be valid.',
+      say.changeError.ofMotion,
       'sign-opening',
       { id: group.id, number: member.number },
     )
@@ -271,7 +215,7 @@ export function signable<T extends AnyStatus>(statuses: readonly T[], signer: Re
   const open = statuses.filter(({ state }) => state !== 'made')
 
   const lapsed = open.find(({ state }) => state === 'lapsed')
-  if (lapsed || open.length === 0) throw new OfficeError('change-invalid', lapseLine(lapsed ?? statuses[0]!))
+  if (lapsed || open.length === 0) throw lapseRefusal(lapsed ?? statuses[0]!)
 
   // Equal changes of different elections have one id. The signer gets the widest of their requests.
   const widest = splitIntoRequests(open).find((parts) =>
@@ -282,21 +226,14 @@ export function signable<T extends AnyStatus>(statuses: readonly T[], signer: Re
 }
 
 /** Plans to take a signature back, whatever the request asks for. */
-export function planRetraction(records: Records, id: string, signer: RequestSigner): AnyPlan {
+export function planRetraction(records: readonly ElectionRecord[], id: string, signer: RequestSigner): AnyPlan {
   const signed = splitIntoRequests(requestsCalled(id, records)).filter((parts) =>
     parts.some((part) => hasSigned(part, signer)),
   )
-  if (signed.length === 0) throw new OfficeError('change-invalid', 'this request has no signature of yours')
+  if (signed.length === 0) throw new Refusal('change-invalid', say.changeError.notSigned)
   return changePlan(signed.flat(), 'retraction')
 }
 
-/** Plans the administrator's withdrawal of those drafts that have not ended. */
-export function planDraftWithdrawal(records: Records, reason: string, signer: RequestSigner): ChangePlan {
-  const request = { change: { kind: 'cancel' }, reason: checkedReason(reason), expiresAt: 0 } as const
-  const requests = records.filter(canHaveResult).map((record) => ({ record, request }))
-  for (const { record } of requests) requireWithdrawable(record, signer)
-  return changePlan(requests, 'draft-withdrawal')
-}
 
 /** Signs a plan, and returns how its requests then stand. Fails if that came too late in some election. */
 export async function signChange(
@@ -304,13 +241,13 @@ export async function signChange(
   session: SigningSession,
 ): Promise<readonly AnyStatus[]> {
   const { act, requests, group } = plan
-  if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
+  if (group && hasPapers(group)) requireSameHolders(group, await session.client.group(group.id))
   // A motion can have opened since the plan was made, also one that the request does not name.
-  const roster = act === 'change' && findEndedMeeting(requests)
-  if (roster)
-    requireMotionsOver(
-      currentRecords(await session.client.wholeGroup(roster.draft.uuid)).filter(isBeforeCount),
-    )
+  const roster = act === 'change' && findEndedMeeting(cancelledBy(requests))
+  if (roster) {
+    const { votes } = await fetchWholeModel(session.client, roster.uuid)
+    requireMeetingCanEnd(recordsIn([roster, ...votes.filter(isBeforeCount)]))
+  }
 
   if (act === 'draft-withdrawal' && requests.length > 0) {
     await withdrawDrafts(session, recordsIn(requests), requests[0]!.request.reason)
@@ -326,13 +263,7 @@ export async function signChange(
 function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
   const known = uuidsOf(currentRecords(planned))
   const copy = currentRecords(now).find(({ draft }) => !known.includes(draft.uuid))
-  if (copy === undefined) return
-
-  throw new OfficeError(
-    'plan-changed',
-    `nothing was signed, because the copy ${electionName(copy)} has just got its roll. ` +
-      'Plan again, with its register, too',
-  )
+  if (copy) throw new Refusal('plan-changed', say.changeError.newCopy({ election: electionName(copy) }))
 }
 
 /** Returns how the requests of a plan stand if nothing is left to sign or to retract; otherwise undefined. */
@@ -360,22 +291,17 @@ export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]):
   )
 }
 
-export function lapseLine(asked: AnyStatus): string {
+/** Says why a request can no longer be signed. */
+export function lapseRefusal(asked: AnyStatus): Refusal {
+  const id = idOf(asked)
   if (asked.outdatedBy !== undefined) {
     const decisions = describeDecisions(asked.outdatedBy, ENGLISH_CHANGES).map(oneLine)
-    return [`Request ${idOf(asked)}: ${ENGLISH_CHANGES.changes.outdated}`, ...decisions].join('\n')
+    return withEnglishDetails(new Refusal('change-invalid', say.changeError.outdated({ id })), decisions, '\n')
   }
 
-  const fault = obstacleTo(asked.record, asked.request.change, Date.now()) ?? 'no signature under it holds'
-  return `Request ${idOf(asked)} has changed nothing: ${fault}.`
-}
-
-/** Returns the elections in which a wish is impossible, with the reasons. */
-export function findLeftOut(wishes: readonly ProposedChange<WholeAct>[], now: number): AnyPlan['leftOut'] {
-  return wishes.flatMap(({ record, change }) => {
-    const why = obstacleTo(record, change, now)
-    return why === undefined ? [] : { record, why }
-  })
+  const fault = sayFault(findObstacle(asked.record, asked.request.change, Date.now()) ?? { code: 'unsupported' })
+  const values = { ...fault.values, fault: textOf(fault) }
+  return new Refusal('change-invalid', say.changeError.lapsed({ id, fault }), undefined, values)
 }
 
 function areMade(statuses: readonly AnyStatus[]): boolean {

@@ -60,15 +60,14 @@ export function planRequests<A extends WholeAct>(
   if (wishes.length === 0) return []
 
   const { record, change } = wishes[0]!
-  if (records.every((member) => registrarIndex(member, signer) < 0))
-    throw new Refusal('unknown-registrar', say.request.notYours)
-  for (const wish of wishes) requirePossible(wish, now)
+  requireSeat(wishes, signer.publicKey)
+  requireNoObstacle(listObstacles(wishes, now))
 
   const joined = findWaitingRequest(wishes, stated, signer, now)
   if (joined) return joined
 
   if (stated === undefined && needsPublicReason(change))
-    throw new Refusal('usage', `${electionName(record)}: no request for this change waits.`, 'give-reason')
+    throw new Refusal('usage', say.changeError.noneWaits({ election: electionName(record) }), 'give-reason')
   return newRequest(wishes, stated ?? '', chooseExpiry(records, change.kind, now))
 }
 
@@ -129,13 +128,12 @@ export function newRequest<A extends WholeAct>(
   }
 }
 
-/** Fails unless the administrator can still withdraw this draft alone. */
-export function requireWithdrawable(record: ElectionRecord, { publicKey }: RequestSigner): void {
-  if (!equalBytes(administratorOf(record), publicKey))
-    throw new OfficeError('unknown-administrator', `another administrator drafted ${electionName(record)}`)
-  requirePossible({ record, change: { kind: 'cancel' } }, Date.now())
-  if (record.roll !== undefined)
-    throw rejectionError(record, 'its roll is accepted, so only the registrars can end it', 'cancel-instead')
+/** Fails unless this administrator can still withdraw a draft alone. */
+export function requireWithdrawable(record: ElectionRecord, { administrator, now }: Asker): void {
+  if (administrator === undefined || !equalBytes(administratorOf(record), administrator))
+    throw new Refusal('unknown-administrator', say.changeError.otherAdministrator({ election: electionName(record) }))
+  requireNoObstacle(listObstacles([{ record, change: { kind: 'cancel' } }], now))
+  if (record.roll !== undefined) throw rejectionError(record, { code: 'hasRoll' }, 'cancel-instead')
 }
 
 /** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
@@ -143,8 +141,9 @@ export function checkedReason(typed: string): string {
   const reason = typed.trim()
   const fault = reasonError(reason)
   if (fault === undefined) return reason
-  if (fault === 'noReason') throw usageError('the reason must be one line of text, and not empty')
-  throw usageError(`the reason has ${utf8(reason).length} bytes; shorten it to ${MAX_CHANGE_REASON_BYTES}`)
+  const { noReason, longReason } = say.changeError
+  const sizes = { bytes: utf8(reason).length, max: MAX_CHANGE_REASON_BYTES }
+  throw new Refusal('usage', fault === 'noReason' ? noReason : longReason(sizes))
 }
 
 export function reasonError(reason: string): 'noReason' | 'longReason' | undefined {
@@ -157,20 +156,8 @@ export function registrarIndex(record: ElectionRecord, { publicKey }: RequestSig
   return registrarSeatOf(record, publicKey)
 }
 
-export function requirePossible({ record, change }: ProposedChange<WholeAct>, now: number): void {
-  const fault = obstacleTo(record, change, now)
-  if (fault !== undefined) throw rejectionError(record, fault)
-}
 
-/** `fault` is the ledger's reason, which exists only in English. */
-export function rejectionError(record: ElectionRecord, fault: string, remedy?: Remedy): Refusal {
-  return new Refusal('change-invalid', say.request.refused({ election: electionName(record), fault }), remedy)
-}
 
-/** Names an election. The uuid comes first, so no name can pose as it. */
-export function electionName({ draft }: ElectionRecord): string {
-  return `${draft.uuid} "${oneLine(draft.name)}"`
-}
 
 /** Returns the parts of a request, as the ledger takes them. */
 export function partsOf(wishes: readonly ProposedChange<WholeAct>[]): { uuid: string; act: WholeAct }[] {

@@ -21,22 +21,24 @@ export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
 }
 
 /** Returns the hash of the waiting roll that has this registrar's signature; undefined if none has. */
-export function signedRollOf(record: ElectionRecord, { publicKey }: RequestSigner): Uint8Array | undefined {
+export function signedRollOf(election: ElectionRecord | Member, { publicKey }: RequestSigner): Uint8Array | undefined {
+  const { record } = asMember(election)
   if (!isDraft(record) || record.roll !== undefined) return undefined
   return record.rolls.find(({ signers }) => includesBytes(signers, publicKey))?.hash
 }
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
 export function planRollRetraction(
-  candidates: readonly ElectionRecord[],
+  elections: readonly (ElectionRecord | Member)[],
   signer: RequestSigner,
 ): RollRetractionPlan {
+  const candidates = recordsIn(elections.map(asMember))
   requireCurrent(candidates)
   const records = candidates.filter((record) => signedRollOf(record, signer) !== undefined)
   if (records.length === 0)
     throw rejectionError(
       candidates[0]!,
-      candidates[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours',
+      { code: candidates[0]!.roll ? 'rollAccepted' : 'noOwnRoll' },
     )
 
   const dropsOthers = (record: ElectionRecord): boolean =>

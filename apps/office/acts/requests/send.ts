@@ -72,7 +72,7 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
 ): Promise<readonly ChangeStatus<A>[]> {
   for (const signing of signings)
     if (!isRetraction && retractorsOf(signing).includes(registrarIndex(signing.record, session.key)))
-      throw rejectionError(signing.record, 'you have retracted from this request; ask for the change again')
+      throw rejectionError(signing.record, { code: 'retracted' })
 
   const [first] = signings
   const forms = first && findTotalsForms(first)
@@ -156,7 +156,7 @@ function isSettled(signing: AnyRequested, session: SigningSession, isRetraction:
   if (isDone(signing, session, isRetraction)) return true
   return (
     !isRetraction &&
-    obstacleTo(signing.record, signing.request.change, timeAfter(session.genesis.time)) !== undefined
+    findObstacle(signing.record, signing.request.change, timeAfter(session.genesis.time)) !== undefined
   )
 }
 
@@ -172,11 +172,37 @@ async function awaitOutcome<A extends AnyRequested['request']['change']>(
 }
 
 /** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */
-export function rethrowPartial(error: unknown, transactions: number): never {
+function rethrowPartial(error: unknown, transactions: number): never {
   if (transactions === 1 || !isFailure(error)) throw error
-  throw new Refusal(
-    error.code,
-    `${error.message}. Other elections may have accepted your signature.`,
-    'list-requests',
-  )
+  const cause = (error instanceof Refusal && error.words) || error.message
+  throw new Refusal(error.code, say.changeError.partial({ error: cause }), 'list-requests')
+}
+
+/** Withdraws drafts as their administrator, and waits until that is final. */
+export async function withdrawDrafts(
+  session: SigningSession,
+  records: readonly ElectionRecord[],
+  reason: string,
+): Promise<void> {
+  const { key } = session
+  const body = {
+    kind: 'draftWithdrawal',
+    administrator: key.publicKey,
+    reason: checkedReason(reason),
+  } as const
+  for (const record of records) requireWithdrawable(record, { administrator: key.publicKey, now: Date.now() })
+
+  const signed = uuidsOf(records).map((uuid) => signAs(session, { ...body, uuid }))
+  await send(session, signed).catch((error) => rethrowPartial(error, records.length))
+
+  const isOver = (record: ElectionRecord): boolean =>
+    statusOf(record) === 'cancelled' || record.roll !== undefined
+  for (const { draft } of records) {
+    const { record } = await awaitElection(session, draft.uuid, isOver)
+    if (hasEndedWithoutResult(record)) continue
+    rethrowPartial(
+      rejectionError(record, { code: 'rollFirst' }),
+      records.length,
+    )
+  }
 }

@@ -1,4 +1,4 @@
-/** Chooses the elections of a group that an act of the registrars is about. */
+/** Chooses the elections that an act of the registrars is about. It has the rules in which the kinds of group differ. */
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
@@ -14,23 +14,23 @@ import { recordsIn } from '../../network/queries/records.ts'
 import type { ProposedChange } from './requests.ts'
 
 /** Returns a group as acts see it. A selected election without a place, such as a copy without a roll, is alone. */
-export function groupForActs(group: ElectionGroup): ElectionGroup {
-  const { members } = group
-  const [read, ...others] = group.selected
-  if (read === undefined || others.length > 0)
-    return { ...group, selected: members.map((member) => member.read) }
+export function groupForActs(group: ElectionGroup): GroupModel {
+  const model = modelOf(group)
+  const [read, other] = model.selected
+  if (read === undefined || other) return selectAll(model)
+  return uuidsOf(model.members).includes(read.uuid) ? model : modelOfOne(read)
+}
 
-  const { uuid, name } = read.record.draft
-  if (members.some((member) => member.read.record.draft.uuid === uuid)) return group
-  const alone = [{ number: 0, name, read, corrected: [] }]
-  return { id: uuid, name, kind: 'election', members: alone, missing: [], selected: [read] }
+/** Returns a group as the id of its poll or series names it. */
+export function selectAll(group: GroupModel): GroupModel {
+  return modelOf<ElectionGroup>({ ...group, selected: group.members.map(({ read }) => read) })
 }
 
 /** Reads all elections that one request can name with those of an id. Throws if one cannot be read. */
 export async function readGroupForActs(
   client: Pick<Client, 'wholeGroup'>,
   id: string,
-): Promise<ElectionGroup> {
+): Promise<GroupModel> {
   return groupForActs(await client.wholeGroup(id))
 }
 
@@ -39,30 +39,69 @@ export function selectedRecords(group: ElectionGroup): readonly ElectionRecord[]
   return recordsIn(groupForActs(group).selected)
 }
 
-/** Returns a group with only the members that have one of these records. */
-export function narrowGroup(group: ElectionGroup, records: readonly ElectionRecord[]): ElectionGroup {
-  return { ...group, members: group.members.filter(({ read }) => records.includes(read.record)) }
+/** Returns a group with only the members that are among these elections. */
+export function narrowGroup(group: ElectionGroup, kept: Parameters<typeof uuidsOf>[0]): GroupModel {
+  const uuids = uuidsOf(kept)
+  const members = modelOf(group).members.filter(({ uuid }) => uuids.includes(uuid))
+  return modelOf<ElectionGroup>({ ...group, members })
 }
 
-export function isChangeable(record: ElectionRecord, now: number): boolean {
-  return !hasResult(record) && faultOfChange(record, { kind: 'cancel' }, now) === undefined
+/** Leaves out a meeting's roster, unless it is the only election that was named. */
+export function withoutRoster<M extends Member>(members: readonly M[]): readonly M[] {
+  return members.filter(({ isVotedOn }) => isVotedOn || members.length === 1)
+}
+
+/** Whether an election has no result yet, and registrars can still cancel it. */
+export function isChangeable(election: ElectionRecord | Member, now: number): boolean {
+  const { record } = asMember(election)
+  return !hasResult(record) && findChangeFault(record, { kind: 'cancel' }, now) === undefined
+}
+
+/** Whether an election is a meeting's roster or motion. Each of these changes by itself. */
+export function isOfMeeting({ series }: Member): boolean {
+  return series?.kind === 'meeting'
+}
+
+/** Counts the electorates or ballot papers of an election's vote. A meeting's motions stand alone. */
+export function countParts({ series, record }: Member): number {
+  return series?.kind === 'papers' ? series.papers.length : (record.ending?.electorates ?? 1)
+}
+
+/** Whether a group has several ballot papers, which share their register and are counted together. */
+export function hasPapers(group: ElectionGroup | undefined): boolean {
+  return group?.kind === 'papers'
 }
 
 /**
  * Returns the elections that must change with the selected ones. Electorates and ballot papers share their closing,
  * but a ballot paper has its own text and candidates. A roster brings its motions, and a motion changes alone.
  */
-export function affectedBy(
-  kind: PlanChange['kind'],
-  group: ElectionGroup,
-  now: number,
-): readonly ElectionRecord[] {
-  const members = currentRecords(group)
-  const selected = selectedRecords(group)
-  if (group.kind !== 'meeting')
-    return group.kind === 'papers' && (kind === 'cancel' || kind === 'withdraw') ? selected : members
-  if (!selected.some(isRoster)) return selected
-  return members.filter((record) => isRoster(record) || (isBeforeCount(record) && isChangeable(record, now)))
+export function affectedBy(kind: PlanChange['kind'], whole: ElectionGroup, now: number): readonly Member[] {
+  const group = groupForActs(whole)
+  const { members, selected, roster } = group
+  if (roster === undefined) return hasPapers(group) && (kind === 'cancel' || kind === 'withdraw') ? selected : members
+  if (selected.every(({ isVotedOn }) => isVotedOn)) return selected
+  return [roster, ...group.votes.filter((motion) => isBeforeCount(motion) && isChangeable(motion, now))]
+}
+
+/**
+ * Returns the elections whose verdict depends on uncertain ballots. Give all electorates of a poll. The ledger asks
+ * only for an uncertain ballot, because it knows no verdicts. Registrars have seen the figures by then, so plans
+ * also ask for a withheld verdict.
+ */
+export function voidableAmong(records: readonly ElectionRecord[]): readonly ElectionRecord[] {
+  const isPoll = records.some(({ ending }) => ending?.electorates !== undefined)
+  return (isPoll ? [records] : records.map((record) => [record]))
+    .filter((contest) => contest.every((record) => canResultBeVoided(record) || hasEndedWithoutResult(record)))
+    .filter((contest) => contest.some(canResultBeVoided) && haveSameQuestions(contest) && isVerdictUncertain(contest))
+    .flatMap((contest) => contest.filter(canResultBeVoided))
+}
+
+/** Fails if cancelling `cancelled` would void a verdict that stands. `poll` has all their electorates. */
+export function requireVoidable(cancelled: readonly ElectionRecord[], poll: readonly ElectionRecord[]): void {
+  const counted = cancelled.filter(canResultBeVoided)
+  const [standing] = without(counted, counted.length > 0 ? voidableAmong(poll) : [])
+  if (standing) throw rejectionError(standing, { code: 'verdictStands' })
 }
 
 type Wish = ProposedChange & { readonly change: Withdrawal }
@@ -71,6 +110,8 @@ type Wish = ProposedChange & { readonly change: Withdrawal }
 export interface WithdrawableCandidate {
   readonly id: string
   readonly name: string
+  /** A candidate on a list is also called "Name (List)". */
+  readonly fullName: string
   readonly wishes: readonly Wish[]
 }
 
@@ -92,26 +133,10 @@ export function candidatesOf(
             ...(i > 0 && { candidate: i - 1 }),
           }
           const id = [isOneBallot ? 'all' : record.draft.uuid, question, answer, change.candidate].join()
-          candidates.getOrInsert(id, { id, name, wishes: [] }).wishes.push({ record, change })
+          const fullName = withdrawnName(change, shownDraft(record))
+          candidates.getOrInsert(id, { id, name, fullName, wishes: [] }).wishes.push({ record, change })
         }
   return [...candidates.values()]
 }
 
-/** What a registrar wants to happen to some elections. */
-export type ChangeIntent =
-  | { readonly kind: 'cancel' | 'close' }
-  | { readonly kind: 'move'; readonly to: number }
-  | { readonly kind: 'withdraw'; readonly candidate: WithdrawableCandidate }
 
-/** Returns the change that an intent means in each election. */
-export function wishesOf(
-  records: readonly ElectionRecord[],
-  intent: ChangeIntent,
-): readonly ProposedChange[] {
-  if (intent.kind === 'withdraw') return intent.candidate.wishes
-  if (intent.kind === 'move')
-    return records.map((record) => ({ record, change: { ...intent, from: closingOf(record) } }))
-  return records
-    .filter((record) => intent.kind === 'cancel' || records.length === 1 || !isRoster(record))
-    .map((record) => ({ record, change: { kind: intent.kind } }))
-}

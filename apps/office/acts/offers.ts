@@ -1,0 +1,51 @@
+/**
+ * The table of all acts, with the check of each. Tasks, menus, forms, commands and the library read it, and have no
+ * rule of their own about what an officer can do now.
+ */
+
+/** What the check of each act returns. */
+export interface Scopes extends Record<ChangeAct, ChangeScope>, Record<`${MotionAct}-motion`, MotionScope> {
+  readonly 'publish-roll': Scope
+  readonly 'sign-roll': Scope
+  readonly 'return-key': Scope
+  readonly 'word-motion': Scope
+  readonly release: Scope
+  readonly 'count-others': Scope & HeldUpPapers
+  readonly declare: DeclarationScope
+  readonly successor: SuccessionScope
+  readonly dispose: Scope
+}
+
+export type OfferedAct = keyof Scopes
+export type Offers = { readonly [A in OfferedAct]: Offer<Scopes[A]> }
+
+type Check<S> = (group: GroupModel, asker: Asker) => S
+
+const onMotion = (act: MotionAct): Check<MotionScope> => (group, asker) => checkMotion(act, meetingIn(group), asker)
+
+const CHECKS: { readonly [A in OfferedAct]: Check<Scopes[A]> } = {
+  'publish-roll': checkRollPublication,
+  'sign-roll': checkRollSignature,
+  'return-key': checkReturnKey,
+  ...objectFrom(CHANGE_ACTS, (act): Check<ChangeScope> => (group, asker) => checkChange(act, group, asker)),
+  'word-motion': (group, asker) => checkWording(meetingIn(group), asker),
+  'sign-motion': onMotion('sign'),
+  'open-motion': onMotion('open'),
+  'close-motion': onMotion('close'),
+  'cancel-motion': onMotion('cancel'),
+  release: checkRelease,
+  'count-others': checkCountOfOthers,
+  declare: checkDeclaration,
+  successor: checkSuccession,
+  dispose: (group, asker) => checkDisposal(disposalGroupOf(group, asker), asker),
+}
+
+/** Returns the scope of an act if the asker can do it now, or else the refusal that its plan would meet. */
+export function findOffer<A extends OfferedAct>(act: A, group: GroupModel, asker: Asker): Offer<Scopes[A]> {
+  return offerOf(() => CHECKS[act](group, asker))
+}
+
+/** Returns the offer of each act. */
+export function listOffers(group: GroupModel, asker: Asker): Offers {
+  return objectFrom(Object.keys(CHECKS) as OfferedAct[], (act) => findOffer(act, group, asker)) as Offers
+}

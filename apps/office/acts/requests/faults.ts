@@ -1,0 +1,77 @@
+/** Words the reasons for which an election cannot take an act: those of the ledger, and those that only plans have. */
+
+import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
+
+/** A reason as data. Each `ActFault` of the ledger is one, so the compiler finds any that lacks its message. */
+export interface Fault {
+  readonly code: keyof Texts['fault']
+  readonly values?: object | undefined
+}
+
+/** An election in which an act is impossible. `why` is the fault in English. */
+export interface Obstacle {
+  readonly record: ElectionRecord
+  readonly fault: Fault
+  readonly why: string
+}
+
+/** Returns the message of a fault. Its values have the fault's code as `rule`. */
+export function sayFault({ code, values }: Fault): TranslatableMessage {
+  const entry = say.fault[code] as (values?: object) => TranslatableMessage
+  const word = typeof TEXTS.fault[code] === 'string' ? (say.fault[code] as TranslatableMessage) : entry(values)
+  return Object.assign((texts: Texts) => word(texts), { values: { rule: code, ...values } })
+}
+
+/** Refuses an act in one election. `frame` is the message that joins its name and the fault. */
+export function rejectionError(
+  record: ElectionRecord,
+  fault: Fault,
+  remedy?: Remedy,
+  frame: typeof say.request.refused = say.request.refused,
+): Refusal {
+  const words = sayFault(fault)
+  const message = frame({ election: electionName(record), fault: words })
+  return new Refusal('change-invalid', message, remedy, { ...words.values, fault: textOf(words) })
+}
+
+/** Adds English details to a refusal. The terminal prints them, and the desk has them under its folded details. */
+export function withEnglishDetails(refusal: Refusal, details: readonly string[], separator = ' '): Refusal {
+  return Object.assign(refusal, { message: [refusal.message, ...details].join(separator) })
+}
+
+/** Returns the elections in which a wish is impossible. Only a release depends on the request's `reason`. */
+export function listObstacles(
+  wishes: readonly { readonly record: ElectionRecord; readonly change: WholeAct }[],
+  now: number,
+  reason?: string,
+): readonly Obstacle[] {
+  return wishes.flatMap(({ record, change }) => {
+    const fault = findObstacle(record, change, now, reason)
+    return fault ? { record, fault, why: fault.detail } : []
+  })
+}
+
+/** Fails with the first of these obstacles, if there is one. */
+export function requireNoObstacle([first]: readonly Obstacle[]): void {
+  if (first) throw rejectionError(first.record, first.fault)
+}
+
+/** Fails unless this key is that of a registrar in one of these elections. */
+export function requireSeat(
+  elections: readonly { readonly record: ElectionRecord }[],
+  registrar: Uint8Array | undefined,
+): void {
+  if (!elections.some(({ record }) => isRegistrarOf(memberFor(record), registrar)))
+    throw new Refusal('unknown-registrar', say.request.notYours)
+}
+
+/** Names an election. The uuid comes first, so no name can pose as it. */
+export function electionName(election: ElectionRecord | Member): string {
+  const { uuid, title } = asMember(election)
+  return `${uuid} "${oneLine(title)}"`
+}
+
+/** Lets a rule serve screens, which hold members, and plans, which hold records. */
+export function asMember(election: ElectionRecord | Member): Member {
+  return 'record' in election ? election : memberFor(election)
+}

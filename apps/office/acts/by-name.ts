@@ -8,12 +8,10 @@ import type { Client } from '../../../client/connection/client.ts'
 import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { setOf } from '../../../core/base/collections.ts'
-import { companionOf, shownDraft } from '../../../core/ledger/record/companion.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
-import { isBeforeClosing, statusOf } from '../../../core/ledger/record/status.ts'
+import { shownDraft } from '../../../core/ledger/record/companion.ts'
+import { isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { problemLine } from '../base/diagnostics/problem.ts'
-import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
 import { oneLine } from '../base/format/text.ts'
@@ -34,12 +32,12 @@ import {
   type ReleasePlan,
 } from './release/release.ts'
 import { findPriorCancellation } from './release/short-papers.ts'
+import { type ChangeIntent, planChange } from './requests/changes.ts'
 import type { DisclosureOptions } from './requests/disclosure.ts'
-import { type AnyPlan, type ChangePlan, planChange, planRetraction } from './requests/plan.ts'
-import { electionName } from './requests/requests.ts'
+import { electionName } from './requests/faults.ts'
+import { type AnyPlan, type ChangePlan, planRetraction } from './requests/plan.ts'
 import {
   affectedBy,
-  type ChangeIntent,
   candidatesOf,
   groupForActs,
   readGroupForActs,
@@ -79,8 +77,11 @@ export async function planNamedChange(
   const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
 
   const endsMeeting = change.kind === 'cancel' && group.roster !== undefined
-  const members = endsMeeting ? affectedBy('cancel', await readGroupForActs(client, id), Date.now()) : group.members
-  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(group)) return planNamedRelease(session, id, { reason })
+  const members = endsMeeting
+    ? affectedBy('cancel', await readGroupForActs(client, id), Date.now())
+    : group.members
+  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(group))
+    return planNamedRelease(session, id, { reason })
   return planChange(members, resolveIntent(group, id, change), reason, key)
 }
 
@@ -152,7 +153,9 @@ export async function planNamedSignature(
   // The signer has named this request, which does not ask for the removal.
   const [only, other] = uuidsOf(currentRecords(asked))
   const message = `nothing was signed. ${problemLine(plan.problems[0]!)}`
-  throw new OfficeError('change-invalid', message).withRemedy('release-instead', { id: only && !other ? only : id })
+  throw new OfficeError('change-invalid', message).withRemedy('release-instead', {
+    id: only && !other ? only : id,
+  })
 }
 
 /** Refuses a release that a waiting cancellation would undo. */
@@ -161,7 +164,10 @@ function requireCancellationFirst(plan: AnyPlan, group: ElectionGroup, { key }: 
   const prior = isRelease && findPriorCancellation(group, key)
   if (!prior) return
   const message = `nothing was signed, because the waiting cancellation of ${electionName(prior.record)} would undo this release.`
-  throw new OfficeError('change-invalid', message).withRemedy('sign-request', { id: group.id, request: prior.id })
+  throw new OfficeError('change-invalid', message).withRemedy('sign-request', {
+    id: group.id,
+    request: prior.id,
+  })
 }
 
 /** Plans to take back a signature under a request. */
@@ -188,11 +194,7 @@ function isOnlyCountLeft({ votes }: GroupModel): boolean {
 function resolveIntent(group: GroupModel, id: string, change: NamedChange): ChangeIntent {
   if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: findCandidate(group, id, change) }
   if (change.kind !== 'move') return { kind: change.kind }
-  const to = readTime(
-    change.to,
-    change.now ?? Date.now(),
-    group.members[0]!.timeZone ?? machineTimeZone(),
-  )
+  const to = readTime(change.to, change.now ?? Date.now(), group.members[0]!.timeZone ?? machineTimeZone())
   if (!to.ok) throw usageError(`the new closing: ${to.error.detail}`)
   return { kind: 'move', to: to.value }
 }
@@ -269,5 +271,8 @@ function chooseParty<T extends { readonly name: string; readonly publicKey: Uint
   )
   if (matches.length === 1) return matches[0]!
   const choices = parties.map(({ name, publicKey }) => [name, toHex(publicKey).slice(0, 16)])
-  throw new OfficeError('usage', `It is not clear who is ${role}.`).withRemedy('choose-holder', { role, choices })
+  throw new OfficeError('usage', `It is not clear who is ${role}.`).withRemedy('choose-holder', {
+    role,
+    choices,
+  })
 }

@@ -5,12 +5,10 @@ import { groupBy } from '../../../core/base/collections.ts'
 import { without } from '../../../core/base/lists.ts'
 import { findActStatusError } from '../../../core/ledger/changes/allowed.ts'
 import { applies } from '../../../core/ledger/protocol-version.ts'
-import { isDisposed } from '../../../core/ledger/record/disposal.ts'
 import { isNamedCodeMaker } from '../../../core/ledger/record/maker.ts'
 import { administratorOf } from '../../../core/ledger/record/registrars.ts'
-import { isMeetingMotion } from '../../../core/ledger/record/series.ts'
 import { hasEnded, hasEndedWithoutResult, isDraft } from '../../../core/ledger/record/status.ts'
-import { findRegistrarActError, listOfficeSeatHolders } from '../../../core/ledger/requests/acts.ts'
+import { listOfficeSeatHolders } from '../../../core/ledger/requests/acts.ts'
 import { findSeatSuccessionError, standsInForRegistrars } from '../../../core/ledger/requests/succession.ts'
 import { type Amended, holdersOf } from '../../../core/ledger/state/amendments.ts'
 import {
@@ -27,14 +25,9 @@ import type { NetworkConnection } from '../network/connection.ts'
 import { nameOf } from '../network/party-names.ts'
 import { draftNames, recordsIn } from '../network/queries/records.ts'
 import { versionIn } from '../network/require-version.ts'
+import { rejectionError } from './requests/faults.ts'
 import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
-import {
-  checkedReason,
-  newRequest,
-  planRequests,
-  type RequestSigner,
-  rejectionError,
-} from './requests/requests.ts'
+import { checkedReason, newRequest, planRequests, type RequestSigner } from './requests/requests.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer } from './view.ts'
 
 /** The validators' decisions. */
@@ -58,7 +51,6 @@ export interface VacantSeat {
 }
 
 export type SuccessionPlan = ChangePlan<SuccessionAct>
-
 
 const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
 
@@ -108,19 +100,28 @@ export interface SuccessionScope extends Scope {
 }
 
 /** Returns the vacant seats that the asker can give to a successor. Without the asker's `decisions`, none is known. */
-export function checkSuccession({ members }: GroupModel, { administrator, registrar, decisions, genesis }: Asker): SuccessionScope {
+export function checkSuccession(
+  { members }: GroupModel,
+  { administrator, registrar, decisions, genesis }: Asker,
+): SuccessionScope {
   requireCurrentFor('succeed', recordsIn(members))
   const vacant = decisions ? vacanciesOf(members, decisions) : []
   if (vacant.length === 0) throw new Refusal('change-invalid', say.changeError.noneVacant)
 
   const orphaned = vacant.filter((seat) => awaitsAdministrator(seat, administrator))
   const office = orphaned.length > 0 ? 'administrator' : 'registrar'
-  const seats = office === 'administrator' ? orphaned : vacant.filter(({ records, orphans }) => orphans.length < records.length)
-  if (seats.length === 0) throw rejectionError(vacant[0]!.records[0]!, { code: 'noRegistrar' }, 'seat-as-administrator')
+  const seats =
+    office === 'administrator'
+      ? orphaned
+      : vacant.filter(({ records, orphans }) => orphans.length < records.length)
+  if (seats.length === 0)
+    throw rejectionError(vacant[0]!.records[0]!, { code: 'noRegistrar' }, 'seat-as-administrator')
   if (office === 'registrar') requireSeat(members, registrar)
 
   const choices = seats.flatMap(({ office, leaving, successors }) =>
-    successors.map(({ name, publicKey: joining }) => ({ kind: 'succeed', office, leaving, joining, name }) as const),
+    successors.map(
+      ({ name, publicKey: joining }) => ({ kind: 'succeed', office, leaving, joining, name }) as const,
+    ),
   )
   if (choices.length === 0) throw noSuccessorRefusal(seats[0]!, genesis)
   return { members, office, choices }
@@ -157,7 +158,8 @@ function needsOfficer(
   if (member.isDisposed) return false
   if (hasDisposals && office !== 'trustee' && vote.every(hasEnded))
     return record.course?.successor === undefined
-  if (hasEndedWithoutResult(record)) return !(isOfMeeting(member) && member.isVotedOn) && record.course?.successor === undefined
+  if (hasEndedWithoutResult(record))
+    return !(isOfMeeting(member) && member.isVotedOn) && record.course?.successor === undefined
   return findActStatusError(record, 'succeed', 0) === undefined
 }
 
@@ -184,8 +186,7 @@ export function planSuccession(
   const elections = recordsIn(vote.map(asMember))
   const seated = elections.filter((record) => includesBytes(listOfficeSeatHolders(record, office), leaving))
   const records = seated.filter((record) => needsOfficer(record, office, elections, decisions))
-  if (records.length === 0)
-    throw rejectionError(elections[0]!, { code: 'noVacancy', values: { office } })
+  if (records.length === 0) throw rejectionError(elections[0]!, { code: 'noVacancy', values: { office } })
   for (const record of records) {
     const fault = findFault(record, change, decisions)
     if (fault !== undefined) throw rejectionError(record, fault)

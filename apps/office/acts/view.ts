@@ -25,7 +25,7 @@ import type { SignatureProgress } from '../network/queries/signatures.ts'
 import type { SigningSession } from '../network/session.ts'
 import type { WordedBallot } from './draft/worded-ballot.ts'
 import type { ActPlan, ApprovedPlan } from './plan.ts'
-import { electionName } from './requests/requests.ts'
+import { electionName } from './requests/faults.ts'
 
 export interface Act<P extends ActPlan, Outcome, Json = Readonly<Record<string, unknown>>> {
   /**

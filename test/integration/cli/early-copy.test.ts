@@ -1,7 +1,7 @@
 /** Protocol version 5 does not compare the copy of a ward that gets its roll before the poll is complete. */
 
 import { strict as assert } from 'node:assert'
-import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
+import { hasOpenTie } from '../../../apps/office/acts/declaration/contests.ts'
 import { candidatesOf } from '../../../apps/office/acts/requests/subjects.ts'
 import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'

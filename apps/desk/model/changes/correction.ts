@@ -11,12 +11,8 @@ import type { CorrectionPlan } from '../../../office/acts/draft/correction.ts'
 import type { PublicationPlan } from '../../../office/acts/draft/plan.ts'
 import { plannedRecords } from '../../../office/acts/draft/view.ts'
 import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/acts/plan.ts'
-import {
-  type ChangePlan,
-  planChange,
-  planDraftWithdrawal,
-  signChange,
-} from '../../../office/acts/requests/plan.ts'
+import { planChange, planDraftWithdrawal } from '../../../office/acts/requests/changes.ts'
+import { type ChangePlan, signChange } from '../../../office/acts/requests/plan.ts'
 import { planRollSecrecy } from '../../../office/acts/roll/disclosure.ts'
 import { fieldTime } from '../../../office/base/format/local-time.ts'
 import { awaits } from '../../../office/network/queries/requests.ts'

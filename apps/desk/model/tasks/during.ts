@@ -14,7 +14,7 @@ import {
 import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
-import { reopenableAmong } from '../../../office/acts/requests/reopening.ts'
+import { reopenableAmong } from '../../../office/acts/requests/changes.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits } from './return-codes.ts'

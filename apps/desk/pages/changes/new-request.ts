@@ -1,27 +1,13 @@
 /** The page on which a clerk asks for a change: a form, then a preview with the signature. */
 
-import { withdrawnName } from '../../../../client/changes/lines.ts'
-import { shownDraft } from '../../../../core/ledger/record/companion.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import type { ChangeAct } from '../../../office/acts/requests/act.ts'
 import { announcing, announcingNothing } from '../../../office/acts/requests/announcement.ts'
-import { type AnyPlan, planChange, planDraftWithdrawal } from '../../../office/acts/requests/plan.ts'
+import type { ChangeAct, ChangeIntent } from '../../../office/acts/requests/changes.ts'
 import { reasonError } from '../../../office/acts/requests/requests.ts'
-import type { ChangeIntent, WithdrawableCandidate } from '../../../office/acts/requests/subjects.ts'
 import { zoneOfElection } from '../../../office/acts/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
-import { isFailure } from '../../../office/base/error.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { fieldTime } from '../../../office/base/format/local-time.ts'
 import { readTime } from '../../../office/importing/tables/times.ts'
-import {
-  ACTS,
-  chooseEnding,
-  closingRange,
-  remainingCandidates,
-  selectSubjects,
-} from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { actPage } from '../elections/election-page.ts'
@@ -131,7 +117,9 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
 
 /** The clerk must choose an earlier end unaided. */
 function proposeEnd({ act, members, suggested }: Asking): string {
-  return suggested.kind === 'move' && act !== 'shorten' ? fieldTime(suggested.to, zoneOfElection(members[0]!)) : ''
+  return suggested.kind === 'move' && act !== 'shorten'
+    ? fieldTime(suggested.to, zoneOfElection(members[0]!))
+    : ''
 }
 
 function rangeText({ request: { texts }, members, range }: Asking): string {
@@ -143,12 +131,14 @@ function takeIntent(asking: Asking, form: SubmittedForm): ChangeIntent | { reado
   const { request, members, suggested, range, candidates } = asking
   if (candidates) {
     const candidate = candidates.find(({ id }) => id === form.text('candidate'))
-    return candidate ? { kind: 'withdraw', candidate } : { errors: { candidate: request.texts.plans.candidate } }
+    return candidate
+      ? { kind: 'withdraw', candidate }
+      : { errors: { candidate: request.texts.plans.candidate } }
   }
 
   // The fields cannot tell apart the two hours that are alike when summer time ends.
   const typed = timeFrom(form, 'end')
-  if (range === undefined || typed === proposeEnd(asking) && typed !== '') return suggested
+  if (range === undefined || (typed === proposeEnd(asking) && typed !== '')) return suggested
 
   const end = readTime(typed, request.now, zoneOfElection(members[0]!))
   const fits = end.ok && end.value >= range.from && end.value <= range.to

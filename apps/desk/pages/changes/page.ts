@@ -12,15 +12,13 @@ import { awaitsCount, hasEndedWithoutResult, isBeforeClosing } from '../../../..
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
 import { awaitsTotals } from '../../../office/acts/release/release.ts'
-import type { ChangeAct } from '../../../office/acts/requests/act.ts'
-import { reopeningProblems } from '../../../office/acts/requests/reopening.ts'
+import { reopeningProblems } from '../../../office/acts/requests/changes.ts'
 import { affectedBy, selectedRecords } from '../../../office/acts/requests/subjects.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { registrarNames } from '../../../office/network/queries/request-status.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
-import { ACTS, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -74,10 +72,13 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     ),
   )
 
-  const offered = CHANGE_ACTS.filter((act) => act !== 'correct' && act !== 'reopen' && findOffer(act, group, snapshot).ok)
+  const offered = CHANGE_ACTS.filter(
+    (act) => act !== 'correct' && act !== 'reopen' && findOffer(act, group, snapshot).ok,
+  )
   // The withdrawal of a draft needs fewer signatures than its cancellation.
-  const offers: PageContent[] = without(offered, offered.includes('draft') ? ['cancel'] : [])
-    .map((act) => link(linkTo('change', uuid, { act }), actName(texts, act)))
+  const offers: PageContent[] = without(offered, offered.includes('draft') ? ['cancel'] : []).map((act) =>
+    link(linkTo('change', uuid, { act }), actName(texts, act)),
+  )
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(linkToPage('spares', uuid, texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))

@@ -1,6 +1,6 @@
 /** Decides the results that a declaration would fix, with the lots for their ties. */
 
-import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
@@ -9,9 +9,8 @@ import type { DecidedElection } from '../../../../client/verdict/types.ts'
 import { includesAny, intersect } from '../../../../core/base/lists.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Lot } from '../../../../core/ledger/types.ts'
-import { OfficeError } from '../../base/error.ts'
 import { requireSameQuestions } from '../../network/queries/other-questions.ts'
-import { electionName } from '../requests/requests.ts'
+import { electionName } from '../requests/faults.ts'
 
 /** The elections that have one verdict: the electorates of a poll, or else a single election. */
 export interface DeclaredContest {
@@ -57,14 +56,25 @@ export function contestsOf(
     const lots = drawn[election] ?? []
     const unfit = lots.find((lot) => !fitsTies(figures, lot))
     if (unfit !== undefined)
-      throw new Refusal('lot-unfit', say.changeError.lotUnfit({ election: electionName(first), question: unfit.question + 1 }))
+      throw new Refusal(
+        'lot-unfit',
+        say.changeError.lotUnfit({ election: electionName(first), question: unfit.question + 1 }),
+      )
 
     const decided = decide({ ...figures, lots })
     const isUncertain = decided.questions.some((question) => question.isUncertain)
     // A declaration accepts no ballots that cannot change a verdict.
     const harmless = !isUncertain && decided.uncertain
     const decision = harmless ? { ...decided, uncertain: { ...harmless, isAccepted: false } } : decided
-    return { election, records, members: records.map(memberFor), lots, decision, ties: openTies(decision), isUncertain }
+    return {
+      election,
+      records,
+      members: records.map(memberFor),
+      lots,
+      decision,
+      ties: openTies(decision),
+      isUncertain,
+    }
   })
 }
 
@@ -80,7 +90,10 @@ function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
 }
 
 /** Returns a group with only the contests that pass a test. A poll is declared only as a whole. */
-export function narrowToContests(group: GroupModel, isKept: (contest: readonly Member[]) => boolean): GroupModel {
+export function narrowToContests(
+  group: GroupModel,
+  isKept: (contest: readonly Member[]) => boolean,
+): GroupModel {
   return narrowGroup(group, group.contests.filter(isKept).flat())
 }
 

@@ -6,8 +6,7 @@ import { compact } from '../../../../core/base/lists.ts'
 import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { canResultBeVoided, countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
 import { canOpenSealedBallots } from '../../../../core/ledger/record/secrecy.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
 import type { DeclarationAct, ElectionRecord, Lot } from '../../../../core/ledger/types.ts'
 import { quotedList, say } from '../../base/diagnostics/message.ts'
@@ -15,12 +14,13 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { draftNames, recordsIn } from '../../network/queries/records.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
 import { hasSealedBallots } from '../../network/queries/sealed-totals.ts'
 import { couldSealedBallotsDecide } from '../../network/queries/uncertain-verdict.ts'
-import { type ChangePlan, changePlan, findLeftOut, withLeftOut } from '../requests/plan.ts'
-import { electionName, planRequests, type RequestSigner, rejectionError } from '../requests/requests.ts'
+import { electionName, rejectionError } from '../requests/faults.ts'
+import { type ChangePlan, changePlan, withLeftOut } from '../requests/plan.ts'
+import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { narrowGroup } from '../requests/subjects.ts'
 import { contestsOf, type DeclaredContest, type DrawnLots } from './contests.ts'
 import { viewDeclaration } from './view.ts'
@@ -72,7 +72,10 @@ function findDeclarable(
 
   const open = recordsIn(members.filter(({ status }) => status !== 'declared'))
   requireCurrent(open)
-  const leftOut = listObstacles(open.map((record) => ({ record, change: buildDeclaration(record, []) })), now)
+  const leftOut = listObstacles(
+    open.map((record) => ({ record, change: buildDeclaration(record, []) })),
+    now,
+  )
   if (group.addsUp || leftOut.length === open.length) requireNoObstacle(leftOut)
 
   const ready = without(currentRecords(group), recordsIn(leftOut))
@@ -172,11 +175,14 @@ function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusa
   const lacking = lackingBallots(contest)[0]?.uuid
   const message = say.changeError.uncertain({ election: addsUp ? `poll ${id}` : electionName(records[0]!) })
   const values = { lacking, voidable: isVoidable(contest) && id }
-  return withEnglishDetails(new Refusal('difference-open', message, 'accept-difference', values), compact([
-    ...uncertainLines(decision, ENGLISH_VERDICTS),
-    records.some(agreedTotals) && 'Correct any wrong paper totals.',
-    lacking && 'First count the missing paper ballots, such as a late letter.',
-  ]))
+  return withEnglishDetails(
+    new Refusal('difference-open', message, 'accept-difference', values),
+    compact([
+      ...uncertainLines(decision, ENGLISH_VERDICTS),
+      records.some(agreedTotals) && 'Correct any wrong paper totals.',
+      lacking && 'First count the missing paper ballots, such as a late letter.',
+    ]),
+  )
 }
 
 function tieError({ records, ties: [tie] }: DeclaredContest, drawn: readonly string[] = []): Refusal {

@@ -17,7 +17,7 @@ import { isFields } from '../../importing/drafts/rules.ts'
 import { readTime } from '../../importing/tables/times.ts'
 import { canHaveResult, recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
-import { electionName } from '../requests/requests.ts'
+import { electionName } from '../requests/faults.ts'
 import { findOwnRecord, hasDraft, type PlanContext, type PublicationPlan, planPublication } from './plan.ts'
 
 /** How far the time from which `+2m` has counted can be from the block that has the draft. */

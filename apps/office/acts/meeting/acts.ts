@@ -12,13 +12,11 @@ import {
 } from '../../../../client/queries/motions.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
-import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
-import { administratorOf } from '../../../../core/ledger/record/registrars.ts'
 import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
 import type { ChangeRequest, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { isFailure, OfficeError } from '../../base/error.ts'
+import { isFailure } from '../../base/error.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import {
   awaitedBy,
@@ -33,8 +31,7 @@ import type { RollFile } from '../../register/codes/roll.ts'
 import { sendDrafts } from '../draft/send-drafts.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import { checkedReason, newRequest, registrarIndex } from '../requests/requests.ts'
-import { sendRequests } from '../requests/send.ts'
-import { withdrawDrafts } from '../requests/withdraw-drafts.ts'
+import { sendRequests, withdrawDrafts } from '../requests/send.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../roll/roll-transactions.ts'
 import { buildMotionDraft, listUnusualTerms, type MotionWording } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
@@ -82,7 +79,10 @@ export function meetingIn({ id, series, roster, votes }: GroupModel): Meeting {
 }
 
 /** Checks that the asker can word the next motion. */
-export function checkWording(meeting: MeetingProceedings, { administrator }: Pick<Asker, 'administrator'>): Scope {
+export function checkWording(
+  meeting: MeetingProceedings,
+  { administrator }: Pick<Asker, 'administrator'>,
+): Scope {
   const roster = memberOf(meeting.roster)
   requireCurrent([roster.record])
   if (meeting.motions.length >= meeting.uuids.length) throw motionsUsedRefusal(meeting)
@@ -93,7 +93,11 @@ export function checkWording(meeting: MeetingProceedings, { administrator }: Pic
 }
 
 /** Checks a registrar's act on the current motion. The plan also compares the motion's roll with the registrar's own. */
-export function checkMotion(act: MotionAct, meeting: Meeting, { registrar }: Pick<Asker, 'registrar'>): MotionScope {
+export function checkMotion(
+  act: MotionAct,
+  meeting: Meeting,
+  { registrar }: Pick<Asker, 'registrar'>,
+): MotionScope {
   requireCurrent([meeting.roster.record])
   const motion = memberOf(motionOnFloor(meeting))
   requireSeat([motion], registrar)
@@ -181,7 +185,8 @@ export function requireMotionAllowed({ act, meeting, motion, roll }: MotionPlan)
   requireMotionFit(act, meeting, motion)
   if (act === 'close' || act === 'cancel') return
 
-  if (roll === undefined) throw new Refusal('motions-unfit', say.motionError.needsFile({ file: MOTIONS_FILE }))
+  if (roll === undefined)
+    throw new Refusal('motions-unfit', say.motionError.needsFile({ file: MOTIONS_FILE }))
   const outdated = findOutdatedRoll(motion, roll)
   if (outdated) throw outdated
 }

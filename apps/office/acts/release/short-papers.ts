@@ -11,13 +11,11 @@ import { currentRecords, type ElectionGroup } from '../../../../client/queries/g
 import { findShortMembers } from '../../../../client/queries/short-members.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { awaitsCount } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { usageError } from '../../base/error.ts'
-import { draftNames } from '../../network/queries/records.ts'
-import { awaits, requestsOf, type SignatureRequest } from '../../network/queries/requests.ts'
+import { awaits, type SignatureRequest } from '../../network/queries/requests.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
-import { changePlan, planChange } from '../requests/plan.ts'
+import { planChange } from '../requests/changes.ts'
+import { changePlan } from '../requests/plan.ts'
 import type { RequestSigner } from '../requests/requests.ts'
 import { narrowGroup } from '../requests/subjects.ts'
 import { hasTooFewBallots, planRelease, type ReleaseOptions, type ReleasePlan } from './release.ts'
@@ -52,7 +50,10 @@ export function findPriorCancellation(
 }
 
 /** Returns the ballot papers that hold up the count of others, with those others. */
-export function checkCountOfOthers(group: ElectionGroup, { registrar }: Pick<Asker, 'registrar'>): Scope & HeldUpPapers {
+export function checkCountOfOthers(
+  group: ElectionGroup,
+  { registrar }: Pick<Asker, 'registrar'>,
+): Scope & HeldUpPapers {
   const papers = findHeldUpPapers(group)
   if (papers === undefined) throw new Refusal('usage', say.changeError.noneHeldUp)
   const members = [...papers.short, ...papers.others]

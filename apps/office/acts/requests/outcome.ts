@@ -21,8 +21,8 @@ import {
   idOf,
   registrarNames,
 } from '../../network/queries/request-status.ts'
-import { type AnyPlan, lapseLine } from './plan.ts'
-import { electionName } from './requests.ts'
+import { electionName } from './faults.ts'
+import type { AnyPlan } from './plan.ts'
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 

@@ -1,27 +1,17 @@
 /** The plan of any request: a new one, a further signature, or a retraction. Also signs it. `act.ts` shows it. */
 
-import { isMeetingRoll } from '../../../../client/changes/status.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
-import { faultOfChange, isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
+import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
 import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
 import { madeChanges, provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { isSameRegistrarAct, requestId } from '../../../../core/ledger/record/requests-ssz.ts'
-import { isMeetingMotion } from '../../../../core/ledger/record/series.ts'
-import {
-  awaitsCount,
-  hasEndedWithoutResult,
-  hasResult,
-  isBeforeClosing,
-  isBeforeCount,
-  takesBallots,
-} from '../../../../core/ledger/record/status.ts'
+import { awaitsCount, hasResult, isBeforeCount, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
-import type { ElectionRecord, MadeChange, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
+import type { ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { isHiddenTotals } from '../../network/queries/hidden-totals.ts'
@@ -34,29 +24,18 @@ import {
   hasSigned,
   idOf,
   isChange,
-  obstacleTo,
   outcomeOf,
   pendingIn,
   type RequestedChange,
 } from '../../network/queries/request-status.ts'
-import { requireCurrent, requireCurrentFor } from '../../network/require-version.ts'
+import { requireCurrentFor } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import type { View, Viewer } from '../view.ts'
-import {
-  checkedReason,
-  electionName,
-  type ProposedChange,
-  planRequests,
-  type RequestSigner,
-  registrarIndex,
-  rejectionError,
-  requireWithdrawable,
-} from './requests.ts'
-import { sendRequests } from './send.ts'
-import { type ChangeIntent, wishesOf } from './subjects.ts'
-import { requireVoidable } from './voiding.ts'
-import { withdrawDrafts } from './withdraw-drafts.ts'
+import { electionName } from './faults.ts'
+import { type RequestSigner, registrarIndex } from './requests.ts'
+import { sendRequests, withdrawDrafts } from './send.ts'
+import { requireVoidable } from './subjects.ts'
 
 export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
   /** `change` gives a signature, whichever act the requests ask for. */
@@ -75,7 +54,6 @@ export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
 
 /** The plan of a request for any act. */
 export type AnyPlan = ChangePlan<WholeAct>
-
 
 /** Returns the plan to sign exactly these requests. */
 export function changePlan<A extends WholeAct = PlanChange>(
@@ -119,7 +97,8 @@ function findEndedMeeting(cancelled: readonly ElectionRecord[]): Member | undefi
 
 /** Refuses a meeting's end if a motion has ballots or can get one, because the signers read that motions stand. */
 export function requireMeetingCanEnd(records: readonly ElectionRecord[]): void {
-  const voted = findEndedMeeting(records) && records.find((record) => record.ballots > 0 || takesBallots(record))
+  const voted =
+    findEndedMeeting(records) && records.find((record) => record.ballots > 0 || takesBallots(record))
   if (voted) throw new Refusal('change-invalid', say.request.motionFirst({ name: voted.draft.name }))
 }
 
@@ -140,14 +119,15 @@ export function hastensCount({ request: { change } }: AnyRequested): boolean {
   return change.kind === 'close' || (change.kind === 'move' && change.to < change.from)
 }
 
-
-
-
 /**
  * Finds a request by its whole id, with its part in each election. `records` must have all elections that it
  * names. Fails if none has it.
  */
-export function requestsCalled(id: string, records: readonly ElectionRecord[], now: number = Date.now()): readonly AnyStatus[] {
+export function requestsCalled(
+  id: string,
+  records: readonly ElectionRecord[],
+  now: number = Date.now(),
+): readonly AnyStatus[] {
   const requests = records.flatMap((record): readonly AnyRequested[] => [
     ...madeChanges(record).map(({ request }) => ({ record, request })),
     ...pendingIn(record),
@@ -183,20 +163,13 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
 
   const { change } = parts[0]!.request
   if (isVoterChange(change))
-    throw new Refusal(
-      'usage',
-      say.changeError.ofVoter,
-      'sign-by-voter',
-      { kind: change.kind },
-    )
+    throw new Refusal('usage', say.changeError.ofVoter, 'sign-by-voter', { kind: change.kind })
   const member = group.members.find(({ read }) => read.record === parts[0]!.record)
   if (change.kind === 'open' && member && isOfMeeting(memberOf(member.read)))
-    throw new Refusal(
-      'usage',
-      say.changeError.ofMotion,
-      'sign-opening',
-      { id: group.id, number: member.number },
-    )
+    throw new Refusal('usage', say.changeError.ofMotion, 'sign-opening', {
+      id: group.id,
+      number: member.number,
+    })
 
   const signed = signable(parts, signer)
   if (change.kind === 'cancel') requireVoidable(recordsIn(signed), records)
@@ -226,14 +199,17 @@ export function signable<T extends AnyStatus>(statuses: readonly T[], signer: Re
 }
 
 /** Plans to take a signature back, whatever the request asks for. */
-export function planRetraction(records: readonly ElectionRecord[], id: string, signer: RequestSigner): AnyPlan {
+export function planRetraction(
+  records: readonly ElectionRecord[],
+  id: string,
+  signer: RequestSigner,
+): AnyPlan {
   const signed = splitIntoRequests(requestsCalled(id, records)).filter((parts) =>
     parts.some((part) => hasSigned(part, signer)),
   )
   if (signed.length === 0) throw new Refusal('change-invalid', say.changeError.notSigned)
   return changePlan(signed.flat(), 'retraction')
 }
-
 
 /** Signs a plan, and returns how its requests then stand. Fails if that came too late in some election. */
 export async function signChange(
@@ -296,10 +272,16 @@ export function lapseRefusal(asked: AnyStatus): Refusal {
   const id = idOf(asked)
   if (asked.outdatedBy !== undefined) {
     const decisions = describeDecisions(asked.outdatedBy, ENGLISH_CHANGES).map(oneLine)
-    return withEnglishDetails(new Refusal('change-invalid', say.changeError.outdated({ id })), decisions, '\n')
+    return withEnglishDetails(
+      new Refusal('change-invalid', say.changeError.outdated({ id })),
+      decisions,
+      '\n',
+    )
   }
 
-  const fault = sayFault(findObstacle(asked.record, asked.request.change, Date.now()) ?? { code: 'unsupported' })
+  const fault = sayFault(
+    findObstacle(asked.record, asked.request.change, Date.now()) ?? { code: 'unsupported' },
+  )
   const values = { ...fault.values, fault: textOf(fault) }
   return new Refusal('change-invalid', say.changeError.lapsed({ id, fault }), undefined, values)
 }

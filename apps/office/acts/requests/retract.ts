@@ -12,7 +12,8 @@ import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import type { Act } from '../view.ts'
-import { type RequestSigner, registrarIndex, rejectionError } from './requests.ts'
+import { rejectionError } from './faults.ts'
+import { type RequestSigner, registrarIndex } from './requests.ts'
 import { signImmediateAct } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
@@ -21,7 +22,10 @@ export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
 }
 
 /** Returns the hash of the waiting roll that has this registrar's signature; undefined if none has. */
-export function signedRollOf(election: ElectionRecord | Member, { publicKey }: RequestSigner): Uint8Array | undefined {
+export function signedRollOf(
+  election: ElectionRecord | Member,
+  { publicKey }: RequestSigner,
+): Uint8Array | undefined {
   const { record } = asMember(election)
   if (!isDraft(record) || record.roll !== undefined) return undefined
   return record.rolls.find(({ signers }) => includesBytes(signers, publicKey))?.hash
@@ -36,10 +40,7 @@ export function planRollRetraction(
   requireCurrent(candidates)
   const records = candidates.filter((record) => signedRollOf(record, signer) !== undefined)
   if (records.length === 0)
-    throw rejectionError(
-      candidates[0]!,
-      { code: candidates[0]!.roll ? 'rollAccepted' : 'noOwnRoll' },
-    )
+    throw rejectionError(candidates[0]!, { code: candidates[0]!.roll ? 'rollAccepted' : 'noOwnRoll' })
 
   const dropsOthers = (record: ElectionRecord): boolean =>
     isNamedCodeMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)

@@ -21,7 +21,6 @@ import {
   agreementOn,
   type ChangeStatus,
   groupByRequest,
-  obstacleTo,
   outcomeOf,
   pendingOf,
   type RequestedChange,
@@ -29,7 +28,8 @@ import {
 } from '../../network/queries/request-status.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { pollRecord, send } from '../../network/transactions.ts'
-import { partsOf, registrarIndex, rejectionError, toWish } from './requests.ts'
+import { rejectionError } from './faults.ts'
+import { partsOf, registrarIndex, toWish } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
 
@@ -200,9 +200,6 @@ export async function withdrawDrafts(
   for (const { draft } of records) {
     const { record } = await awaitElection(session, draft.uuid, isOver)
     if (hasEndedWithoutResult(record)) continue
-    rethrowPartial(
-      rejectionError(record, { code: 'rollFirst' }),
-      records.length,
-    )
+    rethrowPartial(rejectionError(record, { code: 'rollFirst' }), records.length)
   }
 }

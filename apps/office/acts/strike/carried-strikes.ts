@@ -29,7 +29,7 @@ import { firstKey, struckKeys, takenBackKeys } from '../../register/turnout/doub
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { mayHaveRejoined, noteCarried } from '../release/carried-notes.ts'
 import { checkOwnRegisters } from '../release/noted-registers.ts'
-import { electionName } from '../requests/requests.ts'
+import { electionName } from '../requests/faults.ts'
 import type { Act } from '../view.ts'
 import type { PaperFile } from './list-strikes.ts'
 import type { StrikeOutcome } from './send.ts'

@@ -1,12 +1,8 @@
 /** A request waits while the registrars decide something else. */
 
 import { strict as assert } from 'node:assert'
-import {
-  changePlan,
-  planChange,
-  planCosigning,
-  planRetraction,
-} from '../../../../apps/office/acts/requests/plan.ts'
+import { planChange } from '../../../../apps/office/acts/requests/changes.ts'
+import { changePlan, planCosigning, planRetraction } from '../../../../apps/office/acts/requests/plan.ts'
 import { newRequest, planRequests } from '../../../../apps/office/acts/requests/requests.ts'
 import { REQUEST_MS } from '../../../../apps/office/base/limits.ts'
 import { dormantRequests, idOf, waitingActs } from '../../../../apps/office/network/queries/request-status.ts'

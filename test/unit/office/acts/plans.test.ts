@@ -6,11 +6,10 @@ import { planDeclaration } from '../../../../apps/office/acts/declaration/declar
 import { lotsFrom, requireDeclaredLot } from '../../../../apps/office/acts/declaration/named-lots.ts'
 import { planTotals } from '../../../../apps/office/acts/paper/paper-count.ts'
 import { planRelease } from '../../../../apps/office/acts/release/release.ts'
+import { planChange, planDraftWithdrawal } from '../../../../apps/office/acts/requests/changes.ts'
 import {
   type AnyPlan,
-  planChange,
   planCosigning,
-  planDraftWithdrawal,
   planRetraction,
   settledOutcomes,
 } from '../../../../apps/office/acts/requests/plan.ts'

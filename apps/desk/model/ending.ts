@@ -1,13 +1,9 @@
 /** Reads what the last tasks of an election depend on: its group, its ties, and the seats that lack a holder. */
 
-import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
-import { haveSameQuestions } from '../../../client/queries/same-questions.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
 import { maxOf } from '../../../core/base/collections.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { contestsOf } from '../../office/acts/declaration/contests.ts'
-import { isDeclarable } from '../../office/acts/declaration/declaration.ts'
-import { narrowGroup, readGroupForActs } from '../../office/acts/requests/subjects.ts'
+import { readGroupForActs } from '../../office/acts/requests/subjects.ts'
 import type { ValidatorDecisions } from '../../office/acts/succession.ts'
 import { afterwardsFile, type ClosingSteps } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
@@ -36,7 +32,6 @@ export async function noteForWholeVote(
 ): Promise<undefined> {
   for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(steps)
 }
-
 
 /** Returns the time of the latest declaration among these elections; 0 if there is none. */
 export function declaredAt(records: readonly ElectionRecord[]): number {

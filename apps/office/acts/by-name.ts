@@ -5,6 +5,7 @@
 
 import { withdrawnName } from '../../../client/changes/lines.ts'
 import type { Client } from '../../../client/connection/client.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { setOf } from '../../../core/base/collections.ts'
@@ -18,6 +19,7 @@ import { oneLine } from '../base/format/text.ts'
 import { readTime } from '../importing/tables/times.ts'
 import { nameKey } from '../importing/voters/names.ts'
 import { nameOf } from '../network/party-names.ts'
+import { fetchModel } from '../network/queries/members.ts'
 import { uuidsOf } from '../network/queries/records.ts'
 import { requireCurrent, requireCurrentFor } from '../network/require-version.ts'
 import type { SigningSession } from '../network/session.ts'
@@ -40,11 +42,18 @@ import {
   affectedBy,
   candidatesOf,
   groupForActs,
+  hasPapers,
   readGroupForActs,
   selectedRecords,
   type WithdrawableCandidate,
 } from './requests/subjects.ts'
-import { planSuccession, readDecisions, type SuccessionPlan, vacanciesOf } from './succession.ts'
+import {
+  noSuccessorRefusal,
+  planSuccession,
+  readDecisions,
+  type SuccessionPlan,
+  vacanciesOf,
+} from './succession.ts'
 
 interface NamedCandidate {
   readonly name: string

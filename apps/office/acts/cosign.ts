@@ -1,5 +1,6 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 
+import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
 import { canResultBeVoided, hasUncertainBallots } from '../../../core/ledger/paper/uncertain.ts'
 import { isDeclarationAcceptingDifference } from '../../../core/ledger/record/requests-ssz.ts'
@@ -15,12 +16,24 @@ import { type DeclarationInput, declarationProblems, requireOpened } from './dec
 import { viewDeclaration } from './declaration/view.ts'
 import { planTotals } from './paper/paper-count.ts'
 import { listTotals } from './paper/view.ts'
-import { checkRelease, planRevocation, type ReleaseOptions, type ReleasePlan } from './release/release.ts'
-import { changePlan, planCosigning, requestsCalled, signable } from './requests/plan.ts'
+import {
+  planRevocation,
+  type ReleaseOptions,
+  type ReleasePlan,
+  withReleaseChecks,
+} from './release/release.ts'
+import { asMember } from './requests/faults.ts'
+import {
+  type AnyPlan,
+  changePlan,
+  planCosigning,
+  planRetraction,
+  requestsCalled,
+  signable,
+} from './requests/plan.ts'
 import type { RequestSigner } from './requests/requests.ts'
-import { narrowGroup, selectedRecords } from './requests/subjects.ts'
+import { narrowGroup, selectAll, selectedRecords } from './requests/subjects.ts'
 import { viewSuccession } from './succession.ts'
-
 
 export interface CosigningPlan extends ReleasePlan {
   /** The results that a declaration fixes, with its lots. */
@@ -43,12 +56,7 @@ export function planSignature(
   const parts = signable(statuses, signer)
   const plan = changePlan(parts)
   const act = parts[0]!.request.change
-  if (act.kind === 'unstrike')
-    throw new Refusal(
-      'usage',
-      say.changeError.ofVoters,
-      'sign-unstrike',
-    )
+  if (act.kind === 'unstrike') throw new Refusal('usage', say.changeError.ofVoters, 'sign-unstrike')
   if (act.kind === 'dispose')
     throw new Refusal('evidence-missing', say.disposal.refused.evidence, 'give-evidence', { id: group.id })
   if (act.kind === 'succeed') return { ...plan, view: viewSuccession }
@@ -82,8 +90,7 @@ export function planSignature(
   ])
   const { addsUp } = modelOf(group)
   // The declaration itself accepts the ballots of revoked codes.
-  const needsAcceptance = (record: ElectionRecord): boolean =>
-    addsUp || hasUncertainBallots(record)
+  const needsAcceptance = (record: ElectionRecord): boolean => addsUp || hasUncertainBallots(record)
   const accepted = parts.flatMap(({ record, request }) =>
     isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
   )
@@ -118,7 +125,14 @@ export function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup
 }
 
 /** Plans a further signature under a change of plans, or a retraction from any request, in any member of a group. */
-export function planAnswer(group: GroupModel, id: string, does: 'sign' | 'retract', signer: RequestSigner): AnyPlan {
+export function planAnswer(
+  group: GroupModel,
+  id: string,
+  does: 'sign' | 'retract',
+  signer: RequestSigner,
+): AnyPlan {
   const asked = narrowToRequest(selectAll(group), id)
-  return does === 'sign' ? planCosigning(asked, id, signer) : planRetraction(currentRecords(asked), id, signer)
+  return does === 'sign'
+    ? planCosigning(asked, id, signer)
+    : planRetraction(currentRecords(asked), id, signer)
 }

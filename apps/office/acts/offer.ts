@@ -4,8 +4,10 @@
  */
 
 import type { Member } from '../../../client/group/member.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
 import { ok, type Result } from '../../../core/base/result.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
+import type { ValidatorDecisions } from './succession.ts'
 /** The public keys of the person who asks; undefined for an office that this person lacks. */
 export interface Asker {
   readonly administrator?: Uint8Array | undefined

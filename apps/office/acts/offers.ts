@@ -3,6 +3,18 @@
  * rule of their own about what an officer can do now.
  */
 
+import type { GroupModel } from '../../../client/group/model.ts'
+import { objectFrom } from '../../../core/base/collections.ts'
+import { checkDeclaration, type DeclarationScope } from './declaration/declaration.ts'
+import { disposalGroupOf } from './disposal/group.ts'
+import { checkDisposal } from './disposal/plan.ts'
+import { checkMotion, checkWording, type MotionAct, type MotionScope, meetingIn } from './meeting/acts.ts'
+import { type Asker, type Offer, offerOf, type Scope } from './offer.ts'
+import { checkRelease } from './release/release.ts'
+import { checkCountOfOthers, type HeldUpPapers } from './release/short-papers.ts'
+import { CHANGE_ACTS, type ChangeAct, type ChangeScope, checkChange } from './requests/changes.ts'
+import { checkReturnKey, checkRollPublication, checkRollSignature } from './roll/checks.ts'
+import { checkSuccession, type SuccessionScope } from './succession.ts'
 /** What the check of each act returns. */
 export interface Scopes extends Record<ChangeAct, ChangeScope>, Record<`${MotionAct}-motion`, MotionScope> {
   readonly 'publish-roll': Scope
@@ -21,13 +33,18 @@ export type Offers = { readonly [A in OfferedAct]: Offer<Scopes[A]> }
 
 type Check<S> = (group: GroupModel, asker: Asker) => S
 
-const onMotion = (act: MotionAct): Check<MotionScope> => (group, asker) => checkMotion(act, meetingIn(group), asker)
+const onPlans = (act: ChangeAct): Check<ChangeScope> => (group, asker) => checkChange(act, group, asker)
+
+const onMotion =
+  (act: MotionAct): Check<MotionScope> =>
+  (group, asker) =>
+    checkMotion(act, meetingIn(group), asker)
 
 const CHECKS: { readonly [A in OfferedAct]: Check<Scopes[A]> } = {
   'publish-roll': checkRollPublication,
   'sign-roll': checkRollSignature,
   'return-key': checkReturnKey,
-  ...objectFrom(CHANGE_ACTS, (act): Check<ChangeScope> => (group, asker) => checkChange(act, group, asker)),
+  ...(objectFrom(CHANGE_ACTS, onPlans) as Record<ChangeAct, Check<ChangeScope>>),
   'word-motion': (group, asker) => checkWording(meetingIn(group), asker),
   'sign-motion': onMotion('sign'),
   'open-motion': onMotion('open'),

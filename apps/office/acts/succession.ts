@@ -1,5 +1,7 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
 
+import { type Member, memberFor } from '../../../client/group/member.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { groupBy } from '../../../core/base/collections.ts'
 import { without } from '../../../core/base/lists.ts'
@@ -8,7 +10,7 @@ import { applies } from '../../../core/ledger/protocol-version.ts'
 import { isNamedCodeMaker } from '../../../core/ledger/record/maker.ts'
 import { administratorOf } from '../../../core/ledger/record/registrars.ts'
 import { hasEnded, hasEndedWithoutResult, isDraft } from '../../../core/ledger/record/status.ts'
-import { listOfficeSeatHolders } from '../../../core/ledger/requests/acts.ts'
+import { findActFault, listOfficeSeatHolders } from '../../../core/ledger/requests/acts.ts'
 import { findSeatSuccessionError, standsInForRegistrars } from '../../../core/ledger/requests/succession.ts'
 import { type Amended, holdersOf } from '../../../core/ledger/state/amendments.ts'
 import {
@@ -17,17 +19,20 @@ import {
   listVacantSeatsAt,
 } from '../../../core/ledger/state/offices.ts'
 import type { ElectionOffice, ElectionRecord, Party, SuccessionAct } from '../../../core/ledger/types.ts'
-import { say } from '../base/diagnostics/message.ts'
+import { say, textOf } from '../base/diagnostics/message.ts'
 import type { Problem } from '../base/diagnostics/problem.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { PROMPT_REQUEST_MS } from '../base/limits.ts'
 import { includesBytes } from '../base/lists.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { nameOf } from '../network/party-names.ts'
 import { draftNames, recordsIn } from '../network/queries/records.ts'
-import { versionIn } from '../network/require-version.ts'
-import { rejectionError } from './requests/faults.ts'
+import { requireCurrentFor, versionIn } from '../network/require-version.ts'
+import type { Asker, Scope } from './offer.ts'
+import { asMember, type Fault, rejectionError, requireSeat } from './requests/faults.ts'
 import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
 import { checkedReason, newRequest, planRequests, type RequestSigner } from './requests/requests.ts'
+import { isOfMeeting } from './requests/subjects.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer } from './view.ts'
 
 /** The validators' decisions. */

@@ -1,5 +1,6 @@
 /** Begins a correction with a draft at this desk, and offers the ways on from a cancelled election. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { membershipOf } from '../../../../core/ledger/record/series.ts'
@@ -226,7 +227,7 @@ export async function copyHtml(
 export function lettersOfCopyHtml(
   texts: LocalTexts,
   snapshot: ElectionSnapshot,
-  { roll }: Pick<Member, 'roll'>,
+  { roll }: Partial<Pick<Member, 'roll'>>,
 ): Html | false {
   const { copyStory } = hasDigits(snapshot) ? texts.digits : texts.plans
   return !snapshot.files.logsIn && roll !== undefined && paragraph(copyStory)

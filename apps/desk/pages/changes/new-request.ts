@@ -1,7 +1,17 @@
 /** The page on which a clerk asks for a change: a form, then a preview with the signature. */
 
+import { memberOf } from '../../../../client/group/member.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
+import { findOffer } from '../../../office/acts/offers.ts'
 import { announcing, announcingNothing } from '../../../office/acts/requests/announcement.ts'
-import type { ChangeAct, ChangeIntent } from '../../../office/acts/requests/changes.ts'
+import {
+  CHANGE_ACTS,
+  CHANGE_KINDS,
+  type ChangeAct,
+  type ChangeIntent,
+  type ChangeScope,
+  planOfferedChange,
+} from '../../../office/acts/requests/changes.ts'
 import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { zoneOfElection } from '../../../office/acts/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
@@ -13,7 +23,7 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { actPage } from '../elections/election-page.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { details, link, list, type PageContent } from '../frame/components.ts'
-import { drawMessage, errorText } from '../frame/errors.ts'
+import { drawMessage, errorHtml, errorText } from '../frame/errors.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields, PROPOSED } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { messageScreen, submitRow } from '../frame/patterns.ts'

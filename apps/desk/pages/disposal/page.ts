@@ -1,10 +1,11 @@
 /** The page that says how a vote's disposal stands, and on which a registrar gives the evidence for one, and signs. */
 
+import { isRegistrarOf } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import type { KeptEvidence } from '../../../office/acts/disposal/evidence.ts'
 import { type DisposalGroup, fetchDisposalGroup } from '../../../office/acts/disposal/group.ts'
-import { planDisposal } from '../../../office/acts/disposal/plan.ts'
+import { checkDisposal, planDisposal } from '../../../office/acts/disposal/plan.ts'
 import { listSignatures, viewDisposalState, viewSignatures } from '../../../office/acts/disposal/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { isFailure } from '../../../office/base/error.ts'

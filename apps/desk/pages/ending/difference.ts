@@ -1,7 +1,7 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { without } from '../../../../core/base/lists.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { DeclaredContest } from '../../../office/acts/declaration/contests.ts'
 import {
   isVoidable,

@@ -1,10 +1,13 @@
 /** The parts that the pages of the release, the declaration and a succession share. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import type { ElectionRecord, WholeAct } from '../../../../core/ledger/types.ts'
 import { REQUEST_ACT } from '../../../office/acts/requests/act.ts'
+import { asMember } from '../../../office/acts/requests/faults.ts'
 import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
+import { recordsIn } from '../../../office/network/queries/records.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -31,7 +34,9 @@ export function pendingRequestsFor(
   members: readonly (ElectionRecord | Member)[],
   { snapshot: { registrar, now } }: DeskElection,
 ): PendingRequests {
-  const parts = waitingActs(recordsIn(members.map(asMember)), now).filter(({ request }) => request.change.kind === kind)
+  const parts = waitingActs(recordsIn(members.map(asMember)), now).filter(
+    ({ request }) => request.change.kind === kind,
+  )
   const whole = [...groupBy(parts, idOf).values()].filter(
     (statuses) => statuses.length === statuses[0]!.whole?.elections,
   )

@@ -1,7 +1,10 @@
 /** Decides the results that a declaration would fix, with the lots for their ties. */
 
+import { type Member, memberFor } from '../../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { haveSameQuestions } from '../../../../client/queries/same-questions.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
 import { type OpenTie, openTies, withLot } from '../../../../client/verdict/lots.ts'
@@ -9,8 +12,11 @@ import type { DecidedElection } from '../../../../client/verdict/types.ts'
 import { includesAny, intersect } from '../../../../core/base/lists.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Lot } from '../../../../core/ledger/types.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { requireSameQuestions } from '../../network/queries/other-questions.ts'
 import { electionName } from '../requests/faults.ts'
+import { narrowGroup } from '../requests/subjects.ts'
 
 /** The elections that have one verdict: the electorates of a poll, or else a single election. */
 export interface DeclaredContest {

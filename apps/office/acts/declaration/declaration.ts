@@ -1,8 +1,10 @@
 /** Plans the declaration of a result, with the lots for its ties. */
 
+import type { Member } from '../../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { uncertainLines } from '../../../../client/verdict/view.ts'
-import { compact } from '../../../../core/base/lists.ts'
+import { compact, without } from '../../../../core/base/lists.ts'
 import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { canResultBeVoided, countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
 import { canOpenSealedBallots } from '../../../../core/ledger/record/secrecy.ts'
@@ -18,7 +20,18 @@ import { recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
 import { hasSealedBallots } from '../../network/queries/sealed-totals.ts'
 import { couldSealedBallotsDecide } from '../../network/queries/uncertain-verdict.ts'
-import { electionName, rejectionError } from '../requests/faults.ts'
+import { requireCurrent } from '../../network/require-version.ts'
+import type { Asker, Scope } from '../offer.ts'
+import {
+  asMember,
+  electionName,
+  listObstacles,
+  type Obstacle,
+  rejectionError,
+  requireNoObstacle,
+  requireSeat,
+  withEnglishDetails,
+} from '../requests/faults.ts'
 import { type ChangePlan, changePlan, withLeftOut } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { narrowGroup } from '../requests/subjects.ts'

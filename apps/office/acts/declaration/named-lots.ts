@@ -4,7 +4,6 @@ import { contestsIn, currentRecords, type ElectionGroup } from '../../../../clie
 import { type OpenTie, withLot } from '../../../../client/verdict/lots.ts'
 import { itemsAt } from '../../../../core/base/lists.ts'
 import { shownDraft } from '../../../../core/ledger/record/companion.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { nameKey } from '../../importing/voters/names.ts'

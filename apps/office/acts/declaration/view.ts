@@ -2,13 +2,13 @@
 
 import { drawQuestion } from '../../../../client/drawing/question.ts'
 import { type Drawing, draw, paragraphs } from '../../../../client/drawing/tree.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { modelOf } from '../../../../client/group/model.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import { answerNames } from '../../../../client/rules/lines.ts'
 import type { OverviewPaper } from '../../../../client/verdict/overview.ts'
 import type { DecidedElection } from '../../../../client/verdict/types.ts'
 import { resultView, tieCaveats, uncertainLines } from '../../../../client/verdict/view.ts'
 import { compact } from '../../../../core/base/lists.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine } from '../../base/format/text.ts'
 import { resultText } from '../../base/terminal/result-text.ts'
@@ -41,11 +41,11 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
       addsUp || members.length === 1
         ? contests.map(paperOf)
         : votes.map(({ record }) => {
-              const contest = contests.find(({ election }) => election === record.draft.uuid)
-              return contest
-                ? { ...paperOf(contest), name: record.draft.name }
-                : { ...overviewPaper(record, inZoneOf(record, locale)), notes: [t.request.leftOut] }
-            })
+            const contest = contests.find(({ election }) => election === record.draft.uuid)
+            return contest
+              ? { ...paperOf(contest), name: record.draft.name }
+              : { ...overviewPaper(record, inZoneOf(record, locale)), notes: [t.request.leftOut] }
+          })
 
     // A terminal has no overview, so it shows all figures here.
     const lines = contests.flatMap((contest) =>

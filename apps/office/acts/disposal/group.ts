@@ -2,14 +2,17 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { unlessUnknown } from '../../../../client/error.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { allRecords } from '../../../../client/queries/group.ts'
 import { unreachable } from '../../../../core/base/assert.ts'
-import { batchesOf } from '../../../../core/base/collections.ts'
+import { batchesOf, indexBy } from '../../../../core/base/collections.ts'
 import { mapAsync, tabulate } from '../../../../core/base/lists.ts'
 import { type DisposalError, findDisposalError } from '../../../../core/ledger/disposal/allowed.ts'
 import { MAX_ELECTORATES } from '../../../../core/ledger/limits.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { listDisposalGroup, listDisposalMembers } from '../../../../core/ledger/record/disposal-group.ts'
+import type { FindRecord } from '../../../../core/ledger/record/group.ts'
 import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
 import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -18,7 +21,9 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { fieldTime } from '../../base/format/local-time.ts'
 import { RECORDS_AT_ONCE } from '../../base/limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
+import { fetchWholeModel } from '../../network/queries/members.ts'
 import { versionIn } from '../../network/require-version.ts'
+import type { Asker } from '../offer.ts'
 import { timeAfter } from '../requests/send.ts'
 import { readDecisions, type ValidatorDecisions } from '../succession.ts'
 import { zoneOfElection } from '../view.ts'
@@ -76,11 +81,18 @@ export async function fetchDisposalGroup(
   }
 
   const drafts = records.some(hasEndedWithoutResult) ? await fetchDrafts(client) : []
-  return { id, ...judgeDisposal(named, find, timeAfter(time), drafts), decisions: await readDecisions(connection) }
+  return {
+    id,
+    ...judgeDisposal(named, find, timeAfter(time), drafts),
+    decisions: await readDecisions(connection),
+  }
 }
 
 /** Returns what a model alone shows of a disposal. It lacks the exchanges, and the copies that wait for a roll. */
-export function disposalGroupOf({ id, selected, lineage }: GroupModel, { now, decisions }: Asker): DisposalGroup {
+export function disposalGroupOf(
+  { id, selected, lineage }: GroupModel,
+  { now, decisions }: Asker,
+): DisposalGroup {
   const known = indexBy([...lineage, ...selected], ({ uuid }) => uuid)
   return { id, ...judgeDisposal(selected[0]!.record, (uuid) => known.get(uuid)?.record, now, []), decisions }
 }

@@ -1,6 +1,6 @@
 /** Plans and signs a hold, which stops and forbids the disposal of a vote, or the lifting of one's own hold. */
 
-import { allRecords } from '../../../../client/queries/group.ts'
+import { isRegistrarOf, type Member } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import {
   countHoldsOf,
@@ -8,14 +8,15 @@ import {
   findStandingHold,
   isDisposed,
 } from '../../../../core/ledger/record/disposal.ts'
-import { administratorOf, registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import type { ElectionRecord, HolderOffice } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { uuidsOf } from '../../network/queries/records.ts'
+import { fetchWholeModel } from '../../network/queries/members.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { ActPlan } from '../plan.ts'
+import { asMember } from '../requests/faults.ts'
 import { checkedReason, type RequestSigner } from '../requests/requests.ts'
 import type { Act } from '../view.ts'
 import { englishLines } from '../view-lines.ts'
@@ -98,7 +99,10 @@ export async function planNamedHold(
 }
 
 /** Reads the elections of a vote, the named one first. */
-export async function fetchHeldMembers(client: SigningSession['client'], id: string): Promise<readonly Member[]> {
+export async function fetchHeldMembers(
+  client: SigningSession['client'],
+  id: string,
+): Promise<readonly Member[]> {
   const { selected, lineage } = await fetchWholeModel(client, id)
   const named = selected[0]!
   const others = lineage.filter(({ uuid }) => uuid !== named.uuid)
@@ -107,7 +111,10 @@ export async function fetchHeldMembers(client: SigningSession['client'], id: str
 }
 
 /** Like {@link fetchHeldMembers}, for audits. */
-export async function fetchHeldRecords(client: SigningSession['client'], id: string): Promise<readonly ElectionRecord[]> {
+export async function fetchHeldRecords(
+  client: SigningSession['client'],
+  id: string,
+): Promise<readonly ElectionRecord[]> {
   return recordsIn(await fetchHeldMembers(client, id))
 }
 

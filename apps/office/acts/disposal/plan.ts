@@ -8,6 +8,8 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { idOf, type RequestedChange } from '../../network/queries/request-status.ts'
 import type { SigningSession } from '../../network/session.ts'
+import type { Asker, Scope } from '../offer.ts'
+import { rejectionError, requireSeat } from '../requests/faults.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { checkEvidence, type KeptEvidence, type VerifiedDossier } from './evidence.ts'
@@ -66,13 +68,17 @@ export function checkDisposal(group: DisposalGroup, { registrar }: Pick<Asker, '
   const { members, obstacle, decisions, records } = group
   const refusal = findDisposalRefusal(group)
   if (refusal) throw refusal
-  if (obstacle) throw rejectionError(records[0]!, { code: obstacle.code === 'disposed' ? 'disposed' : 'disposalScheduled' })
+  if (obstacle)
+    throw rejectionError(records[0]!, {
+      code: obstacle.code === 'disposed' ? 'disposed' : 'disposalScheduled',
+    })
 
   const short = members.find(({ record, registrars, registrarThreshold }) => {
     const vacant = decisions ? listVacantSeatsAt(decisions, record, Infinity) : []
     return registrars.length - vacant.length < registrarThreshold
   })
-  if (short) throw new Refusal('seats-vacant', say.disposal.refused.seats({ name: [short.title] }), 'fill-seats')
+  if (short)
+    throw new Refusal('seats-vacant', say.disposal.refused.seats({ name: [short.title] }), 'fill-seats')
   requireSeat(members, registrar)
   return { members }
 }

@@ -1,5 +1,6 @@
 /** Shows what a disposal deletes and keeps, and how a vote's disposal and holds stand. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, sumOf } from '../../../../core/base/collections.ts'
@@ -16,9 +17,10 @@ import type {
 import { say } from '../../base/diagnostics/message.ts'
 import { fieldTime } from '../../base/format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'
-import { draftNames } from '../../network/queries/records.ts'
+import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import type { AnyRequested } from '../../network/queries/request-status.ts'
 import { timeWriter } from '../draft/terms.ts'
+import { asMember } from '../requests/faults.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer, zoneOfElection } from '../view.ts'
 import { isExchange } from './evidence.ts'
 
@@ -108,10 +110,7 @@ function findSchedule(vote: Vote) {
 }
 
 /** Says whether a vote is held, or when and by whom its disposal was decided. Empty if neither is so. */
-export function viewDisposalState(
-  vote: Vote,
-  genesis: Names & Pick<CertifiedGenesis, 'time'>,
-): Part {
+export function viewDisposalState(vote: Vote, genesis: Names & Pick<CertifiedGenesis, 'time'>): Part {
   const schedule = findSchedule(vote)
   const sayTime =
     (ms: number): Exclude<Text, string> =>

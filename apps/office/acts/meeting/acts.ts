@@ -4,6 +4,8 @@
  * trustees have not made its key within `MOTION_PREPARATION_MS`.
  */
 
+import { type CertifiedMember, type Member, memberOf } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import {
   currentMotion,
   isOnFloor,
@@ -12,6 +14,8 @@ import {
 } from '../../../../client/queries/motions.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
+import { findChangeFault } from '../../../../core/ledger/changes/allowed.ts'
+import { memberUuids } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
 import type { ChangeRequest, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -29,11 +33,13 @@ import { awaitElection, type SigningSession } from '../../network/session.ts'
 import { acceptedRoll, MOTIONS_FILE } from '../../register/codes/motion-rolls.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { sendDrafts } from '../draft/send-drafts.ts'
+import type { Asker, Scope } from '../offer.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
+import { rejectionError, requireSeat, sayFault } from '../requests/faults.ts'
 import { checkedReason, newRequest, registrarIndex } from '../requests/requests.ts'
 import { sendRequests, withdrawDrafts } from '../requests/send.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../roll/roll-transactions.ts'
-import { buildMotionDraft, listUnusualTerms, type MotionWording } from './drafts.ts'
+import { buildMotionDraft, listUnusualTerms, type MotionWording, motionsUsedRefusal } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
 
 /** A motion with the facts of its election. */

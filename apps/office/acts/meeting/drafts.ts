@@ -22,8 +22,9 @@ import { buildCurrentDraft } from '../../../../core/ledger/record/registrars.ts'
 import { memberUuid, seriesId } from '../../../../core/ledger/record/series.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, orFail } from '../../base/error.ts'
+import { orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { readDraft } from '../../importing/drafts/draft-file.ts'
 import { checkQuorum } from '../../importing/drafts/eligible.ts'
@@ -110,8 +111,7 @@ export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWor
   const { record, time } = meeting.roster
   const number = meeting.motions.length + 1
   const uuid = meeting.uuids[number - 1]
-  if (uuid === undefined)
-    throw motionsUsedRefusal(meeting)
+  if (uuid === undefined) throw motionsUsedRefusal(meeting)
 
   const { questions, rules } = orFail(
     readRuled({

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import type { MeetingProceedings } from '../../../../client/queries/motions.ts'
-import { wrongSetting } from '../../base/diagnostics/refusal.ts'
+import { usageError } from '../../base/error.ts'
 import { readText, replaceFile } from '../../base/files/read-write.ts'
 import { MOTIONS_BYTES_MAX } from '../../base/limits.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -55,7 +55,10 @@ export function completeWording({
   ...wording
 }: Omit<MotionWording, 'answers'> & { readonly answers?: readonly string[] | undefined }): MotionWording {
   if (wording.seats === undefined && wording.majority === undefined)
-    throw usageError('say what the motion needs, such as "more than 1/2 of valid votes"').withRemedy('correct-setting', { setting: 'majority' })
+    throw usageError('say what the motion needs, such as "more than 1/2 of valid votes"').withRemedy(
+      'correct-setting',
+      { setting: 'majority' },
+    )
   if (wording.seats !== undefined && answers === undefined)
     throw usageError('name the candidates').withRemedy('correct-setting', { setting: 'answers' })
   return { ...wording, answers: answers ?? ['Yes', 'No', 'Abstain'] }

@@ -3,9 +3,9 @@
  * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
  */
 
+import { memberFor } from '../../../../client/group/member.ts'
 import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import { unique } from '../../../../core/base/lists.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { hasStableCode } from '../../../../node/system/error.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
@@ -35,8 +35,8 @@ async function loadNotedVoters(
   group: ElectionGroup,
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister | undefined> {
-  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ record }) =>
-    memberFor(record).corrects,
+  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(
+    ({ record }) => memberFor(record).corrects,
   )
   const files: string[] = []
   for (const id of [group.id, ...uuidsOf(recordsIn(copies))]) {

@@ -1,36 +1,37 @@
 /** Plans the release of a count, with all its checks. */
 
 import type { Client } from '../../../../client/connection/client.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup, readOriginals } from '../../../../client/queries/group.ts'
 import { shortageOf } from '../../../../client/queries/short-members.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import { countUnfinishedVoterStrikes } from '../../../../core/ledger/count/closed.ts'
-import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { companionOf, type WithCompanion } from '../../../../core/ledger/record/companion.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import { canOpenSealedBallots } from '../../../../core/ledger/record/secrecy.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import {
   awaitsCount,
   hasCountBegun,
   hasEndedWithoutResult,
   statusOf,
 } from '../../../../core/ledger/record/status.ts'
-import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
 import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
-import { hasSigned, obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
+import { hasSigned, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
 import { hasSealedBallots } from '../../network/queries/sealed-totals.ts'
+import { requireCurrent } from '../../network/require-version.ts'
 import {
   fetchMissedRevocations,
   type MissedRevocation,
@@ -38,9 +39,19 @@ import {
 } from '../../register/codes/changes/later-changes.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
+import type { Asker, Scope } from '../offer.ts'
+import {
+  asMember,
+  listObstacles,
+  type Obstacle,
+  rejectionError,
+  requireNoObstacle,
+  requireSeat,
+} from '../requests/faults.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
-import { planRequests, type RequestSigner } from '../requests/requests.ts'
+import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
+import { groupForActs, hasPapers, withoutRoster } from '../requests/subjects.ts'
 import { viewOpening, viewRelease } from './view.ts'
 
 export interface ReleasePlan extends AnyPlan {
@@ -164,7 +175,9 @@ function checkReleases(
   { acceptDisclosure, now = Date.now() }: ReleaseOptions,
 ): { readonly possible: readonly ProposedChange<WholeAct>[]; readonly leftOut: readonly Obstacle[] } {
   const wishes = members
-    .filter((member) => (hasCountBegun(member) ? acceptDisclosure && needsAcceptance(member, now) : !member.releasedAt))
+    .filter((member) =>
+      hasCountBegun(member) ? acceptDisclosure && needsAcceptance(member, now) : !member.releasedAt,
+    )
     .map(({ record }) => ({ record, change: { kind: 'release', figures: releaseFigures(record) } as const }))
   requireCurrent(recordsIn(wishes))
 
@@ -192,7 +205,11 @@ export function planRelease(
   const { reason, missed = [], now } = options
   if (missed.length > 0) return planRevocation(signer, options)
 
-  const { possible, leftOut } = checkReleases(withoutRoster(elections.map(asMember)), signer.publicKey, options)
+  const { possible, leftOut } = checkReleases(
+    withoutRoster(elections.map(asMember)),
+    signer.publicKey,
+    options,
+  )
   const plan = changePlan(planRequests(possible, reason, signer, now))
   return withLeftOut(withReleaseChecks(plan, signer, options), leftOut)
 }
@@ -248,7 +265,11 @@ export function earlierPaperVoters(
 }
 
 /** Gives a plan of requests the problems, warnings and view of a release. */
-export function withReleaseChecks(plan: AnyPlan, signer: RequestSigner, options: ReleaseOptions): ReleasePlan {
+export function withReleaseChecks(
+  plan: AnyPlan,
+  signer: RequestSigner,
+  options: ReleaseOptions,
+): ReleasePlan {
   const { mayHaveMissed, unremovable = [], registerWarnings = [] } = options
   const group = recordsIn(options.group?.map(asMember))
   const records = recordsIn(plan.requests)

@@ -2,15 +2,16 @@
 
 import { reconciliationView } from '../../../../client/changes/count.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import type { OverviewPaper } from '../../../../client/verdict/overview.ts'
 import { latestCountStartOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine, pairs } from '../../base/format/text.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
+import { asMember } from '../requests/faults.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
 import type { AnyPlan } from '../requests/plan.ts'
 import { inZoneOf, type Part, type View, type Viewer } from '../view.ts'
@@ -44,7 +45,10 @@ export function viewOpening(): Partial<View> {
 }
 
 /** Draws the figures of the `released` papers. The others keep their rows. Paper totals show once they are agreed. */
-export function listChecks(elections: readonly (ElectionRecord | Member)[], group: readonly (ElectionRecord | Member)[] = []): Part {
+export function listChecks(
+  elections: readonly (ElectionRecord | Member)[],
+  group: readonly (ElectionRecord | Member)[] = [],
+): Part {
   const released = recordsIn(elections.map(asMember))
   const all = (group.length > 0 ? group : elections).map(asMember)
   return (t, anyZone) => {

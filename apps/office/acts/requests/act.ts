@@ -4,16 +4,12 @@
  */
 
 import { changeText } from '../../../../client/changes/lines.ts'
-import { isMeetingRoll } from '../../../../client/changes/status.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import { turnoutOf } from '../../../../client/result/model.ts'
 import { maxOf } from '../../../../core/base/collections.ts'
 import { unique } from '../../../../core/base/lists.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { isSameRegistrarAct } from '../../../../core/ledger/record/requests-ssz.ts'
-import { isMeetingMotion, isRoster, membershipOf } from '../../../../core/ledger/record/series.ts'
-import { awaitsCount, hasResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import {
@@ -26,8 +22,10 @@ import {
 import { signaturesUnder } from '../../network/queries/signatures.ts'
 import { type Act, inZoneOf, joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
 import { beginsCorrection } from './announcement.ts'
+import { type ChangeAct, nameChange } from './changes.ts'
 import { outcomeJson, reportLines } from './outcome.ts'
 import { type AnyPlan, isMade, settledOutcomes, signChange } from './plan.ts'
+import { countParts, isOfMeeting } from './subjects.ts'
 
 export interface RequestReport {
   readonly ok: true
@@ -35,7 +33,6 @@ export interface RequestReport {
   readonly made: boolean
   readonly requests: readonly ReturnType<typeof outcomeJson>[]
 }
-
 
 export const REQUEST_ACT: Act<AnyPlan, readonly AnyStatus[], RequestReport> = {
   view: viewRequest,
@@ -129,7 +126,6 @@ export function listSubjects({ requests }: AnyPlan): Part {
     requests[0]!.request.change.kind in say.request.acts && records.length < parts && say.request.someParts,
   ]
 }
-
 
 /** Returns the ids of the other waiting requests for the same act. */
 function findRivals(part: AnyRequested): readonly string[] {

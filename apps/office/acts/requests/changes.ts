@@ -3,6 +3,56 @@
  * no rule of its own about what is possible. The ledger has those rules.
  */
 
+import { isRegistrarOf, type Member, memberFor } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { maxOf, minOf } from '../../../../core/base/collections.ts'
+import { findChangeFault } from '../../../../core/ledger/changes/allowed.ts'
+import { CLOSING_NOTICE_MS } from '../../../../core/ledger/limits.ts'
+import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import { findBallotShortage } from '../../../../core/ledger/record/preconditions.ts'
+import { isSameRegistrarAct } from '../../../../core/ledger/record/requests-ssz.ts'
+import {
+  awaitsCount,
+  hasEndedWithoutResult,
+  hasResult,
+  isBeforeClosing,
+} from '../../../../core/ledger/record/status.ts'
+import type { MadeChange } from '../../../../core/ledger/types/changes.ts'
+import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { quotedList, say } from '../../base/diagnostics/message.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { canHaveResult, recordsIn } from '../../network/queries/records.ts'
+import { requireCurrent } from '../../network/require-version.ts'
+import { type Asker, offerOf, type Scope } from '../offer.ts'
+import {
+  asMember,
+  listObstacles,
+  type Obstacle,
+  rejectionError,
+  requireNoObstacle,
+  requireSeat,
+} from './faults.ts'
+import { type ChangePlan, changePlan, requireMeetingCanEnd, withLeftOut } from './plan.ts'
+import {
+  checkedReason,
+  type ProposedChange,
+  planRequests,
+  type RequestSigner,
+  requireWithdrawable,
+} from './requests.ts'
+import {
+  affectedBy,
+  candidatesOf,
+  isChangeable,
+  isOfMeeting,
+  requireVoidable,
+  voidableAmong,
+  type WithdrawableCandidate,
+  withoutRoster,
+} from './subjects.ts'
+
 const MINUTE_MS = 60_000
 const DAY_MS = 86_400_000
 
@@ -65,7 +115,8 @@ export function checkChange(act: ChangeAct, group: GroupModel, asker: Asker): Ch
   }
 
   // The paper totals of one member keep all others closed.
-  const counted = kind === 'move' && affected.find((member) => member.hasPaperTotals && isChangeable(member, asker.now))
+  const counted =
+    kind === 'move' && affected.find((member) => member.hasPaperTotals && isChangeable(member, asker.now))
   if (counted) throw rejectionError(counted.record, { code: 'paperCounted' })
 
   const values = suggestValues(act, members, group, asker.now)
@@ -79,9 +130,15 @@ export function checkChange(act: ChangeAct, group: GroupModel, asker: Asker): Ch
 }
 
 /** Leaves out the members that are past the act, or that have other registrars. If none is left, all stay, for the reason. */
-function selectMembers(act: ChangeAct, affected: readonly Member[], { registrar, now }: Asker): readonly Member[] {
+function selectMembers(
+  act: ChangeAct,
+  affected: readonly Member[],
+  { registrar, now }: Asker,
+): readonly Member[] {
   const voidable = act === 'void' && voidableAmong(recordsIn(affected))
-  const live = affected.filter((member) => (voidable ? voidable.includes(member.record) : isChangeable(member, now)))
+  const live = affected.filter((member) =>
+    voidable ? voidable.includes(member.record) : isChangeable(member, now),
+  )
   // The ledger takes a withdrawal or a voiding only in all electorates at once.
   const isOfAll = act === 'draft' || act === 'void' || act === 'withdraw'
   const own = live.filter((member) => isOfAll || isRegistrarOf(member, registrar))
@@ -177,7 +234,11 @@ function canDoWithout({ record, change }: ProposedChange): boolean {
 }
 
 /** The check that offers and plans share. Fails unless the asker can sign the wishes in all members that need them. */
-function checkWishes(members: readonly Member[], wishes: readonly ProposedChange[], asker: Asker): SortedWishes {
+function checkWishes(
+  members: readonly Member[],
+  wishes: readonly ProposedChange[],
+  asker: Asker,
+): SortedWishes {
   const records = recordsIn(members)
   const isCancellation = wishes[0]!.change.kind === 'cancel'
   if (isCancellation) requireVoidable(records, records)
@@ -235,8 +296,12 @@ export function planDraftWithdrawal(
   { publicKey }: RequestSigner,
 ): ChangePlan {
   const request = { change: { kind: 'cancel' }, reason: checkedReason(reason), expiresAt: 0 } as const
-  const requests = drafts.map(asMember).filter(canHaveResult).map(({ record }) => ({ record, request }))
-  for (const { record } of requests) requireWithdrawable(record, { administrator: publicKey, now: Date.now() })
+  const requests = drafts
+    .map(asMember)
+    .filter(canHaveResult)
+    .map(({ record }) => ({ record, request }))
+  for (const { record } of requests)
+    requireWithdrawable(record, { administrator: publicKey, now: Date.now() })
   return changePlan(requests, 'draft-withdrawal')
 }
 
@@ -254,7 +319,10 @@ export function planOfferedChange(
 }
 
 /** Returns the closed elections of a group that have too few ballots, while a reopening can bring more. */
-export function reopenableAmong<E extends ElectionRecord | Member>(elections: readonly E[], now: number): readonly E[] {
+export function reopenableAmong<E extends ElectionRecord | Member>(
+  elections: readonly E[],
+  now: number,
+): readonly E[] {
   const closed = elections.filter(awaitsCount)
   if (closed.map(asMember).some(({ hasPaperTotals, releasedAt }) => hasPaperTotals || releasedAt)) return []
   return closed.filter((election) => {
@@ -264,7 +332,10 @@ export function reopenableAmong<E extends ElectionRecord | Member>(elections: re
 }
 
 /** Says which reopenings the first agreed paper totals of a group would rule out. */
-export function reopeningProblems(elections: readonly (ElectionRecord | Member)[], now: number): readonly Problem[] {
+export function reopeningProblems(
+  elections: readonly (ElectionRecord | Member)[],
+  now: number,
+): readonly Problem[] {
   const names = reopenableAmong(elections.map(asMember), now).map(({ title }) => oneLine(title))
   if (names.length === 0) return []
   return [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ names: quotedList(t, names) }) }]

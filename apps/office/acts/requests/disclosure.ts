@@ -5,6 +5,7 @@
 
 import { without } from '../../../../core/base/lists.ts'
 import { DISCLOSURE_ACCEPTED, isDisclosureReason } from '../../../../core/ledger/record/secrecy.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ActPlan } from '../plan.ts'
 import type { AnyPlan } from './plan.ts'
@@ -33,8 +34,7 @@ export function acceptDisclosure<P extends ActPlan>(
   if (disclosure.act === 'roll') return { ...plan, disclosure: { ...disclosure, reason: '' } }
 
   const words = options.reason?.trim() ?? disclosure.asked
-  if (words === undefined)
-    throw new Refusal('usage', say.changeError.disclosureReason, 'give-reason')
+  if (words === undefined) throw new Refusal('usage', say.changeError.disclosureReason, 'give-reason')
   const reason = checkedReason(disclosureReason(words))
   const accepted = { ...plan, disclosure: { ...disclosure, reason } }
   if (!hasRequests(plan)) return accepted

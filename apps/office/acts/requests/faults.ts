@@ -1,6 +1,14 @@
 /** Words the reasons for which an election cannot take an act: those of the ledger, and those that only plans have. */
 
+import { isRegistrarOf, type Member, memberFor } from '../../../../client/group/member.ts'
+import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
+import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Remedy } from '../../base/diagnostics/remedy.ts'
 import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
+import { say, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { oneLine } from '../../base/format/text.ts'
 
 /** A reason as data. Each `ActFault` of the ledger is one, so the compiler finds any that lacks its message. */
 export interface Fault {
@@ -18,7 +26,8 @@ export interface Obstacle {
 /** Returns the message of a fault. Its values have the fault's code as `rule`. */
 export function sayFault({ code, values }: Fault): TranslatableMessage {
   const entry = say.fault[code] as (values?: object) => TranslatableMessage
-  const word = typeof TEXTS.fault[code] === 'string' ? (say.fault[code] as TranslatableMessage) : entry(values)
+  const word =
+    typeof TEXTS.fault[code] === 'string' ? (say.fault[code] as TranslatableMessage) : entry(values)
   return Object.assign((texts: Texts) => word(texts), { values: { rule: code, ...values } })
 }
 

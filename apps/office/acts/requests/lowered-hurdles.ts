@@ -2,7 +2,6 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { votesText } from '../../../../client/format/votes.ts'
-import { currentRecords } from '../../../../client/queries/group.ts'
 import { dependsOnEligible } from '../../../../client/rules/lines.ts'
 import { lowerHurdles } from '../../../../client/verdict/eligible.ts'
 import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
@@ -11,7 +10,7 @@ import { eligibleOf } from '../../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { canHaveResult } from '../../network/queries/records.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { readGroupForActs } from './subjects.ts'
 
 /** Returns a line for each such quorum and majority. Those of a poll are shares of all its electorates. */

@@ -22,7 +22,7 @@ import {
   registrarNames,
 } from '../../network/queries/request-status.ts'
 import { electionName } from './faults.ts'
-import type { AnyPlan } from './plan.ts'
+import { type AnyPlan, lapseRefusal } from './plan.ts'
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 

@@ -4,12 +4,14 @@ import { hasTurnout, stateText } from '../../../../client/changes/status.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
 import { drawOverview } from '../../../../client/drawing/overview.ts'
 import type { Drawing } from '../../../../client/drawing/tree.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
 import { type OverviewPaper, overviewRows } from '../../../../client/verdict/overview.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { ViewLocale } from '../view.ts'
+import { asMember } from './faults.ts'
 
 /** Describes an election in any status. Pass `figures` if a recount may have found a fault in them. */
 export function overviewPaper(

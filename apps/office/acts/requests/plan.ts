@@ -1,21 +1,25 @@
 /** The plan of any request: a new one, a further signature, or a retraction. Also signs it. `act.ts` shows it. */
 
+import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { assert } from '../../../../core/base/assert.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
 import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
 import { madeChanges, provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { isSameRegistrarAct, requestId } from '../../../../core/ledger/record/requests-ssz.ts'
 import { awaitsCount, hasResult, isBeforeCount, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import { resultFigures } from '../../../../core/ledger/requests/figures.ts'
 import type { ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import { say, textOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { isHiddenTotals } from '../../network/queries/hidden-totals.ts'
 import { describeDecisions } from '../../network/queries/later-decisions.ts'
+import { fetchWholeModel } from '../../network/queries/members.ts'
 import { canHaveResult, recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
@@ -32,10 +36,10 @@ import { requireCurrentFor } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import type { View, Viewer } from '../view.ts'
-import { electionName } from './faults.ts'
+import { electionName, sayFault, withEnglishDetails } from './faults.ts'
 import { type RequestSigner, registrarIndex } from './requests.ts'
 import { sendRequests, withdrawDrafts } from './send.ts'
-import { requireVoidable } from './subjects.ts'
+import { hasPapers, isOfMeeting, requireVoidable } from './subjects.ts'
 
 export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
   /** `change` gives a signature, whichever act the requests ask for. */

@@ -15,9 +15,7 @@ import {
 import { isRequestSpent } from '../../../../core/ledger/requests/waiting.ts'
 import type { ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
-import { oneLine } from '../../base/format/text.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { chooseExpiry } from '../../network/queries/later-decisions.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import {
@@ -27,7 +25,6 @@ import {
   groupByRequest,
   hasSigned,
   isSameRequested,
-  obstacleTo,
   pendingIn,
   type RequestedChange,
   retractorsOf,
@@ -35,6 +32,8 @@ import {
 } from '../../network/queries/request-status.ts'
 import { requireCurrentFor } from '../../network/require-version.ts'
 import type { SigningKey } from '../../network/session.ts'
+import type { Asker } from '../offer.ts'
+import { electionName, listObstacles, rejectionError, requireNoObstacle, requireSeat } from './faults.ts'
 
 /** An act that a registrar wants in one election. */
 export interface ProposedChange<A extends WholeAct = PlanChange> {
@@ -131,7 +130,10 @@ export function newRequest<A extends WholeAct>(
 /** Fails unless this administrator can still withdraw a draft alone. */
 export function requireWithdrawable(record: ElectionRecord, { administrator, now }: Asker): void {
   if (administrator === undefined || !equalBytes(administratorOf(record), administrator))
-    throw new Refusal('unknown-administrator', say.changeError.otherAdministrator({ election: electionName(record) }))
+    throw new Refusal(
+      'unknown-administrator',
+      say.changeError.otherAdministrator({ election: electionName(record) }),
+    )
   requireNoObstacle(listObstacles([{ record, change: { kind: 'cancel' } }], now))
   if (record.roll !== undefined) throw rejectionError(record, { code: 'hasRoll' }, 'cancel-instead')
 }
@@ -155,9 +157,6 @@ export function reasonError(reason: string): 'noReason' | 'longReason' | undefin
 export function registrarIndex(record: ElectionRecord, { publicKey }: RequestSigner): number {
   return registrarSeatOf(record, publicKey)
 }
-
-
-
 
 /** Returns the parts of a request, as the ledger takes them. */
 export function partsOf(wishes: readonly ProposedChange<WholeAct>[]): { uuid: string; act: WholeAct }[] {

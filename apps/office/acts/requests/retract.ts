@@ -1,18 +1,19 @@
 /** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { isNamedCodeMaker } from '../../../../core/ledger/record/maker.ts'
 import { isDraft } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { includesBytes } from '../../base/lists.ts'
-import { uuidsOf } from '../../network/queries/records.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import type { Act } from '../view.ts'
-import { rejectionError } from './faults.ts'
+import { asMember, rejectionError } from './faults.ts'
 import { type RequestSigner, registrarIndex } from './requests.ts'
 import { signImmediateAct } from './send.ts'
 

@@ -8,14 +8,18 @@ import { clamp } from '../../../../core/base/collections.ts'
 import { compact, includesAny, without } from '../../../../core/base/lists.ts'
 import { MAX_REQUEST_MS } from '../../../../core/ledger/limits.ts'
 import { supportersOf } from '../../../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import { standsInForRegistrars } from '../../../../core/ledger/requests/succession.ts'
 import { isRequestSpent } from '../../../../core/ledger/requests/waiting.ts'
 import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import type { Act, ElectionRecord, Request, Strike, WholeAct } from '../../../../core/ledger/types.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure } from '../../base/error.ts'
 import { PROMPT_REQUEST_MS } from '../../base/limits.ts'
 import { fetchVacantSeats, isReadTotals, type ReadTotalsAct } from '../../network/queries/hidden-totals.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
   agreementOn,
@@ -29,7 +33,7 @@ import {
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { pollRecord, send } from '../../network/transactions.ts'
 import { rejectionError } from './faults.ts'
-import { partsOf, registrarIndex, toWish } from './requests.ts'
+import { checkedReason, partsOf, registrarIndex, requireWithdrawable, toWish } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
 
@@ -196,7 +200,7 @@ export async function withdrawDrafts(
   await send(session, signed).catch((error) => rethrowPartial(error, records.length))
 
   const isOver = (record: ElectionRecord): boolean =>
-    statusOf(record) === 'cancelled' || record.roll !== undefined
+    memberFor(record).status === 'cancelled' || record.roll !== undefined
   for (const { draft } of records) {
     const { record } = await awaitElection(session, draft.uuid, isOver)
     if (hasEndedWithoutResult(record)) continue

@@ -1,16 +1,21 @@
 /** Chooses the elections that an act of the registrars is about. It has the rules in which the kinds of group differ. */
 
+import { withdrawnName } from '../../../../client/changes/lines.ts'
 import type { Client } from '../../../../client/connection/client.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import { type GroupModel, modelOf, modelOfOne } from '../../../../client/group/model.ts'
+import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import { haveSameQuestions } from '../../../../client/queries/same-questions.ts'
-import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
+import { without } from '../../../../core/base/lists.ts'
+import { findChangeFault } from '../../../../core/ledger/changes/allowed.ts'
+import { canResultBeVoided } from '../../../../core/ledger/paper/uncertain.ts'
 import { shownDraft } from '../../../../core/ledger/record/companion.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import { hasResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, hasResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, PlanChange, Withdrawal } from '../../../../core/ledger/types.ts'
 import { namesOn } from '../../importing/drafts/labels.ts'
-import { recordsIn } from '../../network/queries/records.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { isVerdictUncertain } from '../../network/queries/uncertain-verdict.ts'
+import { asMember, rejectionError } from './faults.ts'
 import type { ProposedChange } from './requests.ts'
 
 /** Returns a group as acts see it. A selected election without a place, such as a copy without a roll, is alone. */
@@ -27,10 +32,7 @@ export function selectAll(group: GroupModel): GroupModel {
 }
 
 /** Reads all elections that one request can name with those of an id. Throws if one cannot be read. */
-export async function readGroupForActs(
-  client: Pick<Client, 'wholeGroup'>,
-  id: string,
-): Promise<GroupModel> {
+export async function readGroupForActs(client: Pick<Client, 'wholeGroup'>, id: string): Promise<GroupModel> {
   return groupForActs(await client.wholeGroup(id))
 }
 
@@ -79,7 +81,8 @@ export function hasPapers(group: ElectionGroup | undefined): boolean {
 export function affectedBy(kind: PlanChange['kind'], whole: ElectionGroup, now: number): readonly Member[] {
   const group = groupForActs(whole)
   const { members, selected, roster } = group
-  if (roster === undefined) return hasPapers(group) && (kind === 'cancel' || kind === 'withdraw') ? selected : members
+  if (roster === undefined)
+    return hasPapers(group) && (kind === 'cancel' || kind === 'withdraw') ? selected : members
   if (selected.every(({ isVotedOn }) => isVotedOn)) return selected
   return [roster, ...group.votes.filter((motion) => isBeforeCount(motion) && isChangeable(motion, now))]
 }
@@ -92,8 +95,13 @@ export function affectedBy(kind: PlanChange['kind'], whole: ElectionGroup, now: 
 export function voidableAmong(records: readonly ElectionRecord[]): readonly ElectionRecord[] {
   const isPoll = records.some(({ ending }) => ending?.electorates !== undefined)
   return (isPoll ? [records] : records.map((record) => [record]))
-    .filter((contest) => contest.every((record) => canResultBeVoided(record) || hasEndedWithoutResult(record)))
-    .filter((contest) => contest.some(canResultBeVoided) && haveSameQuestions(contest) && isVerdictUncertain(contest))
+    .filter((contest) =>
+      contest.every((record) => canResultBeVoided(record) || hasEndedWithoutResult(record)),
+    )
+    .filter(
+      (contest) =>
+        contest.some(canResultBeVoided) && haveSameQuestions(contest) && isVerdictUncertain(contest),
+    )
     .flatMap((contest) => contest.filter(canResultBeVoided))
 }
 
@@ -138,5 +146,3 @@ export function candidatesOf(
         }
   return [...candidates.values()]
 }
-
-

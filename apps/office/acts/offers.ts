@@ -33,7 +33,10 @@ export type Offers = { readonly [A in OfferedAct]: Offer<Scopes[A]> }
 
 type Check<S> = (group: GroupModel, asker: Asker) => S
 
-const onPlans = (act: ChangeAct): Check<ChangeScope> => (group, asker) => checkChange(act, group, asker)
+const onPlans =
+  (act: ChangeAct): Check<ChangeScope> =>
+  (group, asker) =>
+    checkChange(act, group, asker)
 
 const onMotion =
   (act: MotionAct): Check<MotionScope> =>

@@ -11,6 +11,7 @@ import {
   isOnFloor,
   type MeetingMotion,
   type MeetingProceedings,
+  stageOf,
 } from '../../../../client/queries/motions.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'

@@ -4,10 +4,10 @@ import { isRegistrarOf, type Member, memberFor } from '../../../../client/group/
 import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import type { Remedy } from '../../base/diagnostics/remedy.ts'
 import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import { say, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
+import type { Remedy } from '../../base/diagnostics/remedy.ts'
 import { oneLine } from '../../base/format/text.ts'
 
 /** A reason as data. Each `ActFault` of the ledger is one, so the compiler finds any that lacks its message. */

@@ -4,6 +4,7 @@
  * A call can be repeated after an interruption, because it sends only the signatures that are missing.
  */
 
+import { memberFor } from '../../../../client/group/member.ts'
 import { clamp } from '../../../../core/base/collections.ts'
 import { compact, includesAny, without } from '../../../../core/base/lists.ts'
 import { MAX_REQUEST_MS } from '../../../../core/ledger/limits.ts'

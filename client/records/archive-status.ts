@@ -4,6 +4,8 @@ import { utf8 } from '../../core/base/bytes.ts'
 import { present } from '../../core/base/present.ts'
 import { exchangeIn } from '../../core/election/exchange/exchange.ts'
 import { isNumbers } from '../../core/election/question-types.ts'
+import { MAX_ELECTORATES } from '../../core/ledger/limits.ts'
+import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
 import { isCancelledAfterCount } from '../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../core/ledger/types.ts'
 import { turnoutFigures } from '../queries/record-figures.ts'
@@ -37,4 +39,31 @@ export function statusFileOf(record: ElectionRecord): Uint8Array<ArrayBuffer> | 
   const status = archiveStatusOf(record)
   const isNeeded = status.isVoided || status.hasPaper || status.electorates !== undefined
   return isNeeded ? utf8(`${JSON.stringify(status)}\n`).slice() : undefined
+}
+
+/** Whether a value is a possible number of electorates. */
+export function isPollSize(value: unknown): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value > 1 && value <= MAX_ELECTORATES
+}
+
+/** The content of `NAME.poll`. */
+export interface PollPlace {
+  readonly poll: string
+  readonly electorates: number
+  /** The uuid with which the archive's electorate was first drafted. A copy of a copy does not show it. */
+  readonly electorate: string
+}
+
+/** Checks the fields of `NAME.poll`. `known` is the electorate that the archive names. */
+export function readPollPlace(
+  { poll, electorates, electorate }: Readonly<Record<string, unknown>>,
+  known?: string,
+): PollPlace | false {
+  const isElectorate = typeof electorate === 'string' && electorate === (known ?? electorate)
+  return (
+    isElectorate &&
+    typeof poll === 'string' &&
+    poll === pollIdIn(electorate) &&
+    isPollSize(electorates) && { poll, electorates, electorate }
+  )
 }

@@ -2,15 +2,11 @@
  * Implements `psephos export` and `psephos records`, for one election or for all elections of a poll or series.
  */
 
-import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
-import { addFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { memberOf } from '../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import { countGroup } from '../../../client/queries/results.ts'
-import { ballotsOnBoard } from '../../../client/records/compare-audit.ts'
 import type { ElectionRecords } from '../../../client/records/types.ts'
-import { hasPaperBallots } from '../../../client/result/figures.ts'
 import { optionArgs, shell } from '../../../core/base/shell.ts'
-import { provisionsOf } from '../../../core/ledger/record/course.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
 import { type ArchiveExportOptions, exportArchives } from '../../office/audit/export.ts'
 import { writeHints } from '../../office/audit/hints.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
@@ -21,8 +17,8 @@ import { oneLine } from '../../office/base/format/text.ts'
 import { groupReport, reportElection } from '../../office/documents/report/certified.ts'
 import { fetchDeclarationPage } from '../../office/documents/report/declaration.ts'
 import type { Language } from '../../office/documents/report/languages.ts'
-import { courseFields } from '../../office/documents/text/course.ts'
-import { groupField } from '../../office/documents/text/group-text.ts'
+import { statusFields } from '../../office/documents/text/course.ts'
+import { addMembers, groupField, listReported } from '../../office/documents/text/group-text.ts'
 import {
   pollVerdictLines,
   recordsJson,
@@ -47,65 +43,47 @@ export async function runExport(
   context: CommandContext,
 ): Promise<void> {
   const { group, archives } = await withNetwork(options, context, async ({ client }) => {
-    const group = await client.group(id)
+    const group = modelOf(await client.group(id))
     return { group, archives: await exportArchives(client, group, options.out, context) }
   })
 
   const hints: (string | undefined)[] = []
   if (options.hints) for (const { archive } of archives) hints.push(await writeHints(archive, context))
 
-  const views = archives.map(
-    ({ electorate, archive, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }, i) => {
-      const { draft, phase, board } = record
-      const ballots = ballotsOnBoard(record)
-      const hasPaper = hasPaperBallots(recordFigures(record))
-      const { spares, withdrawals } = provisionsOf(record)
-      const { network } = context.given
-      const caveat = (text: string, advice: string): string => (context.isForPerson ? text : text + advice)
-      const audit = shell`psephos audit ${archive} ${optionArgs('--hints', hints[i])}`
+  const views = archives.map(({ member, isUpdate, hasPaper, hasChanges, ...written }, i) => {
+    const { archive, proofs, companion, files, pollSize, statusFile, bytes, ballots } = written
+    const { network } = context.given
+    const caveat = (text: string, advice: string): string => (context.isForPerson ? text : text + advice)
+    const audit = shell`psephos audit ${archive} ${optionArgs('--hints', hints[i])}`
 
-      context.say(
-        `${archive}: ${bytes} bytes, ${context.count(ballots, 'ballot')}, phase ${statusText(record)}; ` +
-          'its last event is certified by a quorum.',
-        isUpdate && 'It extends the earlier archive in this file: nothing is missing or changed.',
-        proofs !== undefined && `${proofs}: the proofs of the decryptions. Keep it beside the archive.`,
-        companion !== undefined && `${companion}: any rules and translations. Keep it beside the archive.`,
-        files !== undefined && `${files}: the statements, pictures and documents.`,
-        statusFile !== undefined &&
-          `${statusFile}: what these ballots lack for a count. Keep it beside the archive.`,
-        pollSize !== undefined && `${pollSize}: the number of electorates. Keep it beside the archive.`,
-        hasPaper &&
-          caveat(LACKS_PAPER, shell` For the whole result: psephos election result ${id} ${network}`),
-        Boolean(spares || withdrawals || record.course?.eligible) &&
-          caveat(LACKS_CHANGES, shell` To check them: psephos verify ${draft.uuid} ${network}`),
-        inPipe(`Recount it: ${audit}`),
-        i === archives.length - 1 &&
-          atTerminal(i === 0 ? 'Recount it:' : 'Recount each archive like this one:', `  ${audit}`),
-      )
+    context.say(
+      `${archive}: ${bytes} bytes, ${context.count(ballots, 'ballot')}, phase ${statusText(member)}; ` +
+        'its last event is certified by a quorum.',
+      isUpdate && 'It extends the earlier archive in this file: nothing is missing or changed.',
+      proofs !== undefined && `${proofs}: the proofs of the decryptions. Keep it beside the archive.`,
+      companion !== undefined && `${companion}: any rules and translations. Keep it beside the archive.`,
+      files !== undefined && `${files}: the statements, pictures and documents.`,
+      statusFile !== undefined &&
+        `${statusFile}: what these ballots lack for a count. Keep it beside the archive.`,
+      pollSize !== undefined && `${pollSize}: the number of electorates. Keep it beside the archive.`,
+      hasPaper && caveat(LACKS_PAPER, shell` For the whole result: psephos election result ${id} ${network}`),
+      hasChanges && caveat(LACKS_CHANGES, shell` To check them: psephos verify ${member.uuid} ${network}`),
+      inPipe(`Recount it: ${audit}`),
+      i === archives.length - 1 &&
+        atTerminal(i === 0 ? 'Recount it:' : 'Recount each archive like this one:', `  ${audit}`),
+    )
 
-      return {
-        electorate,
-        election: draft.uuid,
-        archive,
-        bytes,
-        phase,
-        status: statusOf(record),
-        events: (board?.height ?? -1) + 1,
-        ballots,
-        ...courseFields(record),
-        proofs,
-        hints: hints[i],
-        companion,
-        files,
-        pollSize,
-        statusFile,
-        lacksPaperBallots: hasPaper || undefined,
-      }
-    },
-  )
+    return {
+      ...written,
+      election: member.uuid,
+      ...statusFields(member),
+      hints: hints[i],
+      lacksPaperBallots: hasPaper || undefined,
+    }
+  })
 
-  const groupView = { ...groupField(group), [group.kind === 'poll' ? 'archives' : 'members']: views }
-  context.end(group.kind === 'election' ? views[0]! : groupView)
+  const groupView = { ...groupField(group), [group.addsUp ? 'archives' : 'members']: views }
+  context.end(group.only ? views[0]! : groupView)
 }
 
 export interface RecordsOptions extends ConnectionOptions {
@@ -127,9 +105,9 @@ export async function runRecords(
 
   await withNetwork(options, context, async (network) => {
     if (declaration !== undefined) return writeDeclaration(id, declaration, network, context, language)
-    const group = await network.client.group(id)
+    const group = modelOf(await network.client.group(id))
     if (html === undefined) return printRecords(group, network, context)
-    const problem = await (group.kind === 'election'
+    const problem = await (group.only
       ? writeElectionReport(id, html, network, context, language)
       : writeGroupReport(group, html, network, context, language))
     if (problem !== undefined) throw auditFailure(problem)
@@ -137,33 +115,29 @@ export async function runRecords(
 }
 
 async function printRecords(
-  group: ElectionGroup,
+  group: GroupModel,
   { client, trust }: NetworkConnection,
   context: CommandContext,
 ): Promise<void> {
-  const isPoll = group.kind === 'poll'
-  const { otherQuestions } = isPoll ? await countGroup(group) : {}
+  const { addsUp } = group
+  const { otherQuestions } = addsUp ? await countGroup(group) : {}
   const allActs: ElectionRecords[] = []
-  for (const { draft } of isPoll ? currentRecords(group) : allRecords(group)) {
-    context.progress(
-      `looking for the acts of election ${draft.uuid}, and verifying the blocks that have them`,
-    )
-    allActs.push(await client.records(draft.uuid))
+  for (const { uuid } of listReported(group)) {
+    context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
+    allActs.push(await client.records(uuid))
   }
 
   if (otherQuestions) warn(context, otherQuestionsMessage(otherQuestions))
-  const sum = addFigures(
-    isPoll && !otherQuestions ? allActs.map(({ read }) => recordFigures(read.record)) : [],
-  )
+  const sum = addsUp && !otherQuestions ? addMembers(allActs.map(({ read }) => read)) : undefined
   context.say(
     ...pollVerdictLines(group.id, sum),
     allActs.map((records) => recordsText(records, trust.genesis.network, context)).join('\n\n\n'),
   )
 
   const views = allActs.map((records) => recordsJson(records))
-  if (group.kind === 'election') return context.end(views[0] ?? {})
+  if (group.only) return context.end(views[0] ?? {})
   const electorates = views.map((view, i) => ({ electorate: group.members[i]?.name, ...view }))
-  const members = isPoll ? { ...soundDecision(sum), electorates } : { members: views }
+  const members = addsUp ? { ...soundDecision(sum), electorates } : { members: views }
   context.end({ ...groupField(group), name: group.name, ...members })
 }
 
@@ -202,7 +176,7 @@ async function writeElectionReport(
   const outcome = problem === undefined ? 'every check passed' : `a check that ${context.stress('failed')}`
   const audited = summary === undefined ? '' : ` and ${outcome}`
   context.say(
-    `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts${audited}. ` +
+    `${file}: the report of ${oneLine(memberOf(read).title)}, with ${acts.length} acts${audited}. ` +
       'It is a single file; open or print it in any browser.',
   )
 
@@ -216,7 +190,7 @@ async function writeElectionReport(
 }
 
 async function writeGroupReport(
-  group: ElectionGroup,
+  group: GroupModel,
   file: string,
   network: NetworkConnection,
   context: CommandContext,
@@ -227,10 +201,9 @@ async function writeGroupReport(
   await writeNewFile(file, page, 0o644)
 
   const failures = problem === undefined ? [] : [`a check that ${context.stress('failed')}`]
-  const [contents, part] =
-    group.kind === 'poll'
-      ? [[`the sum of ${group.members.length} electorates`, ...failures], 'them']
-      : [failures, 'its parts']
+  const [contents, part] = group.addsUp
+    ? [[`the sum of ${group.members.length} electorates`, ...failures], 'them']
+    : [failures, 'its parts']
   context.say(
     `${file}: the report of ${oneLine(group.name)}${contents.length > 0 ? `, with ${contents.join(' and ')}` : ''}. ` +
       `For all acts in one of ${part}: ${shell`psephos records UUID --html FILE ${context.given.network}`}`,

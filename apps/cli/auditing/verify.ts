@@ -1,202 +1,131 @@
-/** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
+/** Implements `psephos verify` and `psephos compare A.bel B.bel`. */
 
-import type { UrnCounts } from '../../../client/archive/urn.ts'
-import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
-import { addFigures, recordFigures } from '../../../client/queries/record-figures.ts'
+import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import { pollDifferences } from '../../../client/queries/results.ts'
-import { hasPaperBallots } from '../../../client/result/figures.ts'
-import { toHex } from '../../../core/base/bytes.ts'
-import { isoTime } from '../../../core/base/iso-time.ts'
-import { collect, compact } from '../../../core/base/lists.ts'
+import { collect } from '../../../core/base/lists.ts'
 import { compareArchives } from '../../../core/election/archive/compare.ts'
-import type { AuditReport } from '../../../core/election/audit/report.ts'
-import { madeChanges, provisionsOf } from '../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
+import { withArchiveFile } from '../../office/audit/named-files.ts'
 import {
-  hasEndedWithoutResult,
-  isCancelledAfterCount,
-  isOpenOrAwaitingCount,
-  statusOf,
-} from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { withArchiveFile } from '../../office/audit/file-source.ts'
-import { auditText } from '../../office/audit/timed-audit.ts'
-import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
+  auditFailure,
+  type VerifiedElection,
+  type VerifyOptions,
+  verifyElection,
+} from '../../office/audit/verify.ts'
 import { warn } from '../../office/base/diagnostics/message.ts'
 import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
-import { localTime } from '../../office/base/format/local-time.ts'
-import { count, oneLine } from '../../office/base/format/text.ts'
-import { changedLines, courseFields } from '../../office/documents/text/course.ts'
-import { groupField } from '../../office/documents/text/group-text.ts'
+import { oneLine } from '../../office/base/format/text.ts'
+import { addMembers, groupField } from '../../office/documents/text/group-text.ts'
 import { pollVerdictLines, soundDecision } from '../../office/documents/text/records-text.ts'
+import {
+  requireKnownValidators,
+  verifiedJson,
+  verifiedLines,
+} from '../../office/documents/text/verification.ts'
+import { trustOf } from '../../office/network/connection.ts'
 import { requireAddable } from '../../office/network/queries/other-questions.ts'
 import { descriptionMessages } from '../../office/network/queries/polls.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { describePresentValidators, withKnownValidators } from './known-validators.ts'
-import type { FileOptions } from './verify-file.ts'
 
-/** The JSON of a verification, and the first problem that it found. */
-interface Verified {
-  readonly json: object
-  readonly problem: string | undefined
-  /** The record that was verified, unless `json` is about a group. */
-  readonly record?: ElectionRecord
+interface FileOptions extends VerifyOptions {
+  /** An archive, a dossier, or the directory with the archives of a poll or series. */
+  readonly archive?: string
 }
 
 export async function runVerify(id: string, options: FileOptions, context: CommandContext): Promise<void> {
   // Ids have only letters and digits, unlike the path of a file.
-  if (/[./\\]/.test(id)) return (await import('./verify-file.ts')).runVerifyFile(id, options, context)
+  if (/[./\\]/.test(id)) return runVerifyFile(id, options, context)
   if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
 
-  const group = await withNetwork(options, context, ({ client }) => client.group(id))
+  const group = modelOf(await withNetwork(options, context, ({ client }) => client.group(id)))
   requireAddable(pollDifferences(group))
-  const { json, problem } = await (group.kind === 'election'
-    ? verifyPart(id, options, context)
-    : verifyGroup(group, options, context))
+  const parts = new Map<string, VerifiedElection>()
+  const unopened = [...group.missing]
+  for (const { uuid, title, hasBoard } of group.only
+    ? [group.only]
+    : group.lineage.filter(({ isVotedOn }) => isVotedOn)) {
+    if (!hasBoard && !group.only) {
+      unopened.push(title)
+      continue
+    }
+    const verified = await verifyElection(
+      (use) => withKnownValidators(options, context, use),
+      uuid,
+      options,
+      context,
+    )
+    parts.set(uuid, verified)
+    context.say(...verifiedLines(verified, context), !group.only && '\n')
+  }
+  if (parts.size === 0) throw new OfficeError('not-open', `no part of ${id} has opened yet`)
 
+  const problems = collect([...parts], ([uuid, { problem }]) =>
+    group.only ? problem : problem && `${uuid}: ${problem}`,
+  )
+  const json = group.only
+    ? verifiedJson(parts.get(id)!)
+    : sumUp(group, parts, unopened, problems.length, context)
   for (const message of descriptionMessages(group)) warn(context, message)
   context.end(json)
-  if (problem !== undefined) throw auditFailure(problem)
+  if (problems[0] !== undefined) throw auditFailure(problems[0])
 }
 
-async function verifyGroup(
-  group: ElectionGroup,
-  options: VerifyOptions,
+/** Says what was verified of a poll or series, and returns it for `--json`. */
+function sumUp(
+  group: GroupModel,
+  parts: ReadonlyMap<string, VerifiedElection>,
+  unopened: readonly string[],
+  failures: number,
   context: CommandContext,
-): Promise<Verified> {
-  const { id, kind, name, missing } = group
-  const parts: Verified[] = []
-  const unopened = [...missing]
-  for (const { draft, board } of allRecords(group).filter((record) => !isRoster(record))) {
-    if (board === undefined) unopened.push(draft.name)
-    else {
-      const { problem, ...verified } = await verifyPart(draft.uuid, options, context)
-      parts.push({ ...verified, problem: problem && `${draft.uuid}: ${problem}` })
-      context.say('\n')
-    }
-  }
-  if (parts.length === 0) throw new OfficeError('not-open', `no part of ${id} has opened yet`)
-
-  const problems = collect(parts, ({ problem }) => problem)
-  const records = currentRecords(group).map(
-    (certified) =>
-      parts.find(({ record }) => record?.draft.uuid === certified.draft.uuid)?.record ?? certified,
-  )
-  const sum = addFigures(kind === 'poll' && problems.length === 0 ? records.map(recordFigures) : [])
+): object {
+  const { id, name, members } = group
+  const ok = failures === 0
+  const sum =
+    group.addsUp && ok
+      ? addMembers(members.map((member) => parts.get(member.uuid)?.certified ?? member))
+      : undefined
   context.say(
     ...pollVerdictLines(id, sum),
-    `${oneLine(name)}: ${parts.length - problems.length} of ${parts.length + unopened.length} parts are verified.`,
+    `${oneLine(name)}: ${parts.size - failures} of ${parts.size + unopened.length} parts are verified.`,
     ...unopened.map((part) => `Not opened, and so without ballots: ${oneLine(part)}`),
-  )
-  if (kind === 'meeting')
-    context.say(
+    group.roster &&
       "Not verified: the changes to the list of members, and whether each motion's roll follows that list. " +
         'Only the registrars can link the rolls, and enough of them have to sign each roll.',
-    )
-
-  const members = parts.map(({ json }) => json)
+  )
   return {
-    json: { ok: problems.length === 0, ...groupField(group), name, ...soundDecision(sum), members, unopened },
-    problem: problems[0],
+    ok,
+    ...groupField(group),
+    name,
+    ...soundDecision(sum),
+    members: [...parts.values()].map(verifiedJson),
+    unopened,
   }
 }
 
-async function verifyPart(uuid: string, options: VerifyOptions, context: CommandContext): Promise<Verified> {
-  const { certified, genesis, urn, audit, problem } = await verifyElection(
-    (use) => withKnownValidators(options, context, use),
-    uuid,
-    options,
-    context,
-  )
-  const { height, time, record } = certified
-  const { phase, board } = record
-  const hasPaper = hasPaperBallots(recordFigures(record))
-  const isEarly = problem === undefined && isOpenOrAwaitingCount(record) && (record.paper?.withdrawn ?? 0) > 0
-  const counted = isEarly ? record.voted : audit.report.counted
-
-  context.say(
-    auditText(
-      audit,
-      hasEndedWithoutResult(record) && !isCancelledAfterCount(record) ? 'void' : counted,
-      context,
-    ),
-  )
-  const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
-  const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
-  if (hasPaper && audit.report.result !== undefined)
-    context.say(
-      '\nThe checks cover only the electronic votes. Registrars count the paper ballots and state the totals.',
-    )
-  if (isEarly)
-    context.say(
-      `The ballots of ${whose} do not count. They are taken off the board after the closing. Until ` +
-        'that is done, the number of counted ballots is the one that the validators certified.',
-    )
-
-  if (problem === undefined) {
-    context.say(
-      `\n${verifiedText(audit.report)}.`,
-      `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} ` +
-        `validators of "${genesis.network}" certified that this is the record of the election.`,
-      describePresentValidators(genesis),
-    )
-    if (urn) context.say(urnText(urn))
-    for (const line of [...changedLines(record, time), ...checkedLines(record)]) context.say(line)
-  }
-
-  const json = {
-    ...audit.summary,
-    lacksPaperBallots: hasPaper || undefined,
-    ok: problem === undefined,
-    phase,
-    status: statusOf(record),
-    ...courseFields(record),
-    height,
-    time: isoTime(time),
-    validators: genesis.validators.map(({ name }) => name),
-    urn,
-    board: board && { height: board.height, hash: toHex(board.hash) },
-  }
-  return { json, problem, record }
-}
-
-function urnText({ ballots, leftOut, revoked = 0, sealed = 0, struck }: UrnCounts): string {
-  const onPaper =
-    `${leftOut - revoked} of them are not in the record, ` +
-    'because their voters voted on paper. The command has checked each of these ballots: enough ' +
-    `registrars have signed that its voter was struck off. They struck off ${struck} voters in all.`
-  return compact([
-    `${ballots} electronic ballots were cast, including any that were replaced.`,
-    leftOut > revoked && onPaper,
-    revoked > 0 && `The record leaves out ${revoked} whose code enough registrars have revoked.`,
-    sealed > 0 && `The ballots of ${count(sealed, 'voter')} stayed sealed, because the draft demands more.`,
-  ]).join(' ')
-}
-
-/** Says what was verified about the provisions and changes. */
-function checkedLines(record: ElectionRecord): readonly string[] {
-  const { spares, oneBallot } = provisionsOf(record)
-  const isHeld = !hasEndedWithoutResult(record)
-  return compact([
-    madeChanges(record).length > 0 && 'Enough registrars have signed each change.',
-    record.unstrikes && 'Enough registrars have signed for each strike that was taken back.',
-    record.ending?.declaration && 'Enough registrars have signed the declaration.',
-    isHeld && !!spares && 'By the certified order of ballots, no spare code voted before it was given out.',
-    isHeld && oneBallot && 'No code cast more than one ballot.',
+async function runVerifyFile(file: string, options: FileOptions, context: CommandContext): Promise<void> {
+  const [{ verifyFile }, { writeDossierTables }] = await Promise.all([
+    import('../../office/documents/report/verify-file.ts'),
+    import('../../desk/pages/results/dossier-tables.ts'),
   ])
+  const { lines, json, failure } = await verifyFile(file, options, {
+    reporter: context,
+    networkOptions: context.given.network,
+    writeTables: writeDossierTables,
+    loadTrust: () => trustOf(options),
+    askNetwork: (use) => withKnownValidators(options, context, ({ client }) => use(client)),
+  })
+  context.say(...lines)
+  context.end(json)
+  if (failure) throw failure
 }
 
-function verifiedText({ result, unproven }: AuditReport): string {
-  if (unproven !== undefined)
-    return (
-      'Everything published was verified here, ' +
-      'but decryptions from before protocol version 4 have no full proof'
-    )
-  return result === undefined
-    ? 'Everything published so far was verified here'
-    : 'Everything was verified here: roll, keys, every ballot, the tally, every decryption and the result'
-}
+/** Like {@link withNetwork}, but fails unless the user's files name the present validators. */
+const withKnownValidators: typeof withNetwork = (options, prompter, use) =>
+  withNetwork(options, prompter, async (connection) => {
+    const offices = await connection.client.genesis()
+    requireKnownValidators(connection.trust, offices, offices.height)
+    return use(connection)
+  })
 
 /**
  * Compares two archives, and lists everything from the earlier one that is missing or changed in the later

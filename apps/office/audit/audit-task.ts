@@ -1,6 +1,6 @@
-/** Defines the tasks of an audit's threads, and divides the ballots among the threads. */
+/** Defines the tasks of an audit's threads, divides the ballots among the threads, and examines them. */
 
-import type { ExaminedBallots } from '../../../core/election/audit/examine.ts'
+import { createExaminer, type ExaminedBallots } from '../../../core/election/audit/examine.ts'
 import type { FileLocation } from '../../../core/election/audit/files.ts'
 import type { BadCredential } from '../../../core/election/audit/roll.ts'
 import {
@@ -9,7 +9,8 @@ import {
   type BallotWork,
   ballotCount,
 } from '../../../core/election/audit/work.ts'
-import type { SharedArchive, SharedFile } from './file-source.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { fileSource, type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
 
 export interface AuditTask {
   readonly archive: SharedArchive
@@ -65,4 +66,23 @@ export function claimBallots({
   const batchSize = hints === undefined ? BALLOTS_AT_ONCE : BALLOTS_WITH_HINTS
   const from = Atomics.add(taken, 0, 1) * batchSize
   return from < ballots ? [from, Math.min(from + batchSize, ballots)] : undefined
+}
+
+/**
+ * Maximum number of bytes read at once from a file of hints. This covers one batch of ballots, if the
+ * election has only a few answers.
+ */
+const HINTS_PIECE_BYTES: number = 256 * 1024
+
+export function createTaskExaminer({
+  archive,
+  work,
+  hints,
+}: Omit<AuditTask, 'taken'>): (from: number, to: number) => ExaminedBallots {
+  const source = hints && fileSource(hints.path, hints.file, hints.length, HINTS_PIECE_BYTES)
+  return createExaminer(
+    { ...work, archive: sourceOfShared(archive) },
+    undefined,
+    source && { source, random: systemRandom },
+  )
 }

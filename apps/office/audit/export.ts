@@ -1,34 +1,33 @@
-/** Fetches the Belenios archives of elections. A quorum has certified the last event of each archive. */
+/** Writes the Belenios archives of elections, with the files that belong beside them. */
 
 import { join } from 'node:path'
 import { archivedElectorate } from '../../../client/archive/audit-figures.ts'
-import type { ArchiveSink, CertifiedExport } from '../../../client/archive/export.ts'
 import { proofsFileOf } from '../../../client/archive/proofs.ts'
 import type { Client } from '../../../client/connection/client.ts'
-import { asResult } from '../../../client/error.ts'
-import { allRecords, type ElectionGroup, type GroupMember } from '../../../client/queries/group.ts'
-import { archiveStatusOf, statusFileOf } from '../../../client/records/archive-status.ts'
+import { type Member, memberFor } from '../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../client/group/model.ts'
+import { recordFigures } from '../../../client/queries/record-figures.ts'
+import { archiveStatusOf, type PollPlace, statusFileOf } from '../../../client/records/archive-status.ts'
+import { ballotsOnBoard } from '../../../client/records/compare-audit.ts'
+import { hasPaperBallots } from '../../../client/result/figures.ts'
+import { utf8 } from '../../../core/base/bytes.ts'
+import { compact } from '../../../core/base/lists.ts'
 import { compareArchives } from '../../../core/election/archive/compare.ts'
 import { isNumbers } from '../../../core/election/question-types.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { countLeftOutBallots } from '../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { pathExists } from '../../../node/home/home.ts'
-import { Refusal } from '../base/diagnostics/refusal.ts'
-import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
-import { isFailure, OfficeError, orFail } from '../base/error.ts'
+import type { Reporter } from '../base/diagnostics/reporter.ts'
+import { isFailure, OfficeError } from '../base/error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../base/files/read-write.ts'
 import { oneLine } from '../base/format/text.ts'
 import { fetchPublished, savePublished } from '../importing/drafts/appearance/published.ts'
 import type { ConnectionOptions } from '../network/connection.ts'
 import { statusText } from '../network/queries/request-status.ts'
-import { writeCompanion } from './companion.ts'
-import { withFile } from './file-source.ts'
-import { writePollSize } from './poll-size.ts'
-import { writeProofs } from './proofs.ts'
-import { pathBeside, writeBeside } from './sidecar-files.ts'
+import { fetchArchive } from './fetch-archive.ts'
+import { withFile } from './named-files.ts'
+import { pathBeside, writeBeside, writeCompanion, writeProofs } from './sidecar-files.ts'
 
 export interface ArchiveExportOptions extends ConnectionOptions {
   readonly out: string
@@ -52,55 +51,56 @@ export interface ExportedArchive {
   /** The file with the `ArchiveStatus`. Undefined if a count does not need it. */
   readonly statusFile: string | undefined
   readonly bytes: number
-  readonly record: ElectionRecord
+  readonly member: Member
+  readonly events: number
+  readonly ballots: number
+  /** Whether people voted on paper, and whether there are spare codes or withdrawals. An archive shows neither. */
+  readonly hasPaper: boolean
+  readonly hasChanges: boolean
   /** Whether the file already held an archive of this election, which the new archive extends. */
   readonly isUpdate: boolean
 }
 
-/**
- * Writes the archive of an election into a file, or the archives of a poll or series into a directory.
- */
+/** Writes the archive of an election into a file, or the archives of a poll or series into a directory. */
 export async function exportArchives(
   client: Client,
-  group: ElectionGroup,
+  group: GroupModel,
   out: string,
   reporter: Reporter,
 ): Promise<readonly ExportedArchive[]> {
-  const { id, kind, members } = group
-  if (kind === 'election') return [await exportTo(client, id, out, reporter)]
-  const poll = kind === 'poll' ? group : undefined
+  const { id, addsUp, votes } = group
+  if (group.only) return [await exportTo(client, id, out, reporter)]
   await makePrivateDirectory(out)
   for (const name of group.missing) reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
 
   const archives: ExportedArchive[] = []
-  for (const { name, record, prefix } of members.flatMap((member) => listArchives(group, member))) {
-    const path = join(out, `${prefix}-${fileName(name)}.bel`)
-    if (record.board === undefined) {
-      reporter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)
-      continue
+  for (const place of votes) {
+    const position = String(place.number + 1).padStart(String(votes.length).length, '0')
+    // A copy gets its own file, because its archive does not extend that of its original.
+    for (const [copy, member] of [...place.corrected, place].entries()) {
+      const { uuid, record } = member
+      const name = addsUp ? place.name : member.title
+      if (record.board === undefined) {
+        reporter.warn(`${oneLine(name)} has no archive: it is ${statusText(member)}`)
+        continue
+      }
+
+      // A series can grow, so its files are named by uuids and not by positions.
+      const prefix = compact([addsUp && position, (!addsUp || copy > 0) && uuid]).join('-')
+      const archive = await exportTo(
+        client,
+        uuid,
+        join(out, `${prefix}-${fileName(name)}.bel`),
+        reporter,
+        group,
+      )
+      archives.push(addsUp ? { electorate: name, ...archive } : archive)
     }
-    const archive = await exportTo(client, record.draft.uuid, path, reporter, poll)
-    archives.push(poll ? { electorate: name, ...archive } : archive)
   }
 
   if (archives.length > 0) return archives
-  const part = poll ? `electorate of ${oneLine(group.name)}` : `part of ${id}`
+  const part = addsUp ? `electorate of ${oneLine(group.name)}` : `part of ${id}`
   throw new OfficeError('not-open', `no ${part} has opened yet`)
-}
-
-/** Names the files of a member. A copy gets its own, because its archive does not extend that of its original. */
-function listArchives(
-  { kind, members }: ElectionGroup,
-  member: GroupMember,
-): readonly { readonly name: string; readonly record: ElectionRecord; readonly prefix: string }[] {
-  const records = allRecords({ members: [member] }).filter((record) => !isRoster(record))
-  const position = String(member.number + 1).padStart(String(members.length).length, '0')
-  return records.map((record, copy) => {
-    const { uuid, name } = record.draft
-    // A series can grow, so its files are named by uuids and not by positions.
-    if (kind !== 'poll') return { name, record, prefix: uuid }
-    return { name: member.name, record, prefix: copy === 0 ? position : `${position}-${uuid}` }
-  })
 }
 
 /**
@@ -112,7 +112,7 @@ async function exportTo(
   uuid: string,
   out: string,
   reporter: Reporter,
-  poll?: ElectionGroup,
+  group?: GroupModel,
 ): Promise<ExportedArchive> {
   const isUpdate = await pathExists(out)
   const { record, bytes, limitProofs } = await replaceFileBy(out, async (draft) => {
@@ -124,12 +124,27 @@ async function exportTo(
   const proofs = await writeProofs(out, proofsFileOf(record, limitProofs))
   const companion = await writeCompanion(out, record)
   const files = await writeFiles(client, out, record, reporter)
-  const pollSize = await notePollSize(client, out, record, poll)
+  const pollSize = await notePollSize(client, out, record, group)
 
   const { isVoided, hasPaper } = archiveStatusOf(record)
   const isStated = pollSize !== undefined && !isVoided && !hasPaper
   const statusFile = await writeBeside(pathBeside(out, 'status'), isStated ? undefined : statusFileOf(record))
-  return { archive: out, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }
+  const member = memberFor(record)
+  return {
+    archive: out,
+    proofs,
+    companion,
+    files,
+    pollSize,
+    statusFile,
+    bytes,
+    member,
+    isUpdate,
+    events: (record.board?.height ?? -1) + 1,
+    ballots: ballotsOnBoard(record),
+    hasPaper: hasPaperBallots(recordFigures(record)),
+    hasChanges: Boolean(member.terms.spares || member.terms.withdrawals || record.course?.eligible),
+  }
 }
 
 /** Writes the number of electorates beside an archive of a poll whose ballots `psephos count` can read. */
@@ -137,81 +152,18 @@ async function notePollSize(
   client: Client,
   archive: string,
   record: ElectionRecord,
-  poll: ElectionGroup | undefined,
+  group: GroupModel | undefined,
 ): Promise<string | undefined> {
   const { draft } = record
-  const mayBePart = isCorrectedElectionCopy(record) || archivedElectorate(draft) !== undefined
+  const mayBePart = companionOf(record).corrects !== undefined || archivedElectorate(draft) !== undefined
   if (!draft.questions.some(isNumbers) || !mayBePart) return undefined
 
-  const { id, kind, members } = poll ?? (await client.wholeGroup(draft.uuid))
-  const holders = members.map((member) => allRecords({ members: [member] }).map((held) => held.draft.uuid))
+  const { id, addsUp, members } = group ?? modelOf(await client.wholeGroup(draft.uuid))
+  const holders = members.map((member) => [...member.corrected, member].map(({ uuid }) => uuid))
   const [electorate] = holders.find((uuids) => uuids.includes(draft.uuid)) ?? []
-  if (kind !== 'poll' || electorate === undefined) return undefined
-  return writePollSize(archive, { poll: id, electorates: members.length, electorate })
-}
-
-/**
- * How long to wait, after an election has closed, for the ballots of paper voters to be removed from the
- * board. The removal takes a few blocks, once the trustees have opened the last tickets.
- */
-const SORTING_TIMEOUT_MS = 60_000
-
-/**
- * Writes the certified archive to a file as it arrives, and reports progress from time to time. Waits for the
- * end of the phase `sorting`, because the board is incomplete until then.
- */
-export async function fetchArchive(
-  client: Client,
-  uuid: string,
-  sink: ArchiveSink,
-  reporter: Reporter,
-): Promise<CertifiedExport> {
-  const first = await fetchBoard(client, uuid, sink, reporter)
-  if (statusOf(first.record) !== 'sorting') return first
-  await waitForSortedBoard(client, uuid, reporter)
-  await sink.restart()
-  return fetchArchive(client, uuid, sink, reporter)
-}
-
-async function waitForSortedBoard(client: Client, uuid: string, reporter: Reporter): Promise<void> {
-  reporter.progress('export: waiting until the ballots that do not count are off the board')
-  const signal = reporter.signal()
-  const read = await asResult(
-    client.waitFor(uuid, (record) => signal.aborted || statusOf(record) !== 'sorting', SORTING_TIMEOUT_MS),
-  )
-  if (signal.aborted) throw interrupted()
-  if (!read.ok && read.error.code === 'not-final-in-time')
-    throw new Refusal(
-      'not-final-in-time',
-      'the ballots that do not count were not off the board within a minute, so nothing was checked or written. Try again later',
-      'show-election',
-      { election: uuid },
-    )
-  orFail(read)
-}
-
-function interrupted(): OfficeError {
-  return new OfficeError('interrupted', 'stopped on request; no archive was written')
-}
-
-async function fetchBoard(
-  client: Client,
-  uuid: string,
-  sink: ArchiveSink,
-  reporter: Reporter,
-): Promise<CertifiedExport> {
-  const signal = reporter.signal()
-  const tell = throttleProgress(reporter)
-  const exported = client.exportTo(uuid, sink, {
-    signal,
-    onProgress: ({ events, of, bytes }) =>
-      tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
-    onBusy: () =>
-      reporter.progress('export: the peers are busy with other archives; asking again in a moment'),
-  })
-  return exported.catch((error: unknown) => {
-    throw signal.aborted && !isFailure(error) ? interrupted() : error
-  })
+  if (!addsUp || electorate === undefined) return undefined
+  const place: PollPlace = { poll: id, electorates: members.length, electorate }
+  return writeBeside(pathBeside(archive, 'poll'), utf8(`${JSON.stringify(place)}\n`))
 }
 
 function describeLeftOut({ paper, changes, reconciliation }: ElectionRecord): string {
@@ -233,12 +185,11 @@ function checkExtends(path: string, draft: string, record: ElectionRecord): void
   const [first, ...more] = compared.value
   if (first === undefined) return
   if (leftOut > 0)
-    throw new Refusal(
+    throw new OfficeError(
       'file-exists',
       `when the election closed, ${leftOut} ballots of ${describeLeftOut(record)} ` +
         `were removed from the board, so it no longer extends ${path}; name another file`,
-      'verify-board',
-    )
+    ).withRemedy('verify-board')
   const others = more.length === 0 ? '' : `, and ${more.length} more`
   throw new OfficeError(
     'board-changed',

@@ -1,11 +1,12 @@
-/** Names and writes the files that belong beside an archive. */
+/** Reads and writes the files that belong beside an archive, such as the trustees' proofs and the companion. */
 
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { fromJson } from '../../../core/base/bytes.ts'
-import { MAX_ELECTORATES } from '../../../core/ledger/limits.ts'
-import { OfficeError } from '../base/error.ts'
+import { type CheckedCompanion, companionFileOf } from '../../../client/archive/companion.ts'
+import { MAX_COMPANION_BYTES } from '../../../core/election/rules/limits.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { readInput, replaceFile, unwritable } from '../base/files/read-write.ts'
+import { ARCHIVE_BYTES_MAX } from '../base/limits.ts'
 
 /** Returns the path of a file beside an archive, such as `election.proofs` beside `election.bel`. */
 export function pathBeside(archive: string, extension: string): string {
@@ -24,28 +25,48 @@ export async function writeBeside(
   return content && path
 }
 
-/** Maximum size of a JSON file beside an archive, which has only ids, flags and a number. */
-const MAX_JSON_BYTES = 1024
-
-/**
- * Loads a JSON file beside an archive; undefined if there is none. Fails if `check` returns false. The error
- * asks to export the `whole` again.
- */
-export async function loadJsonBeside<T>(
-  path: string,
-  whole: 'election' | 'poll',
-  check: (fields: Readonly<Record<string, unknown>>) => T | false,
-): Promise<T | undefined> {
-  if (!existsSync(path)) return undefined
-  const content = check(Object(fromJson(await readInput(path, MAX_JSON_BYTES))))
-  if (content) return content
-  throw new OfficeError(
-    'rankings-invalid',
-    `${path} is damaged or belongs to another archive; export the ${whole} again`,
-  )
+/** Writes the proofs beside the archive. Returns the file's path; undefined if there are no proofs. */
+export function writeProofs(archive: string, proofs: Uint8Array | undefined): Promise<string | undefined> {
+  return writeBeside(pathBeside(archive, 'proofs'), proofs)
 }
 
-/** Whether a value is a possible number of electorates. */
-export function isPollSize(value: unknown): value is number {
-  return typeof value === 'number' && Number.isInteger(value) && value > 1 && value <= MAX_ELECTORATES
+/**
+ * Reads the proofs from the path `named`, or by default from the file beside the archive. Returns undefined
+ * if no path is given and the default file does not exist.
+ */
+export async function readProofs(
+  archive: string,
+  named: string | undefined,
+): Promise<Uint8Array | undefined> {
+  const path = named ?? pathBeside(archive, 'proofs')
+  return named === undefined && !existsSync(path) ? undefined : readInput(path, ARCHIVE_BYTES_MAX)
+}
+
+/**
+ * Writes an election's companion beside its archive. Returns the path; undefined if there is no companion.
+ */
+export function writeCompanion(archive: string, record: ElectionRecord): Promise<string | undefined> {
+  return writeBeside(pathBeside(archive, 'companion'), companionFileOf(record))
+}
+
+/**
+ * Reads the companion's file beside an archive; undefined if there is none. Returns no bytes if the file is
+ * too large, so that it counts as a wrong companion and does not stop the audit.
+ */
+export async function readCompanion(archive: string): Promise<Uint8Array | undefined> {
+  const path = pathBeside(archive, 'companion')
+  if (!existsSync(path)) return undefined
+  const about = statSync(path)
+  if (!about.isFile() || about.size > MAX_COMPANION_BYTES) return new Uint8Array()
+  return readInput(path, MAX_COMPANION_BYTES)
+}
+
+/** Says why an archive's rules are unknown, and what to do; undefined if they are known. */
+export function companionNote(status: CheckedCompanion['status']): string | undefined {
+  if (status === 'none' || status === 'found') return undefined
+  const fault = status === 'missing' ? 'is missing' : 'is damaged or belongs to another election'
+  return (
+    `No winner is named, and no limit of a budget is checked, because the election's companion, which holds any rules, ${fault}. ` +
+    'An export writes it as NAME.companion beside NAME.bel; keep both files together.'
+  )
 }

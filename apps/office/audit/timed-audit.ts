@@ -12,16 +12,17 @@ import {
   isPending,
 } from '../../../core/election/audit/report.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
-import { OfficeError } from '../base/error.ts'
 import { count, oneLine, table } from '../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../base/format/wording.ts'
 import type { Optional } from '../base/lists.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
-import { companionNote } from './companion.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
 import { auditWith, type FilesBeside } from './parallel-audit.ts'
 import type { ResultFields } from './results.ts'
+import { companionNote } from './sidecar-files.ts'
 
 /** The output of `psephos audit --json`. */
 export interface AuditSummary extends ResultFields {
@@ -72,7 +73,7 @@ export async function runTimedAudit(
     threads.count > 0 || signal !== undefined || beside.hints !== undefined
       ? await auditWith(threads, archive, onProgress, signal, beside).catch((error: unknown) => {
           if (!signal?.aborted) throw error
-          throw new OfficeError('interrupted', 'stopped on request before all was verified')
+          throw new Refusal('interrupted', say.audit.stopped)
         })
       : auditArchive(sourceOfShared(archive), onProgress, undefined, beside.proofs, beside.companion)
   const seconds = process.uptime() - start

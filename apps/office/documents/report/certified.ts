@@ -9,8 +9,7 @@ import type { CertifiedExport } from '../../../../client/archive/export.ts'
 import { proofsFileOf } from '../../../../client/archive/proofs.ts'
 import type { Client } from '../../../../client/connection/client.ts'
 import { asResult } from '../../../../client/error.ts'
-import { allRecords, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
-import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { pollDifferences } from '../../../../client/queries/results.ts'
 import type { ElectionRecords } from '../../../../client/records/types.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
@@ -18,18 +17,19 @@ import { sumOf } from '../../../../core/base/collections.ts'
 import type { ByteSource } from '../../../../core/election/archive/read-tar.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { writeCompanion } from '../../audit/companion.ts'
-import { fetchArchive } from '../../audit/export.ts'
+import { fetchArchive, type TemporaryFile, withTemporaryFile } from '../../audit/fetch-archive.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'
-import { writeProofs } from '../../audit/proofs.ts'
-import { type TemporaryFile, withTemporaryFile } from '../../audit/temporary-file.ts'
+import { writeCompanion, writeProofs } from '../../audit/sidecar-files.ts'
 import { type AuditSummary, runTimedAudit } from '../../audit/timed-audit.ts'
 import { describeFailure } from '../../audit/verify.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { partOf, type Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, orFail } from '../../base/error.ts'
+import { orFail } from '../../base/error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../../base/files/read-write.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { requireAddable } from '../../network/queries/other-questions.ts'
+import { addMembers, listReported } from '../text/group-text.ts'
 import { loadArchiveFacts, piecesOf } from './archive.ts'
 import { recordOf } from './figures.ts'
 import type { Language } from './languages.ts'
@@ -86,7 +86,7 @@ async function copyTo(path: string, archive: ByteSource): Promise<void> {
  * unless `audited` has it by its uuid.
  */
 export async function groupReport(
-  group: ElectionGroup,
+  group: GroupModel,
   network: Network,
   reporter: Reporter,
   language?: Language,
@@ -98,23 +98,23 @@ export async function groupReport(
   readonly problem: string | undefined
 }> {
   requireAddable(pollDifferences(group))
-  const isPoll = group.kind === 'poll'
-  const records = isPoll ? currentRecords(group) : allRecords(group)
+  const { addsUp } = group
+  const members = listReported(group)
 
   const contents: CertifiedContent[] = []
   let problem: string | undefined
-  for (const [i, { draft }] of records.entries()) {
-    const label = isPoll ? group.members[i]!.name : draft.uuid
-    if (isPoll) reporter.progress(`${label}:`)
-    const step = partOf(reporter, i / records.length, (i + 1) / records.length)
-    const content = audited?.get(draft.uuid) ?? (await contentOf(draft.uuid, network, step))
+  for (const [i, { uuid }] of members.entries()) {
+    const label = addsUp ? group.members[i]!.name : uuid
+    if (addsUp) reporter.progress(`${label}:`)
+    const step = partOf(reporter, i / members.length, (i + 1) / members.length)
+    const content = audited?.get(uuid) ?? (await contentOf(uuid, network, step))
     if (content.problem !== undefined) problem ??= `${label}: ${content.problem}`
     contents.push(content)
   }
 
   const page = await drawReport(contents, { language, calls, group }, network.client)
-  const electorates = isPoll ? contents.map(({ chain }) => recordFigures(recordOf(chain))) : []
-  return { page, sum: addFigures(electorates), problem }
+  const reads = contents.map(({ chain }) => chain.records.read)
+  return { page, sum: addsUp ? addMembers(reads) : undefined, problem }
 }
 
 /** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */
@@ -206,7 +206,7 @@ async function readAtOnce(
     if ([certified ?? proved, proved].every((other) => progressOf(other.record) === progressOf(record)))
       return { records, proof, ...(certified && { certified }) }
   }
-  throw new OfficeError('untrusted-answer', 'the peers have different states; try again, or name others')
+  throw new Refusal('untrusted-answer', say.audit.otherStates)
 }
 
 /** Sums up an election's status, its decryptions, and the registrars' signatures and retractions of requests. */

@@ -18,7 +18,8 @@ import {
   verifyDeclarationProof,
 } from '../../../../client/archive/declaration.ts'
 import { DECLARATION_BYTES_MAX, DECLARATION_OPENING } from '../../../../client/archive/files.ts'
-import { allRecords } from '../../../../client/queries/group.ts'
+import { memberFor } from '../../../../client/group/member.ts'
+import { modelOf } from '../../../../client/group/model.ts'
 import { pollDifferences } from '../../../../client/queries/results.ts'
 import type { CertifiedGenesis, TrustRoot } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
@@ -40,13 +41,14 @@ import {
   findLatestElectionCopy,
 } from '../../../../core/ledger/record/group.ts'
 import { listElectorateUuids } from '../../../../core/ledger/record/poll.ts'
-import { isRoster, isSeriesId, membershipOf } from '../../../../core/ledger/record/series.ts'
+import { isSeriesId, membershipOf } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, hasResult, statusOf } from '../../../../core/ledger/record/status.ts'
 import { verifyPoll } from '../../../../core/ledger/record/verify-poll.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, orFail } from '../../base/error.ts'
+import { orFail } from '../../base/error.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
@@ -93,22 +95,21 @@ export async function fetchDeclarationPage(
   language: Language = 'en',
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<string> {
-  const group = await client.group(id)
-  const isPoll = group.kind === 'poll'
+  const group = modelOf(await client.group(id))
   requireAddable(pollDifferences(group))
 
-  const records = allRecords(group).filter((record) => !isRoster(record))
+  const records = group.lineage.filter(({ isVotedOn }) => isVotedOn).map(({ record }) => record)
   const first = records.find(isDeclared)
   if (first === undefined) throw notDeclared(id, records)
   for (const record of records.filter((member) => !isDeclared(member) && !hasEndedWithoutResult(member)))
     reporter?.warn(`${oneLine(record.draft.name)} has no page, because its status is ${statusText(record)}`)
 
   const needed = records.filter(
-    (member) => isPoll || isDeclared(member) || member.course?.successor !== undefined,
+    (member) => group.addsUp || isDeclared(member) || member.course?.successor !== undefined,
   )
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
 
-  const timeZone = reportZoneOf(first)
+  const timeZone = reportZoneOf(memberFor(first))
   const usual = canBeUncertain(needed) ? QUORUM_BY_BALLOTS : 1
   const version = hasCityBudget(needed) ? WITH_CITY_BUDGETS : usual
   const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
@@ -140,13 +141,13 @@ function isDeclared(record: ElectionRecord): boolean {
   return statusOf(record) === 'declared'
 }
 
-function notDeclared(id: string, records: readonly ElectionRecord[]): OfficeError {
-  const [why, remedy]: [string, Remedy] = records.some((record) => !applies('endings', record))
-    ? ['it was drafted before protocol version 5, which has none', 'write-report']
-    : records.some(hasResult)
-      ? ['its result is provisional until the registrars declare it', 'await-declaration']
-      : ['it has no result', 'show-election']
-  return new Refusal('not-declared', `${id} has no declaration: ${why}`, remedy, { election: id })
+function notDeclared(election: string, records: readonly ElectionRecord[]): Refusal {
+  const refuse = (why: string, remedy: Remedy): Refusal =>
+    new Refusal('not-declared', say.proofs.notDeclared({ election, why }), remedy)
+  if (records.some((record) => !applies('endings', record))) return refuse('old', 'write-report')
+  return records.some(hasResult)
+    ? refuse('provisional', 'await-declaration')
+    : refuse('none', 'show-election')
 }
 
 export interface VerifiedDeclaration {
@@ -166,13 +167,13 @@ export async function verifyDeclaration(file: string, trust: TrustRoot): Promise
   requireKnownLayout(json)
   const stated = decodeJson(FILE, json, DECLARATION_BYTES_MAX)
   if (!stated.ok)
-    throw malformed(start < 0 ? 'it has no proof' : `its proof is damaged: ${stated.error.detail}`)
+    throw malformed(start < 0 ? say.proofs.missing : say.proofs.damaged({ fault: stated.error.detail }))
 
   const { network, id, timeZone } = stated.value
   if (!equalBytes(network, trust.networkId))
-    throw new OfficeError(
+    throw new Refusal(
       'wrong-network',
-      `the declaration is of network ${toHex(network)}, the genesis file of another`,
+      say.proofs.otherNetwork({ document: 'declaration', network: toHex(network) }),
     )
   const { text, results, genesis } = drawFile(stated.value, trust)
   return { id, results, genesis, difference: describeDifference(file, text, timeZone) }
@@ -182,15 +183,11 @@ export async function verifyDeclaration(file: string, trust: TrustRoot): Promise
 function requireKnownLayout(json: string): void {
   const layout = Number(/^\{"psephos":"declaration","version":(\d{1,9})\b/.exec(json)?.[1])
   if (layout > LAYOUTS.length)
-    throw new OfficeError(
-      'upgrade-needed',
-      `the declaration has layout ${layout}, which this release of psephos does not know, so nothing was ` +
-        'verified. Install a newer release',
-    )
+    throw new Refusal('upgrade-needed', say.proofs.laterLayout({ layout: String(layout) }))
 }
 
-function malformed(detail: string): OfficeError {
-  return new OfficeError('declaration-malformed', `this is not a declaration as psephos writes it: ${detail}`)
+function malformed(fault: TranslatableMessage): Refusal {
+  return new Refusal('declaration-malformed', say.proofs.malformed({ fault }))
 }
 
 /** Verifies a proof, and draws the file that follows from it. */
@@ -201,18 +198,18 @@ function drawFile(
   const { version, id, language, timeZone, proof } = stated
   const layout = LAYOUTS[version - 1]!
   if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
-    throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
+    throw malformed(say.proofs.unknownLocale({ language, timeZone }))
 
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
   if (version === 1 && canBeUncertain(elections.map(({ record }) => record)))
-    throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
+    throw malformed(say.proofs.hidesUncertain)
   if (version < WITH_CITY_BUDGETS && hasCityBudget(elections.map(({ record }) => record)))
-    throw malformed(`layout ${version} would misstate a budget of protocol version 7`)
+    throw malformed(say.proofs.misstatesBudget({ layout: String(version) }))
 
   const results = findResults(id, elections, trust).map((result) =>
     version < QUORUM_BY_BALLOTS ? { ...result, misprint: decisionByStrikes(result) } : result,
   )
-  if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
+  if (results.length === 0) throw new Refusal('bad-proof', say.proofs.noResult({ election: id }))
   const drawn = layout.draw(results, { trust, genesis }, language, timeZone)
   const pages = drawn.replaceAll(DIRECTION_MARK, version < WITHOUT_MARKS ? '\ufffd' : '')
   return {

@@ -3,6 +3,8 @@
  * for each member. Like the report in `page.ts`, it is one self-contained HTML file.
  */
 
+import { memberOf } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import type { GroupResult } from '../../../../client/queries/group-result.ts'
 import { addFigures } from '../../../../client/queries/record-figures.ts'
 import { type ElectionFigures, gapInSum } from '../../../../client/result/figures.ts'
@@ -10,14 +12,13 @@ import { decide } from '../../../../client/verdict/decide.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { shell } from '../../../../core/base/shell.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { overviewPaper } from '../../acts/requests/overview.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { changesHtml } from './changes.ts'
 import { auditErrorHtml, outcomeText } from './checks.ts'
 import { lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
-import { callsSection, exceptionsIn, figuresOf, type ReportContent, recordOf } from './figures.ts'
+import { callsSection, exceptionsIn, figuresOf, type ReportContent } from './figures.ts'
 import { isolated, type ReportLocale } from './locale.ts'
 import { bold, boldParagraph, hashesTable, panel, paragraph, section } from './markup.ts'
 import { overviewHtml } from './overview.ts'
@@ -26,14 +27,21 @@ import { resultSections } from './result.ts'
 import { finalityHtml } from './rules.ts'
 import { dropStatements, listStatements, type ReportStatements, sharedStatements } from './statements.ts'
 
-type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
-type ReportedGroup = Pick<GroupResult, 'id' | 'kind' | 'name' | 'missing' | 'otherDescriptions'> & {
-  readonly members: readonly { readonly name: string }[]
-}
+type Part = ReportContent & Required<Pick<ReportContent, 'chain'>>
+type ReportedGroup = Pick<GroupModel, 'id' | 'name' | 'missing' | 'series'> &
+  Pick<GroupResult, 'otherDescriptions'> & {
+    readonly members: readonly { readonly name: string }[]
+  }
 
 /** The parts in which the reports of a poll and of a series differ. */
 interface GroupParts {
   readonly kind: string
+  readonly title: string
+  /** The command that checks the report, and the sentence before it. */
+  readonly check: string
+  readonly story: string
+  /** The member whose times and network hold for all. */
+  readonly chain?: Part['chain'] | undefined
   readonly description: string
   readonly verdict: Html
   readonly sections: readonly (Html | undefined)[]
@@ -42,23 +50,15 @@ interface GroupParts {
 /** `contents` has the current electorates of a poll, or all elections of a series, in order. */
 export function groupPage(
   group: ReportedGroup,
-  contents: readonly Member[],
+  contents: readonly Part[],
   locale: ReportLocale,
   calls?: number,
 ): string {
-  const { id, name } = group
+  const { id, name, series } = group
   const { texts } = locale
   const [first] = contents
-  const isPoll = group.kind === 'poll'
-  const { kind, description, verdict, sections } = (isPoll ? drawPollParts : drawSeriesParts)(
-    group,
-    contents,
-    locale,
-  )
-  const title = (isPoll ? texts.poll : texts).title({ name })
-
-  const check = isPoll ? shell`psephos election result ${id}` : shell`psephos verify ${id}`
-  const chain = isPoll ? first?.chain : undefined
+  const { kind, description, verdict, sections, title, check, story, chain } =
+    series === undefined ? drawPollParts(group, contents, locale) : drawSeriesParts(group, contents, locale)
 
   return drawReportFile(
     { kind, title, id, figures: { name, description }, first, chain, verdict },
@@ -66,7 +66,7 @@ export function groupPage(
       ...sections,
       callsSection(calls, locale),
       html`<section><h2>${texts.evidence.how}</h2>
-<p>${(isPoll ? texts.poll : texts.series).story}</p>
+<p>${story}</p>
 <pre><code>${check} --genesis genesis.json --peer ADDRESS
 ${shell`psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS`}
 psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
@@ -86,8 +86,8 @@ function drawNaming(
 
 /** If descriptions differ, each electorate is shown with its own. */
 function drawPollParts(
-  { members, otherDescriptions = [] }: ReportedGroup,
-  contents: readonly Member[],
+  { id, name, members, otherDescriptions = [] }: ReportedGroup,
+  contents: readonly Part[],
   locale: ReportLocale,
 ): GroupParts {
   const t = locale.texts.poll
@@ -120,6 +120,10 @@ function drawPollParts(
   )
   return {
     kind: t.kind({ count: names.length }),
+    title: t.title({ name }),
+    check: shell`psephos election result ${id}`,
+    story: t.story,
+    chain: contents[0]?.chain,
     description: unlike ? '' : first.description,
     verdict: html`${bold(state)}${without && html` ${without}`}\n${unsound && html` ${bold(unsound)}`}`,
     sections: [
@@ -133,31 +137,39 @@ function drawPollParts(
   }
 }
 
-function drawSeriesParts(group: ReportedGroup, members: readonly Member[], locale: ReportLocale): GroupParts {
+function drawSeriesParts(group: ReportedGroup, members: readonly Part[], locale: ReportLocale): GroupParts {
   const { missing } = group
   const { poll, series: t } = locale.texts
-  const kind = group.kind === 'meeting' ? 'meeting' : 'papers'
-  const records = members.map(({ chain }) => recordOf(chain))
-  const votes = records.filter((record) => !isRoster(record) && record.course?.successor === undefined)
-  const open = [...votes.flatMap(({ result, draft }) => (result === undefined ? draft.name : [])), ...missing]
-  const unsound = records.flatMap(({ draft }, i) => (members[i]!.problem === undefined ? [] : draft.name))
+  const { kind } = group.series!
+  const facts = members.map(({ chain }) => memberOf(chain.records.read))
+  const votes = facts.filter(({ isVotedOn, successor }) => isVotedOn && successor === undefined)
+  const open = [
+    ...votes.flatMap(({ record, title }) => (record.result === undefined ? title : [])),
+    ...missing,
+  ]
+  const unsound = facts.flatMap(({ title }, i) => (members[i]!.problem === undefined ? [] : title))
   const total = votes.length + missing.length
   const standing =
     drawNaming(poll.notSound, unsound, locale) ?? t.standing({ counted: total - open.length, all: total })
 
-  const current = members.filter((_, i) => votes.includes(records[i]!))
+  const current = members.filter((_, i) => votes.includes(facts[i]!))
   const others = members.filter((member) => !current.includes(member))
   const papers = [
-    ...current.map((member, i) => overviewPaper(votes[i]!, locale.changes, figuresOf(member, locale))),
+    ...current.map((member, i) => overviewPaper(votes[i]!.record, locale.changes, figuresOf(member, locale))),
     ...missing.map((name) => ({ name, state: locale.results.series.missing })),
   ]
   const descriptions = setOf(current, (member) => figuresOf(member, locale).description)
-  const [description = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
+  // Each motion keeps its own wording, even if it is the only one.
+  const isShared = descriptions.size === 1 && facts.every(({ isVotedOn }) => isVotedOn)
+  const [description = ''] = isShared ? descriptions : []
   const statements = sharedStatements(current.map((member) => listStatements(member, locale)))
-  const sectionOf = (member: Member): Html => memberSection(member, { description, statements }, locale)
+  const sectionOf = (member: Part): Html => memberSection(member, { description, statements }, locale)
   const changes = current[0] && changesHtml(current[0].chain.records, locale, statements)
   return {
     kind: t[kind],
+    title: locale.texts.title({ name: group.name }),
+    check: shell`psephos verify ${group.id}`,
+    story: t.story,
     description,
     verdict: html`${bold(standing)} ${drawNaming(poll.without, open, locale)}`,
     sections: [
@@ -177,17 +189,17 @@ interface SharedParts {
   readonly statements: ReportStatements
 }
 
-function memberSection(member: Member, shared: SharedParts, locale: ReportLocale): Html {
+function memberSection(member: Part, shared: SharedParts, locale: ReportLocale): Html {
   const { chain } = member
   const figures = figuresOf(member, locale)
   const description = figures.description === shared.description ? undefined : proseHtml(figures.description)
-  const { record } = chain.records.read
+  const { isVotedOn, successor } = memberOf(chain.records.read)
   const statements = dropStatements(listStatements(member, locale), shared.statements)
-  const content = isRoster(record)
+  const content = !isVotedOn
     ? changesHtml(chain.records, locale)
     : html`${statements.period}${partSection(member, figures, locale, statements)}`
   const title =
-    record.course?.successor === undefined
+    successor === undefined
       ? userText(figures.name)
       : lineHtml(locale.texts.series.corrected({ name: isolated(figures.name) }))
   return section(title, description, content)

@@ -23,7 +23,7 @@ import {
   unpackDossier,
 } from '../../audit/file-source.ts'
 import { loadRecordProofs } from '../../audit/verify.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { isFailure } from '../../base/error.ts'
@@ -99,7 +99,7 @@ async function openKept({ name, content }: KeptFile): Promise<OpenDossier & { re
   const dossier = await unpackDossier(name, content)
   for (const entry of dossier.others) {
     const bytes = await entry.read().catch(() => undefined)
-    if (!bytes || crc32(bytes) !== entry.checksum) throw damaged(entry.name, 'its checksum is wrong')
+    if (!bytes || crc32(bytes) !== entry.checksum) throw damaged(entry.name, say.proofs.wrongChecksum)
   }
   return { ...dossier, isZip: true }
 }
@@ -107,7 +107,7 @@ async function openKept({ name, content }: KeptFile): Promise<OpenDossier & { re
 function matchArchive(named: NamedArchive, { records }: DossierCheck): MatchedArchive {
   const source = sourceOfShared(named.archive)
   const { election, head } = loadArchiveFacts(source)
-  if (election === undefined) throw damaged(named.name, 'it is no dossier (.zip) or whole archive (.bel)')
+  if (election === undefined) throw damaged(named.name, say.proofs.notWhole)
   const record = records.find(({ draft, board }) => board && draft.uuid === election.uuid)
   if (record === undefined) throw foreign(named.name, election.name, election.uuid)
 
@@ -158,11 +158,11 @@ const BLAMELESS = ['interrupted', 'file-unreadable', 'file-too-large', 'upgrade-
 function blame<T>(file: string, checking: Promise<T>): Promise<T> {
   return checking.catch((error: unknown) => {
     if (!isFailure(error) || BLAMELESS.includes(error.code) || error.code.startsWith('dossier-')) throw error
-    throw damaged(file, error.message)
+    throw damaged(file, (error as Partial<Refusal>).words ?? error.message)
   })
 }
 
-function damaged(file: string, fault: string): Refusal {
+function damaged(file: string, fault: string | TranslatableMessage): Refusal {
   return new Refusal('dossier-damaged', say.disposal.dossier.damaged({ file, fault }), 'save-dossier')
 }
 

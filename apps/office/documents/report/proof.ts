@@ -16,13 +16,10 @@ import {
 } from '../../../../client/archive/declaration.ts'
 import type { Client } from '../../../../client/connection/client.ts'
 import { PsephosError } from '../../../../client/error.ts'
+import { type Member, memberOf } from '../../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import { decodeSignedHead } from '../../../../client/light/light-block.ts'
-import {
-  allRecords,
-  currentRecords,
-  type ElectionGroup,
-  readGroup,
-} from '../../../../client/queries/group.ts'
+import { readGroup } from '../../../../client/queries/group.ts'
 import { pollDifferences } from '../../../../client/queries/results.ts'
 import { condenseActs } from '../../../../client/records/condense.ts'
 import { withPhraseText } from '../../../../client/records/phrases.ts'
@@ -41,8 +38,11 @@ import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { DESK_LANGUAGES } from '../../../locales/languages.ts'
-import { isFailure, OfficeError, orFail } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { isFailure, orFail } from '../../base/error.ts'
 import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
+import { listReported } from '../text/group-text.ts'
 import { describeDifference } from './declaration-difference.ts'
 import type { ReportContent } from './figures.ts'
 import { groupPage } from './group-page.ts'
@@ -124,7 +124,7 @@ export interface ProvedContent extends ReportContent {
 interface ReportOptions {
   readonly language?: Language | undefined
   readonly calls?: number | undefined
-  readonly group?: ElectionGroup
+  readonly group?: GroupModel
 }
 
 /** Returns the file of a report. A report that has found a problem gets no proof. */
@@ -134,7 +134,7 @@ export async function drawReport(
   client: Pick<Client, 'declarationProof'>,
 ): Promise<string> {
   const { chain, logo } = contents[0]!
-  const timeZone = reportZoneOf(chain.records.read.record)
+  const timeZone = reportZoneOf(memberOf(chain.records.read))
   if (contents.some(({ problem }) => problem !== undefined))
     return drawPage(contents, group, { language, timeZone, calls })
 
@@ -150,8 +150,7 @@ export async function drawReport(
 
   // A verifier finds the members of a group by following their copies.
   const known = new Set(contents.map(({ chain }) => chain.records.read.record.draft.uuid))
-  const linked = group ? allRecords(group).map(({ draft, course }) => [draft.uuid, course?.successor]) : []
-  const wanted = linked.flat()
+  const wanted = group?.lineage.flatMap(({ uuid, successor }) => [uuid, successor]) ?? []
   for (const uuid of wanted) {
     if (uuid === undefined || known.has(uuid)) continue
     known.add(uuid)
@@ -172,14 +171,13 @@ export async function drawReport(
 }
 
 /** Returns the zone of an election's documents: its own, or else that of their writer. */
-export function reportZoneOf(record: ElectionRecord, writers: string = machineTimeZone()): string {
-  const { timeZone } = companionOf(record)
+export function reportZoneOf({ timeZone }: Member, writers: string = machineTimeZone()): string {
   return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : writers
 }
 
 async function drawPage(
   contents: readonly (ReportContent & Pick<ProvedContent, 'chain'>)[],
-  group: ElectionGroup | undefined,
+  group: GroupModel | undefined,
   { language, timeZone, calls }: Pick<Stated, 'language' | 'timeZone' | 'calls'>,
 ): Promise<string> {
   const locale = await loadReportLocale(language, timeZone)
@@ -188,7 +186,7 @@ async function drawPage(
 }
 
 export interface VerifiedReport extends Pick<Stated, 'language' | 'timeZone'> {
-  readonly group: ElectionGroup | undefined
+  readonly group: GroupModel | undefined
   /** Each election that the proof has, with the holders of the offices. */
   readonly members: readonly ElectionRecords[]
   /** Describes the first place in which the file differs from the page that its proof gives. */
@@ -215,9 +213,9 @@ export async function verifyReport(
     // JSON can repeat a key. Only the first release counts, because callers go by that.
     const stated = FILE.parse({ ...JSON.parse(json, revive), release: releaseOfReport(file) })
     if (stated.network !== toHex(trust.networkId))
-      throw new OfficeError(
+      throw new Refusal(
         'wrong-network',
-        `the report is of network ${stated.network}, the genesis file of another`,
+        say.proofs.otherNetwork({ document: 'report', network: stated.network }),
       )
 
     const { language, timeZone, release, cldr } = stated
@@ -231,7 +229,7 @@ export async function verifyReport(
     return { language, timeZone, ...proved, difference: difference && difference + hint }
   } catch (error) {
     if (isFailure(error)) throw error
-    throw new OfficeError('report-differs', 'the proof at the end of the report is damaged', error)
+    throw new Refusal('report-differs', say.proofs.reportDamaged).causedBy(error)
   }
 }
 
@@ -245,13 +243,10 @@ async function proveStated(
     const decoded = orFail(decodeJson(DECLARATION_PROOF, proof, proof.length))
     const { elections, genesis: offices } = orFail(verifyDeclarationProof(decoded, trust))
     const { record, ceremony, position, block } = elections[0]!
-    if (ceremony === undefined) throw new OfficeError('bad-proof', 'the proof lacks the key ceremony')
+    if (ceremony === undefined) throw new Refusal('bad-proof', say.proofs.noCeremony)
     // Nothing proves these ballots, and only a provisional result is compared with the network.
     if (revoked !== undefined && statusOf(record) !== 'tallied')
-      throw new OfficeError(
-        'report-differs',
-        'the report has ballots of revoked codes, but its result is not provisional. Get a new report',
-      )
+      throw new Refusal('report-differs', say.proofs.notProvisional)
     positions.set(record.draft.uuid, position)
 
     const { height, time } = block
@@ -270,7 +265,10 @@ async function proveStated(
     election,
     position: async (uuid: string) => positions.get(uuid),
   }
-  return { members, group: stated.group === undefined ? undefined : await readGroup(source, stated.group) }
+  return {
+    members,
+    group: stated.group === undefined ? undefined : modelOf(await readGroup(source, stated.group)),
+  }
 }
 
 /** Draws the file that follows from its comment. */
@@ -280,9 +278,9 @@ async function drawStated(
   { group, members }: Pick<VerifiedReport, 'group' | 'members'>,
   boards?: ReadonlyMap<string, ReportContent['board']>,
 ): Promise<string> {
-  const shown = group?.kind === 'poll' ? currentRecords(group) : group && allRecords(group)
+  const shown = group ? listReported(group) : [members[0]!.read]
 
-  const contents = (shown ?? [members[0]!.read.record]).map((record) => {
+  const contents = shown.map(({ record }) => {
     const at = members.findIndex(({ read }) => read.record === record)
     const { read, genesis } = members[at]!
     const { days, ...own } = stated.members[at]!

@@ -7,6 +7,7 @@ import { storedCause } from '../../../../client/causes/stored-cause.ts'
 import { storedCauseText } from '../../../../client/causes/text.ts'
 import { courseLines } from '../../../../client/changes/lines.ts'
 import { originLines } from '../../../../client/changes/provisions.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { lacksPaperVotes, recordFigures } from '../../../../client/queries/record-figures.ts'
 import { thresholdText } from '../../../../client/records/trustees.ts'
 import type { ElectionRecords } from '../../../../client/records/types.ts'
@@ -16,7 +17,6 @@ import { hasFields } from '../../../../core/base/collections.ts'
 import type { TrusteeKind } from '../../../../core/election/types.ts'
 import { closingOf, madeChanges, openingOf } from '../../../../core/ledger/record/course.ts'
 import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { Office } from '../../../../core/ledger/state/measure.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -137,7 +137,8 @@ export function statusHtml(record: ElectionRecord, locale: ReportLocale): HtmlPa
   const status = statusOf(record)
   const isStopped =
     status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed'
-  if (!isStopped && isRoster(record)) return lineHtml(originLines(record, locale.changes).join(' '))
+  if (!isStopped && !memberFor(record).isVotedOn)
+    return lineHtml(originLines(record, locale.changes).join(' '))
   if (isStopped || (status === 'frozen' && course.awaitsOpening))
     return courseLines(record, locale.changes).map((line) => html`${lineHtml(line)}<br>`)
 

@@ -1,6 +1,7 @@
 /** Describes for `psephos election list`, `show` and `result` how an election differs from its draft. */
 
 import { courseLines, outageLines, withdrawalLines } from '../../../../client/changes/lines.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
@@ -51,4 +52,9 @@ export function changedFields(record: ElectionRecord): object {
     ...present({ provisions, corrects, draftedClosesAt, eligible: course?.eligible }),
     ...courseFields(record),
   }
+}
+
+/** Returns the JSON fields of an election's status. */
+export function statusFields({ record, status }: Member): object {
+  return { phase: record.phase, status, ...courseFields(record) }
 }

@@ -4,9 +4,12 @@ import { courseLines } from '../../../../client/changes/lines.ts'
 import { isPastMeeting } from '../../../../client/changes/status.ts'
 import { custodyOf } from '../../../../client/custody/holders.ts'
 import { loneRegistrarLines } from '../../../../client/custody/lines.ts'
+import type { CertifiedMember, Member } from '../../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import type { CountedMember, GroupResult } from '../../../../client/queries/group-result.ts'
 import {
+  addFigures,
   pollFigures,
   publishedPollFigures,
   recordFigures,
@@ -20,13 +23,13 @@ import type { CertifiedElection, CertifiedGenesis } from '../../../../client/typ
 import { decide } from '../../../../client/verdict/decide.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { compact, unique } from '../../../../core/base/lists.ts'
+import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
 import { addCounts } from '../../../../core/election/tally/result.ts'
 import type { Counts } from '../../../../core/election/types.ts'
-import { closingOf, eligibleOf, openingOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { closingOf } from '../../../../core/ledger/record/course.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import { waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
-import type { ElectionWithCeremony, PaperTotals } from '../../../../core/ledger/types.ts'
+import type { PaperTotals } from '../../../../core/ledger/types.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
 import { provisionsPreview } from '../../acts/draft/preview.ts'
 import { paperText } from '../../acts/paper/paper-text.ts'
@@ -46,8 +49,18 @@ import { ballotsText, electionJson, questionsText, whyNoResult } from './electio
 import { requestsText } from './requests.ts'
 
 /** Returns the field that has the id of a poll or series in the JSON of `export`, `records` and `verify`. */
-export function groupField({ id, kind }: ElectionGroup): object {
-  return kind === 'poll' ? { poll: id } : { series: id }
+export function groupField({ id, addsUp }: GroupModel): object {
+  return addsUp ? { poll: id } : { series: id }
+}
+
+/** Returns the elections that reports and lists of acts show. A sum has only the electorates that hold a place. */
+export function listReported({ addsUp, members, lineage }: GroupModel): readonly CertifiedMember[] {
+  return addsUp ? members : lineage
+}
+
+/** Adds up the figures of electorates; undefined if none has a result. */
+export function addMembers(members: readonly Pick<Member, 'record'>[]): ElectionFigures | undefined {
+  return addFigures(members.map(({ record }) => recordFigures(record)))
 }
 
 function descriptionWarnings(poll: GroupResult): readonly string[] {
@@ -95,39 +108,32 @@ export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPe
 }
 
 /** Lists the ballot papers of a series, or the roster and motions of a meeting. */
-export function seriesText({ name, series, members }: ElectionGroup, genesis: CertifiedGenesis): string {
-  const isPapers = series?.kind === 'papers'
+export function seriesText(group: ElectionGroup, genesis: CertifiedGenesis): string {
+  const { name, series, members, votes, roster } = modelOf(group)
   return [
-    `${oneLine(name)}: ${isPapers ? `${members.length} ballot papers` : count(members.length - 1, 'motion')}\n`,
-    ...members.flatMap(({ number, name, read }) => [
-      isPapers ? `${oneLine(name)}, for ${audienceText(audienceOf(series, number))}` : oneLine(name),
-      ...standingLines(read).map((line) => `  ${line}`),
+    `${oneLine(name)}: ${roster ? count(votes.length, 'motion') : `${votes.length} ballot papers`}\n`,
+    ...members.flatMap((member) => [
+      oneLine(member.name) +
+        (roster ? '' : `, for ${audienceText(audienceOf(series as PaperSeries, member.number))}`),
+      ...standingLines(member).map((line) => `  ${line}`),
     ]),
     '',
-    ...custodyText(custodyOf(members[0]!.read, genesis)),
-    isPapers
-      ? 'psephos election show UUID has the details of a paper.'
-      : 'psephos election show UUID has the details of a motion.',
+    ...custodyText(custodyOf(members[0]!, genesis)),
+    `psephos election show UUID has the details of a ${roster ? 'motion' : 'paper'}.`,
   ].join('\n')
 }
 
-function standingLines(read: ElectionWithCeremony): readonly string[] {
-  const { record } = read
-  const { uuid } = record.draft
-  if (isRoster(record))
-    return [
-      `${uuid}, the list of members`,
-      ...(isPastMeeting(record) ? courseLines(record, ENGLISH_CHANGES) : []),
-    ]
-  const voters = eligibleOf(record)?.voters
-  const turnout =
-    voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
+function standingLines(member: CertifiedMember): readonly string[] {
+  const { record, uuid, status, roll, voted, voters } = member
+  const course = courseLines(record, ENGLISH_CHANGES)
+  if (!member.isVotedOn) return [`${uuid}, the list of members`, ...(isPastMeeting(record) ? course : [])]
 
+  const turnout = roll === undefined ? 'no accepted roll' : `${voted} of ${voters} have voted electronically`
   return compact([
-    `${uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
-    statusOf(record) !== 'cancelled' && `${statusText(record)}; ${turnout}`,
-    statusOf(record) === 'decrypting' && waitingText(read),
-    ...courseLines(record, ENGLISH_CHANGES),
+    `${uuid}, from ${clockTime(member.opensAt)} to ${clockTime(member.closesAt)}`,
+    status !== 'cancelled' && `${statusText(member)}; ${turnout}`,
+    status === 'decrypting' && waitingText(member),
+    ...course,
   ])
 }
 

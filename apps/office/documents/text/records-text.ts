@@ -5,6 +5,7 @@
 
 import { originLines, provisionLines } from '../../../../client/changes/provisions.ts'
 import { custodyOf } from '../../../../client/custody/holders.ts'
+import { memberOf } from '../../../../client/group/member.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import { condenseActs } from '../../../../client/records/condense.ts'
 import type { BallotDays, ElectionRecords, RecordedAct } from '../../../../client/records/types.ts'
@@ -15,7 +16,6 @@ import { finalityLines } from '../../../../client/verdict/view.ts'
 import { toBase64 } from '../../../../core/base/bytes.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { present } from '../../../../core/base/present.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
@@ -96,7 +96,7 @@ export function recordsText(
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
 
   return joinLines(
-    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : statusText(record)}`,
+    `${oneLine(record.draft.name)} (${record.draft.uuid}): ${memberOf(read).isVotedOn ? statusText(record) : 'roster'}`,
     ...[...originLines(record, ENGLISH_CHANGES), ...provisionLines(record, ENGLISH_CHANGES)].map(oneLine),
     ...changedLines(record, time),
     paper,

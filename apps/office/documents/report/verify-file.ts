@@ -1,50 +1,51 @@
-/** Implements `psephos verify FILE`, for a dossier, a declaration, a report or an archive. */
+/** Verifies a dossier, a declaration, a report or an archive, and describes what it proves. */
 
 import { basename } from 'node:path'
-import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../client/archive/files.ts'
-import { decodeSignedHead } from '../../../client/light/light-block.ts'
-import { allRecords } from '../../../client/queries/group.ts'
-import type { ElectionFigures } from '../../../client/result/figures.ts'
-import type { TrustRoot } from '../../../client/types.ts'
-import { decide } from '../../../client/verdict/decide.ts'
-import { decisionJson } from '../../../client/verdict/json.ts'
-import { openTies } from '../../../client/verdict/lots.ts'
-import type { DecidedElection } from '../../../client/verdict/types.ts'
-import { resultView } from '../../../client/verdict/view.ts'
-import { maxOf, minOf } from '../../../core/base/collections.ts'
-import { isoTime } from '../../../core/base/iso-time.ts'
-import { compact, mapAsync, unique } from '../../../core/base/lists.ts'
-import { shell } from '../../../core/base/shell.ts'
-import { hasResult, statusOf } from '../../../core/ledger/record/status.ts'
+import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../../client/archive/files.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { modelOf } from '../../../../client/group/model.ts'
+import { decodeSignedHead } from '../../../../client/light/light-block.ts'
+import { allRecords } from '../../../../client/queries/group.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
+import { decide } from '../../../../client/verdict/decide.ts'
+import { decisionJson } from '../../../../client/verdict/json.ts'
+import { openTies } from '../../../../client/verdict/lots.ts'
+import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import { resultView } from '../../../../client/verdict/view.ts'
+import { maxOf, minOf } from '../../../../core/base/collections.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
+import { compact, flatMapAsync, mapAsync, unique } from '../../../../core/base/lists.ts'
+import { shell } from '../../../../core/base/shell.ts'
+import { hasResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import {
   type NamedArchive,
   type OpenDossier,
   openInput,
-  requireKind,
   sourceOfShared,
   unpackDossier,
-} from '../../office/audit/file-source.ts'
-import { loadRecordProofs, type VerifyOptions } from '../../office/audit/verify.ts'
-import { OfficeError, orFail } from '../../office/base/error.ts'
-import { ENGLISH_VERDICTS } from '../../office/base/format/english.ts'
-import { oneLine } from '../../office/base/format/text.ts'
-import { joinLines } from '../../office/base/lists.ts'
-import { resultText } from '../../office/base/terminal/result-text.ts'
-import { type VerifiedDeclaration, verifyDeclaration } from '../../office/documents/report/declaration.ts'
-import { type DeclaredResult, declaredFigures } from '../../office/documents/report/declaration-layout.ts'
+} from '../../audit/file-source.ts'
+import { openArchives, requireKind } from '../../audit/named-files.ts'
+import { loadRecordProofs } from '../../audit/verify.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError, orFail } from '../../base/error.ts'
+import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { joinLines, type Optional } from '../../base/lists.ts'
+import { resultText } from '../../base/terminal/result-text.ts'
+import { soundDecision } from '../text/records-text.ts'
+import { describeSigners, requireKnownValidators } from '../text/verification.ts'
+import { loadArchiveFacts } from './archive.ts'
+import { type VerifiedDeclaration, verifyDeclaration } from './declaration.ts'
+import { type DeclaredResult, declaredFigures } from './declaration-layout.ts'
 import {
   auditArchives,
+  findBoardFault,
   isDirectory,
+  listArchivePaths,
   type MatchedArchive,
-  matchArchives,
-  openArchivesAt,
-  readElectionId,
-} from '../../office/documents/report/declared-archives.ts'
-import { leastReportVersion, type VerifiedReport } from '../../office/documents/report/proof.ts'
-import { soundDecision } from '../../office/documents/text/records-text.ts'
-import { trustOf } from '../../office/network/connection.ts'
-import type { CommandContext } from '../context.ts'
-import type { OutputPassage } from '../layout/layout.ts'
+} from './declared-archives.ts'
 import {
   type CertifiedVote,
   checkFiles,
@@ -52,38 +53,77 @@ import {
   limitLinesOf,
   listResults,
   proveReport,
-} from './dossier.ts'
-import { describeSigners, requireKnownValidators, withKnownValidators } from './known-validators.ts'
+  type TableWriter,
+} from './dossier-files.ts'
+import { leastReportVersion, type VerifiedReport } from './proof.ts'
 
-export interface FileOptions extends VerifyOptions {
+interface FileOptions {
   /** An archive, a dossier, or the directory with the archives of a poll or series. */
   readonly archive?: string
+  readonly threads?: number
+}
+
+export interface FileDependencies {
+  readonly reporter: Reporter
+  /** The options that name the network in a suggested command. */
+  readonly networkOptions: readonly string[]
+  readonly writeTables: TableWriter
+  readonly loadTrust: () => Promise<TrustRoot>
+  /** Lends a client, if the user's files name the present validators. */
+  readonly askNetwork: <T>(use: (client: Client) => Promise<T>) => Promise<T>
+}
+
+/** What the files prove. With a `failure`, a page differs from the proved results. */
+export interface FileVerdict {
+  readonly lines: readonly Optional<string>[]
+  readonly json: object
+  readonly failure?: OfficeError | undefined
 }
 
 /**
- * Prints the results that a declaration proves, and checks the archives against them. Without a declaration, it
+ * Returns the results that a declaration proves, and checks the archives against them. Without a declaration, it
  * asks the network. A dossier's own genesis file is never trusted.
  */
-export async function runVerifyFile(
+export async function verifyFile(
   file: string,
   options: FileOptions,
-  context: CommandContext,
-): Promise<void> {
+  dependencies: FileDependencies,
+): Promise<FileVerdict> {
   const { kind, declarations, archives: own, others } = await openFile(file)
   const [first, ...further] = declarations
   const { archive: path = file } = options
-  const archives = [...own, ...(options.archive === undefined ? [] : await openArchivesAt(path))]
-  const trust = await trustOf(options)
+  const archives = [
+    ...own,
+    ...(options.archive === undefined
+      ? []
+      : await flatMapAsync(listArchivePaths(path), (one) => openArchives(one))),
+  ]
+  const trust = await dependencies.loadTrust()
   const report = others.find(({ name }) => kind === 'report' || name.endsWith('/report.html'))
   const proved = report && (await proveReport(report, trust))
-  const papers = { path, archives, others, report, proved, trust }
+  const papers = { ...dependencies, threads: options.threads, path, archives, others, report, proved, trust }
   if (kind === 'report' && proved === undefined)
     throw new OfficeError(
       'wrong-file',
       `${file} is a report or another web page without a proof; name a dossier (.zip) or a declaration`,
     )
-  if (first === undefined) return verifyUndeclared(papers, kind, options, context)
+  if (first === undefined) return verifyUndeclared(papers, kind)
+  return verifyDeclared(
+    papers,
+    [first, ...further],
+    kind,
+    kind !== 'declaration' || options.archive !== undefined,
+  )
+}
 
+/** Checks the declarations, of which the first is that of the whole vote, and all that comes with them. */
+async function verifyDeclared(
+  papers: Papers,
+  [first, ...further]: readonly [DossierFile, ...DossierFile[]],
+  kind: FileKind,
+  needsArchives: boolean,
+): Promise<FileVerdict> {
+  const { path, archives, trust } = papers
   const verify = async ({ name, content }: DossierFile): Promise<VerifiedDeclaration & { name: string }> => {
     const verified = await verifyDeclaration(new TextDecoder().decode(content), trust)
     const { results, genesis } = verified
@@ -107,20 +147,15 @@ export async function runVerifyFile(
   // One archive may stand alone, as in the dossier that release 0.9 made for one electorate of a poll.
   const isAlone =
     archives.length === 1 && [path, `${path}/election.bel`].includes(archives[0]!.name) && !isDirectory(path)
-  const declared =
-    kind === 'declaration' && options.archive === undefined
-      ? []
-      : matchArchives(path, archives, records, !isAlone)
+  const declared = needsArchives ? matchArchives(path, archives, records, !isAlone) : []
   const isAudited = kind === 'dossier'
   const all = [main, ...lesser].flatMap((declaration) => declaration.results)
   const { matched, notes, partly } =
     isAudited && !forged
-      ? await checkDeclared(papers, id, all, declared, options, context)
+      ? await checkDeclared(papers, id, all, declared)
       : { matched: declared, notes: [], partly: [] }
 
   const views = results.map((result) => {
-    const figures = declaredFigures(result)
-    const printed = printResult(result.id, result.name, figures, context)
     const blocks = result.parts.map(({ record, block: { height, time, blockId, signers } }) => ({
       election: record.draft.uuid,
       height,
@@ -129,46 +164,46 @@ export async function runVerifyFile(
       signers,
     }))
     const printedDecision = !forged && result.misprint ? decisionJson(result.misprint) : undefined
-    return { ...printed, printedDecision, blocks }
+    return { ...resultJson(namedFigures(result)), printedDecision, blocks }
   })
 
   const corrections = forged ? [] : results.flatMap(describeMisprint)
   const isVerdictCorrected = corrections.some(({ hasOtherVerdict }) => hasOtherVerdict)
-  context.say(
+  const certified = [
+    ...results.map(namedFigures).flatMap(resultLines),
     `A quorum of the validators of "${oneLine(trust.genesis.network)}" certified the above as declared.`,
     describeSigners(
       trust,
       genesis,
       minOf(parts, ({ block }) => block.height),
     ),
-  )
-  if (!forged)
-    context.say(
-      corrections.length === 0
-        ? `Every word and figure in ${main.name} follows from that. No network was needed.`
-        : joinLines(
-            `${main.name} is genuine, but its ${isVerdictCorrected ? 'verdict' : 'turnout'} is wrong. Rely on the ` +
-              'result above. Release 0.7 counted struck-off voters for a quorum, instead of paper ballots.',
-            ...corrections.flatMap(({ lines }) => lines),
-            `To print the corrected declaration: ${shell`psephos records ${id} --declaration NEW.html --home DIR`}`,
-          ),
-      ...matched.map(({ name, record }) => {
-        if (record === undefined) return undefined
-        if (!records.includes(record))
-          return `${name} is certified and passes the audit, but is not declared here.`
-        return `${name} belongs to it${isAudited ? ', and passes the audit' : ''}.`
-      }),
-      matched.length > 0 &&
-        !isAudited &&
-        `To recount: ${shell`psephos audit ${isDirectory(path) ? matched[0]!.name : path}`}`,
-      ...records
-        .filter((record) => !matched.some((archive) => archive.record === record))
-        .map(({ draft }) => `No archive was checked for ${oneLine(draft.name)}; name one with --archive.`),
-      ...notes,
-    )
+  ]
+  const checked = [
+    corrections.length === 0
+      ? `Every word and figure in ${main.name} follows from that. No network was needed.`
+      : joinLines(
+          `${main.name} is genuine, but its ${isVerdictCorrected ? 'verdict' : 'turnout'} is wrong. Rely on the ` +
+            'result above. Release 0.7 counted struck-off voters for a quorum, instead of paper ballots.',
+          ...corrections.flatMap(({ lines }) => lines),
+          `To print the corrected declaration: ${shell`psephos records ${id} --declaration NEW.html --home DIR`}`,
+        ),
+    ...matched.map(({ name, record }) => {
+      if (record === undefined) return undefined
+      if (!records.includes(record))
+        return `${name} is certified and passes the audit, but is not declared here.`
+      return `${name} belongs to it${isAudited ? ', and passes the audit' : ''}.`
+    }),
+    matched.length > 0 &&
+      !isAudited &&
+      `To recount: ${shell`psephos audit ${isDirectory(path) ? matched[0]!.name : path}`}`,
+    ...records
+      .filter((record) => !matched.some((archive) => archive.record === record))
+      .map(({ draft }) => `No archive was checked for ${oneLine(draft.name)}; name one with --archive.`),
+    ...notes,
+  ]
 
   const unproved = matched.flatMap(({ name, record }) => (record ? [] : name))
-  context.end({
+  const json = {
     ok: !forged,
     declaration: main.name,
     id,
@@ -177,12 +212,10 @@ export async function runVerifyFile(
     archives: archivesJson(matched),
     ...(unproved.length > 0 && { unchecked: unproved }),
     ...(partly.length > 0 && { onlyFigures: partly }),
-  })
-  if (forged)
-    throw new OfficeError(
-      'declaration-differs',
-      `${forged.name} differs from its proof: ${forged.difference}. Rely only on the result above`,
-    )
+  }
+  if (!forged) return { lines: [...certified, ...checked], json }
+  const fault = `${forged.name} differs from its proof: ${forged.difference}. Rely only on the result above`
+  return { lines: certified, json, failure: new OfficeError('declaration-differs', fault) }
 }
 
 /** Whether a declaration is about the same vote as the main one, or about some of its elections. */
@@ -237,7 +270,8 @@ async function openFile(name: string): Promise<OpenFile> {
 }
 
 /** The files to check, apart from declarations. `report` is that of the whole vote, and `proved` its proof. */
-interface Papers {
+interface Papers extends FileDependencies {
+  readonly threads: number | undefined
   readonly path: string
   readonly archives: readonly NamedArchive[]
   readonly others: readonly DossierFile[]
@@ -248,7 +282,7 @@ interface Papers {
 
 interface Checked {
   readonly matched: readonly MatchedArchive[]
-  readonly notes: readonly OutputPassage[]
+  readonly notes: readonly Optional<string>[]
   /** The files whose words were not compared. */
   readonly partly: readonly string[]
 }
@@ -259,13 +293,11 @@ async function checkDeclared(
   id: string,
   results: readonly DeclaredResult[],
   declared: readonly MatchedArchive[],
-  options: FileOptions,
-  context: CommandContext,
 ): Promise<Checked> {
   const parts = results.flatMap((result) => result.parts)
   const records = parts.map(({ record }) => record)
   const figures = results.flatMap((result) => {
-    const own = { ...declaredFigures(result), uuid: result.id, name: result.name }
+    const own = namedFigures(result)
     return result.misprint ? [own, { ...own, hasQuorumByStrikes: true as const }] : [own]
   })
 
@@ -273,8 +305,7 @@ async function checkDeclared(
   const isWhole = declared.every(({ record }) => record !== undefined)
   const { proved } = papers
   let group = proved?.group?.id === id ? proved.group : undefined
-  if (!isWhole && proved === undefined)
-    group = await withKnownValidators(options, context, ({ client }) => client.group(id))
+  if (!isWhole && proved === undefined) group = modelOf(await papers.askNetwork((client) => client.group(id)))
   const further = (group ? allRecords(group) : []).filter(
     ({ draft }) => !records.some((record) => record.draft.uuid === draft.uuid),
   )
@@ -282,20 +313,19 @@ async function checkDeclared(
   const all = [...records, ...further]
   const matched = isWhole ? declared : matchArchives(papers.path, papers.archives, all, false)
   const version = maxOf(parts, ({ block }) => orFail(decodeSignedHead(block.head)).header.version ?? 1)
-  return checkVote(
-    papers,
-    { id, records: all, results: [...figures, ...listResults(all)], archives: matched, version },
-    options,
-    context,
-  )
+  return checkVote(papers, {
+    id,
+    records: all,
+    results: [...figures, ...listResults(all)],
+    archives: matched,
+    version,
+  })
 }
 
 /** Audits the archives, and checks the other files. */
 async function checkVote(
-  { others, report, trust }: Papers,
-  vote: Omit<CertifiedVote, 'trust' | 'boards'>,
-  options: FileOptions,
-  context: CommandContext,
+  { others, report, trust, reporter, threads, writeTables }: Papers,
+  vote: Omit<CertifiedVote, 'trust' | 'boards' | 'writeTables'>,
 ): Promise<Checked> {
   const stranger = vote.archives.find(({ record }) => record === undefined)
   if (stranger)
@@ -305,8 +335,8 @@ async function checkVote(
     const { name, record, proofs = others.find((file) => isProofsFileOf(file, record!))?.content } = archive
     return { ...archive, proofs: proofs ?? (await loadRecordProofs(name, record!)) }
   })
-  const boards = await auditArchives(archives, context, options.threads)
-  const partly = await checkFiles(others, report, { ...vote, archives, trust, boards })
+  const boards = await auditArchives(archives, reporter, threads)
+  const partly = await checkFiles(others, report, { ...vote, archives, trust, boards, writeTables })
 
   const unaudited = others
     .filter(({ name, content }) => name.endsWith('.proofs') && limitLinesOf(content).length > 0)
@@ -326,19 +356,20 @@ async function checkVote(
   return { matched: vote.archives, notes, partly }
 }
 
-/** Prints a result, and returns it for `--json`. */
-function printResult(id: string, name: string, figures: ElectionFigures, context: CommandContext): object {
-  context.say(`${oneLine(name)} (${id})\n`, resultText(decide(figures)), '')
-  return { id, name, ...soundDecision(figures) }
+function namedFigures(result: DeclaredResult): ElectionFigures {
+  return { ...declaredFigures(result), uuid: result.id, name: result.name }
+}
+
+function resultLines(figures: ElectionFigures): readonly string[] {
+  return [`${oneLine(figures.name)} (${figures.uuid})\n`, resultText(decide(figures)), '']
+}
+
+function resultJson(figures: ElectionFigures): object {
+  return { id: figures.uuid, name: figures.name, ...soundDecision(figures) }
 }
 
 /** Checks files without a declaration. Only a report that proves final results needs no network. */
-async function verifyUndeclared(
-  papers: Papers,
-  kind: FileKind,
-  options: FileOptions,
-  context: CommandContext,
-): Promise<void> {
+async function verifyUndeclared(papers: Papers, kind: FileKind): Promise<FileVerdict> {
   const { path, archives, proved } = papers
   const uuids = archives.map((archive) => {
     const uuid = readElectionId(archive)
@@ -352,16 +383,17 @@ async function verifyUndeclared(
   const isFinal =
     kind === 'report' && own.every((record) => !hasResult(record) || statusOf(record) === 'declared')
   const named = unique([...own.map(({ draft }) => draft.uuid), ...uuids])
-  if (!isFinal) context.progress('without a declaration, only the network can certify a result; asking it')
+  if (!isFinal)
+    papers.reporter.progress('without a declaration, only the network can certify a result; asking it')
   const { records, group } = isFinal
     ? { records: own, group: proved?.group }
-    : await withKnownValidators(options, context, async ({ client }) => {
+    : await papers.askNetwork(async (client) => {
         if (kind === 'archive')
           return {
             records: await mapAsync(named, async (uuid) => (await client.election(uuid)).record),
             group: undefined,
           }
-        const group = await client.wholeGroup(named[0]!)
+        const group = modelOf(await client.wholeGroup(named[0]!))
         return { records: allRecords(group), group }
       })
 
@@ -371,25 +403,66 @@ async function verifyUndeclared(
   if (open !== undefined)
     throw new OfficeError(
       'wrong-phase',
-      `${open} has no result; to check its ballots so far: ${shell`psephos verify ${open} ${context.given.network}`}`,
+      `${open} has no result; to check its ballots so far: ${shell`psephos verify ${open} ${papers.networkOptions}`}`,
     )
 
   const matched = archives.length > 0 ? matchArchives(path, archives, shown, true) : []
   // The network may have been upgraded since the files were written, so only the records tell the version.
   const version = leastReportVersion(shown)
   const vote = { records, results: listResults(records, group), archives: matched, version }
-  const { notes, partly } = await checkVote(papers, vote, options, context)
+  const { notes, partly } = await checkVote(papers, vote)
   const sums = kind === 'report' ? listResults([], proved?.group && group) : []
-  const results = [...sums, ...listResults(shown.filter(hasResult))].map((figures) =>
-    printResult(figures.uuid, figures.name, figures, context),
-  )
+  const results = [...sums, ...listResults(shown.filter(hasResult))]
   const { genesis, read } = proved?.members[0] ?? {}
-  context.say(
+  const lines = [
+    ...results.flatMap(resultLines),
     ...matched.map(({ name }) => `${name} is the archive that a quorum certified, and passes the audit.`),
     ...notes,
     isFinal && describeSigners(papers.trust, genesis!, read!.height),
-  )
-  context.end({ results, archives: archivesJson(matched), ...(partly.length > 0 && { onlyFigures: partly }) })
+  ]
+  const json = {
+    results: results.map(resultJson),
+    archives: archivesJson(matched),
+    ...(partly.length > 0 && { onlyFigures: partly }),
+  }
+  return { lines, json }
+}
+
+/** Returns the uuid of an archive's election; undefined if that cannot be read. */
+function readElectionId({ archive }: NamedArchive): string | undefined {
+  return loadArchiveFacts(sourceOfShared(archive)).election?.uuid
+}
+
+/**
+ * Finds each archive's record, and checks that it has the certified board. Fails with `other-board`, also if no
+ * archive fits, or if `needsAll` and a record has none. `path` names the archives together.
+ */
+function matchArchives(
+  path: string,
+  archives: readonly NamedArchive[],
+  records: readonly ElectionRecord[],
+  needsAll: boolean,
+): readonly MatchedArchive[] {
+  const matched = archives.map((named) => {
+    const uuid = readElectionId(named)
+    const record = records.find(({ draft }) => draft.uuid === uuid)
+    const fault = record && findBoardFault(sourceOfShared(named.archive), record)
+    if (fault !== undefined)
+      throw otherBoard(`${named.name} is not the certified archive of its election: ${fault}`)
+    return { ...named, record }
+  })
+
+  const missing = records.filter((record) => !matched.some((archive) => archive.record === record))
+  const { name = '', uuid } = missing[0]?.draft ?? {}
+  if (needsAll && uuid)
+    throw otherBoard(`${path} has no archive of ${oneLine(name)} (${uuid}); name all archives with --archive`)
+  if (missing.length === records.length)
+    throw otherBoard(`${path} is not the archive of an election in this declaration`)
+  return matched
+}
+
+function otherBoard(message: string): OfficeError {
+  return new OfficeError('other-board', message)
 }
 
 function archivesJson(matched: readonly MatchedArchive[]): readonly object[] {

@@ -3,30 +3,36 @@
  * again, and compared whole. Those of an earlier release have other words, so only names and figures are compared.
  */
 
-import { companionFileOf } from '../../../client/archive/companion.ts'
-import type { DossierFile } from '../../../client/archive/files.ts'
-import { proofsFileOf } from '../../../client/archive/proofs.ts'
-import { listZip } from '../../../client/archive/zip.ts'
-import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
-import { pollFigures, recordFigures } from '../../../client/queries/record-figures.ts'
-import { sumGroup } from '../../../client/queries/results.ts'
-import { archiveStatusOf, statusFileOf } from '../../../client/records/archive-status.ts'
-import type { ElectionFigures } from '../../../client/result/figures.ts'
-import type { TrustRoot } from '../../../client/types.ts'
-import { concatAll, equalBytes, fromJson, toBase64, toHex, utf8 } from '../../../core/base/bytes.ts'
-import { collect, mapAsync, unique } from '../../../core/base/lists.ts'
-import { isSameValue } from '../../../core/base/same-value.ts'
-import { ignoreError } from '../../../core/base/unknown.ts'
-import { sha256 } from '../../../core/crypto/hash.ts'
-import { sourceOf } from '../../../core/election/archive/read-tar.ts'
-import { splitProofsFile } from '../../../core/election/audit/proofs-file.ts'
-import { shownAnswers } from '../../../core/election/rules/budget-question.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { writeDossierTables } from '../../desk/pages/results/dossier-tables.ts'
-import { OfficeError } from '../../office/base/error.ts'
-import type { MatchedArchive } from '../../office/documents/report/declared-archives.ts'
-import type { ReportContent } from '../../office/documents/report/figures.ts'
-import { REPORT_LANGUAGES } from '../../office/documents/report/languages.ts'
+import { companionFileOf } from '../../../../client/archive/companion.ts'
+import type { DossierFile } from '../../../../client/archive/files.ts'
+import { proofsFileOf } from '../../../../client/archive/proofs.ts'
+import { listZip } from '../../../../client/archive/zip.ts'
+import { memberFor, memberOf } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
+import type { GroupResult } from '../../../../client/queries/group-result.ts'
+import { pollFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
+import { sumGroup } from '../../../../client/queries/results.ts'
+import { archiveStatusOf, statusFileOf } from '../../../../client/records/archive-status.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
+import type { TrustRoot } from '../../../../client/types.ts'
+import { concatAll, equalBytes, fromJson, toBase64, toHex, utf8 } from '../../../../core/base/bytes.ts'
+import { collect, mapAsync, unique } from '../../../../core/base/lists.ts'
+import { isSameValue } from '../../../../core/base/same-value.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
+import { sha256 } from '../../../../core/crypto/hash.ts'
+import { sourceOf } from '../../../../core/election/archive/read-tar.ts'
+import { splitProofsFile } from '../../../../core/election/audit/proofs-file.ts'
+import { shownAnswers } from '../../../../core/election/rules/budget-question.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { OfficeError } from '../../base/error.ts'
+import type { ZippedFile } from '../../base/files/zip.ts'
+import { readList } from '../../importing/tables/read.ts'
+import { isRollFileOf } from '../../register/codes/roll-forms.ts'
+import { requireKnownValidators } from '../text/verification.ts'
+import type { MatchedArchive } from './declared-archives.ts'
+import type { ReportContent } from './figures.ts'
+import { REPORT_LANGUAGES } from './languages.ts'
 import {
   REPORT_RELEASES,
   releaseOfReport,
@@ -34,12 +40,9 @@ import {
   THIS_RELEASE,
   type VerifiedReport,
   verifyReport,
-} from '../../office/documents/report/proof.ts'
-import { compareResults } from '../../office/documents/report/result-facts.ts'
-import { readList } from '../../office/importing/tables/read.ts'
-import { isRollFileOf } from '../../office/register/codes/roll-forms.ts'
-import { requireKnownValidators } from './known-validators.ts'
+} from './proof.ts'
 import { FORMER_README_HASHES, README_HASHES } from './readme-hashes.ts'
+import { compareResults } from './result-facts.ts'
 
 /** What the validators have certified about a vote. */
 export interface CertifiedVote {
@@ -54,7 +57,16 @@ export interface CertifiedVote {
   readonly id?: string
   /** The lowest protocol version that the writer of the files must have known. */
   readonly version: number
+  readonly writeTables: TableWriter
 }
+
+/** Writes the workbook and the files of ballots, as the desk does. `poll` is given if the figures are its sum. */
+export type TableWriter = (
+  figures: ElectionFigures,
+  language: string,
+  timeZone: string,
+  poll?: GroupResult,
+) => Promise<readonly ZippedFile[]>
 
 const textOf = ({ content }: DossierFile): string => new TextDecoder().decode(content)
 const folderOf = ({ name }: { readonly name: string }): string => name.replace(/[^/]*$/, '')
@@ -83,12 +95,12 @@ export async function proveReport(
 }
 
 /** Returns the figures of each record, and the sum if they are those of a poll. */
-export function listResults(records: readonly ElectionRecord[], group?: ElectionGroup): ElectionFigures[] {
+export function listResults(records: readonly ElectionRecord[], group?: GroupModel): ElectionFigures[] {
   return [...records.map((record) => recordFigures(record)), ...collect([group], sumOfPoll)]
 }
 
-function sumOfPoll(group: ElectionGroup | undefined): ElectionFigures | undefined {
-  const sum = group?.kind === 'poll' ? pollFigures(sumGroup(group)) : undefined
+function sumOfPoll(group: GroupModel | undefined): ElectionFigures | undefined {
+  const sum = group?.addsUp ? pollFigures(sumGroup(group)) : undefined
   return sum && { ...sum, uuid: group!.id, name: group!.name }
 }
 
@@ -133,6 +145,7 @@ export async function checkFiles(
           records,
           isCurrent ? proved : undefined,
           beside.length === 0 && folderOf(file) === folderOf(main) ? vote.results : [],
+          vote.writeTables,
         )
       )
 
@@ -151,7 +164,7 @@ const WORDED = /^(?:report|result|question)/
 
 /** Returns the uuids of the elections that a report is about. Its proof can have others, which it does not show. */
 function listSubjects({ group, members }: VerifiedReport): readonly string[] {
-  return (group ? allRecords(group) : [members[0]!.read.record]).map(({ draft }) => draft.uuid)
+  return (group?.lineage ?? [memberOf(members[0]!.read)]).map(({ uuid }) => uuid)
 }
 
 /** Checks a report, which must be about the elections of these archives. */
@@ -234,13 +247,14 @@ async function isTableOf(
   records: readonly ElectionRecord[],
   report: VerifiedReport | undefined,
   sums: readonly ElectionFigures[],
+  writeTables: TableWriter,
 ): Promise<boolean> {
   const isWorkbook = file.name.endsWith('.xlsx')
   const uuids = records.map(({ draft }) => draft.uuid)
   const then = report?.members
     .map(({ read }) => read.record)
     .filter(({ draft }) => uuids.includes(draft.uuid))
-  const poll = sums.length > 0 && report?.group?.kind === 'poll' ? report.group : undefined
+  const poll = sums.length > 0 && report?.group?.addsUp ? report.group : undefined
   const sum = sumOfPoll(poll)
   const tables = [
     ...(sum ? [{ figures: sum, record: currentRecords(poll!)[0], poll: sumGroup(poll!) }] : []),
@@ -256,8 +270,8 @@ async function isTableOf(
   const languages = report && isWorkbook ? unique([report.language, ...REPORT_LANGUAGES]) : ['en']
   for (const language of languages)
     for (const { figures, record, poll } of tables) {
-      const zone = record && report ? reportZoneOf(record, report.timeZone) : 'UTC'
-      const written = await writeDossierTables(figures, language, zone, poll)
+      const zone = record && report ? reportZoneOf(memberFor(record), report.timeZone) : 'UTC'
+      const written = await writeTables(figures, language, zone, poll)
       const chunks = written.find(({ name }) => name === baseOf(file))?.content as Uint8Array[] | undefined
       if (chunks === undefined) continue
 

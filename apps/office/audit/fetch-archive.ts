@@ -1,0 +1,102 @@
+/** Fetches the certified archive of an election, into a file that stays or into a temporary one. */
+
+import { mkdtempDisposable, open } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import type { ArchiveSink, CertifiedExport } from '../../../client/archive/export.ts'
+import type { Client } from '../../../client/connection/client.ts'
+import { asResult } from '../../../client/error.ts'
+import { reasonOf } from '../../../core/base/text.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
+import { statusOf } from '../../../core/ledger/record/status.ts'
+import { createSequentialFileWriter } from '../../../node/system/files/durable-writes.ts'
+import { say } from '../base/diagnostics/message.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
+import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
+import { isFailure, orFail } from '../base/error.ts'
+import type { SharedFile } from './file-source.ts'
+
+export interface TemporaryFile extends ArchiveSink {
+  /** Returns the file in a form that all threads of this process can read. */
+  readonly shared: () => SharedFile
+}
+
+/**
+ * Runs `use` with an empty file in the system's temporary directory. On most systems the file is unlinked right
+ * after it is opened, so it disappears even if the process is killed.
+ */
+export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise<T>): Promise<T> {
+  const failed = (error: unknown): never => {
+    const variable = process.platform === 'win32' ? 'TEMP' : 'TMPDIR'
+    throw new Refusal(
+      'file-unwritable',
+      say.audit.noSpace({ directory: tmpdir(), reason: reasonOf(error), variable }),
+    )
+  }
+
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'psephos-')).catch(failed)
+  await using file = await open(join(directory.path, 'archive.bel'), 'wx+', 0o600).catch(failed)
+  // Windows cannot remove an open file. On Windows, this call fails and the file is removed at the end.
+  await directory.remove().catch(ignoreError)
+  const { length, ...sink } = createSequentialFileWriter(file, failed)
+  return await use({ ...sink, shared: () => ({ path: 'the archive', file: file.fd, length: length() }) })
+}
+
+/**
+ * How long to wait, after an election has closed, for the ballots of paper voters to be removed from the
+ * board. The removal takes a few blocks, once the trustees have opened the last tickets.
+ */
+const SORTING_TIMEOUT_MS = 60_000
+
+/**
+ * Writes the certified archive to a file as it arrives, and reports progress from time to time. Waits for the
+ * end of the phase `sorting`, because the board is incomplete until then.
+ */
+export async function fetchArchive(
+  client: Client,
+  uuid: string,
+  sink: ArchiveSink,
+  reporter: Reporter,
+): Promise<CertifiedExport> {
+  const first = await fetchBoard(client, uuid, sink, reporter)
+  if (statusOf(first.record) !== 'sorting') return first
+  await waitForSortedBoard(client, uuid, reporter)
+  await sink.restart()
+  return fetchArchive(client, uuid, sink, reporter)
+}
+
+async function waitForSortedBoard(client: Client, uuid: string, reporter: Reporter): Promise<void> {
+  reporter.progress('export: waiting until the ballots that do not count are off the board')
+  const signal = reporter.signal()
+  const read = await asResult(
+    client.waitFor(uuid, (record) => signal.aborted || statusOf(record) !== 'sorting', SORTING_TIMEOUT_MS),
+  )
+  if (signal.aborted) throw interrupted()
+  if (!read.ok && read.error.code === 'not-final-in-time')
+    throw new Refusal('not-final-in-time', say.audit.stillSorting, 'show-election', { election: uuid })
+  orFail(read)
+}
+
+function interrupted(): Refusal {
+  return new Refusal('interrupted', say.audit.notFetched)
+}
+
+async function fetchBoard(
+  client: Client,
+  uuid: string,
+  sink: ArchiveSink,
+  reporter: Reporter,
+): Promise<CertifiedExport> {
+  const signal = reporter.signal()
+  const tell = throttleProgress(reporter)
+  const exported = client.exportTo(uuid, sink, {
+    signal,
+    onProgress: ({ events, of, bytes }) =>
+      tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
+    onBusy: () =>
+      reporter.progress('export: the peers are busy with other archives; asking again in a moment'),
+  })
+  return exported.catch((error: unknown) => {
+    throw signal.aborted && !isFailure(error) ? interrupted() : error
+  })
+}

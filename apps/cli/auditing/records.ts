@@ -3,7 +3,7 @@
  */
 
 import { memberOf } from '../../../client/group/member.ts'
-import { type GroupModel, modelOf } from '../../../client/group/model.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
 import { countGroup } from '../../../client/queries/results.ts'
 import type { ElectionRecords } from '../../../client/records/types.ts'
 import { optionArgs, shell } from '../../../core/base/shell.ts'
@@ -26,6 +26,7 @@ import {
   soundDecision,
 } from '../../office/documents/text/records-text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
+import { fetchModel } from '../../office/network/queries/members.ts'
 import { otherQuestionsMessage } from '../../office/network/queries/other-questions.ts'
 import { statusText } from '../../office/network/queries/request-status.ts'
 import { withNetwork } from '../connect.ts'
@@ -43,7 +44,7 @@ export async function runExport(
   context: CommandContext,
 ): Promise<void> {
   const { group, archives } = await withNetwork(options, context, async ({ client }) => {
-    const group = modelOf(await client.group(id))
+    const group = await fetchModel(client, id)
     return { group, archives: await exportArchives(client, group, options.out, context) }
   })
 
@@ -105,7 +106,7 @@ export async function runRecords(
 
   await withNetwork(options, context, async (network) => {
     if (declaration !== undefined) return writeDeclaration(id, declaration, network, context, language)
-    const group = modelOf(await network.client.group(id))
+    const group = await fetchModel(network.client, id)
     if (html === undefined) return printRecords(group, network, context)
     const problem = await (group.only
       ? writeElectionReport(id, html, network, context, language)

@@ -1,6 +1,6 @@
 /** Implements `psephos verify` and `psephos compare A.bel B.bel`. */
 
-import { type GroupModel, modelOf } from '../../../client/group/model.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
 import { pollDifferences } from '../../../client/queries/results.ts'
 import { collect } from '../../../core/base/lists.ts'
 import { compareArchives } from '../../../core/election/archive/compare.ts'
@@ -22,6 +22,7 @@ import {
   verifiedLines,
 } from '../../office/documents/text/verification.ts'
 import { trustOf } from '../../office/network/connection.ts'
+import { fetchModel } from '../../office/network/queries/members.ts'
 import { requireAddable } from '../../office/network/queries/other-questions.ts'
 import { descriptionMessages } from '../../office/network/queries/polls.ts'
 import { withNetwork } from '../connect.ts'
@@ -37,7 +38,7 @@ export async function runVerify(id: string, options: FileOptions, context: Comma
   if (/[./\\]/.test(id)) return runVerifyFile(id, options, context)
   if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
 
-  const group = modelOf(await withNetwork(options, context, ({ client }) => client.group(id)))
+  const group = await withNetwork(options, context, ({ client }) => fetchModel(client, id))
   requireAddable(pollDifferences(group))
   const parts = new Map<string, VerifiedElection>()
   const unopened = [...group.missing]

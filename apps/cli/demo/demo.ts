@@ -6,8 +6,7 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
-import { companionFileOf } from '../../../client/archive/companion.ts'
-import { proofsFileOf } from '../../../client/archive/proofs.ts'
+import type { CertifiedMember } from '../../../client/group/member.ts'
 import { thresholdText } from '../../../client/records/trustees.ts'
 import { verifyReceipt } from '../../../client/voting/receipt.ts'
 import { toHex } from '../../../core/base/bytes.ts'
@@ -16,16 +15,15 @@ import { shell } from '../../../core/base/shell.ts'
 import { compareArchives } from '../../../core/election/archive/compare.ts'
 import type { QuestionOutcome } from '../../../core/election/audit/report.ts'
 import type { AnyResult } from '../../../core/election/formats/tally-json.ts'
-import { resultOf } from '../../../core/ledger/record/result.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { writeCompanion } from '../../office/audit/companion.ts'
-import { writeProofs } from '../../office/audit/proofs.ts'
+import { listAuditFiles } from '../../office/audit/fetch-archive.ts'
+import { writeAuditFiles } from '../../office/audit/sidecar-files.ts'
 import { checksTable, runTimedAudit } from '../../office/audit/timed-audit.ts'
 import { isFailure, OfficeError, ofFile } from '../../office/base/error.ts'
 import { makePrivateDirectory, writeNewFile } from '../../office/base/files/read-write.ts'
 import { loadStructured } from '../../office/importing/tables/yaml-or-json.ts'
 import { withClient } from '../../office/network/connection.ts'
+import { describeResult } from '../../office/voting/rehearsal.ts'
 import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
 import { createTestnet } from '../founding/testnet.ts'
@@ -38,7 +36,7 @@ import {
   type DemoElection,
   readDemoElection,
 } from './questions.ts'
-import { announcement, awaitNetwork, type DemoStage, withRetries } from './stage.ts'
+import { awaitNetwork, type DemoStage, withRetries } from './stage.ts'
 import { awaitResult, castBallots, decryptersOf } from './story.ts'
 import { countInTheClear, createVoters, isSameResult, resultJson } from './voters.ts'
 
@@ -61,11 +59,9 @@ const RECEIPT_NAME = 'receipt.json'
 
 interface DemoOutcome {
   readonly stage: DemoStage
-
-  readonly record: ElectionRecord
+  readonly member: CertifiedMember
   readonly result: AnyResult
   readonly expected: AnyResult
-  readonly height: number
   readonly archive: Uint8Array
   readonly trustees: string
   readonly faults: readonly string[]
@@ -131,28 +127,26 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
   await writeNewFile(join(directory, RECEIPT_NAME), voting.receipt, 0o600)
   await writeNewFile(join(directory, 'half-way.bel'), voting.halfWay, 0o644)
 
-  const read = await awaitResult(stage, draft)
-  const { record, height } = read
+  const member = await awaitResult(stage, draft)
   const { archive } = await withRetries(stage.context, () => connection.client.export(draft.uuid))
   const path = join(directory, ARCHIVE_NAME)
   await writeNewFile(path, archive, 0o644)
-  await writeProofs(path, proofsFileOf(record))
-  await writeCompanion(path, record)
+  await writeAuditFiles(path, listAuditFiles(member))
 
   const expected = countInTheClear(election.questions, voters)
-  const result = resultOf(record) ?? []
+  const { result } = describeResult(member)
   const lost = compareArchives(voting.halfWay, archive)
   const isExtended = lost.ok && lost.value.length === 0
   const isProved = verifyReceipt(voting.receipt, connection.trust).ok
   const faults = compact([
     !isSameResult(result, expected) && 'the result differs from what the voters chose',
-    record.ballots !== voting.cast && `${record.ballots} of ${voting.cast} ballots were final at closing`,
+    member.ballots !== voting.cast && `${member.ballots} of ${voting.cast} ballots were final at closing`,
     !isExtended && 'the final archive does not extend the one taken half-way',
     !isProved && 'the receipt that a voter asked for is not valid',
   ])
 
-  const trustees = `${thresholdText(read)} can decrypt; ${decryptersOf(read).join(', ')} did`
-  return { stage, record, result, expected, height, archive, trustees, faults }
+  const trustees = `${thresholdText(member)} can decrypt; ${decryptersOf(member).join(', ')} did`
+  return { stage, member, result, expected, archive, trustees, faults }
 }
 
 /**
@@ -160,11 +154,10 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
  * check fails.
  */
 async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Promise<object> {
-  const { stage, record, result, expected } = outcome
+  const { stage, member, result, expected } = outcome
   const { voters, directory, testnet } = stage
   context.progress('auditing the archive')
-  const beside = { proofs: proofsFileOf(record), companion: companionFileOf(record), record }
-  const audit = await runTimedAudit(outcome.archive, context, undefined, undefined, beside)
+  const audit = await runTimedAudit(outcome.archive, context, undefined, undefined, listAuditFiles(member))
   const hasSameResult = isSameResult(auditedResult(audit.report.outcomes), result)
   const faults = compact([
     ...outcome.faults,
@@ -175,10 +168,10 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   const archive = join(directory, ARCHIVE_NAME)
   const count = isSameResult(result, expected) ? 'is the same' : context.stress('differs')
   context.say(
-    announcement(record),
+    describeResult(member).text,
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
     '',
-    `${voters.length} voters cast ${record.ballots} ballots; ` +
+    `${voters.length} voters cast ${member.ballots} ballots; ` +
       `the last ballot of each counts. The count in the clear ${count}.`,
     `The key: ${outcome.trustees}.`,
     `The archive: ${relativePath(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
@@ -187,13 +180,13 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   const summary = {
     ok: faults.length === 0,
     network: toHex(testnet.networkId),
-    election: record.draft.uuid,
+    election: member.uuid,
     validators: testnet.nodes.length,
     voters: voters.length,
-    ballots: record.ballots,
+    ballots: member.ballots,
     result: resultJson(result),
     expected: resultJson(expected),
-    height: outcome.height,
+    height: member.height,
     archive,
     audit: audit.summary,
   }
@@ -202,7 +195,7 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   throw new OfficeError('demo-failed', `${faults.join('; ')}; the logs and the archive are in ${directory}`)
 }
 
-function suggestNextSteps({ record, stage }: DemoOutcome, context: CommandContext): void {
+function suggestNextSteps({ member, stage }: DemoOutcome, context: CommandContext): void {
   const { directory, testnet } = stage
   const home = relativePath(testnet.nodes[0]?.home ?? '')
   context.say(
@@ -219,7 +212,7 @@ function suggestNextSteps({ record, stage }: DemoOutcome, context: CommandContex
       'Run this network again, also for an election of your own:',
       shell`  psephos testnet ${relativePath(testnet.directory)} --start`,
       'While it runs, ask it for the result:',
-      shell`  psephos election result ${record.draft.uuid} --home ${home}`,
+      shell`  psephos election result ${member.uuid} --home ${home}`,
     ),
     ...pathAdvice(),
   )
@@ -271,7 +264,7 @@ async function makeFreshDirectory(out: string): Promise<string> {
   }
 }
 
-/** Returns the vote counts that the audit found, in the same format that {@link resultOf} returns. */
+/** Returns the vote counts that the audit found, in the same format as the ledger's. */
 function auditedResult(outcomes: readonly QuestionOutcome[]): AnyResult {
   return outcomes.map((outcome) =>
     outcome.type === 'Lists' ? (outcome.votes ?? []).flat() : (outcome.votes ?? []),

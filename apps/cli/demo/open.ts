@@ -13,11 +13,12 @@ import { systemRandom } from '../../../node/system/random.ts'
 import { isFailure } from '../../office/base/error.ts'
 import { clockTime } from '../../office/base/format/local-time.ts'
 import { count } from '../../office/base/format/text.ts'
+import { describeResult } from '../../office/voting/rehearsal.ts'
 import { untilAborted } from '../abort.ts'
 import { openBrowser } from '../browser.ts'
 import type { CommandContext } from '../context.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
-import { announcement, awaitNetwork, awaitStep, type DemoStage, pause, sendWithRetries } from './stage.ts'
+import { awaitNetwork, awaitStep, type DemoStage, pause, sendWithRetries } from './stage.ts'
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
@@ -70,12 +71,9 @@ export async function holdOpenElection(
 
   try {
     await printInvitation(voting, results, closesAt, minutes, context)
-    const [{ record }] = await Promise.all([
-      awaitResult(stage, held.draft),
-      castNeighboursBallots(stage, held),
-    ])
+    const [counted] = await Promise.all([awaitResult(stage, held.draft), castNeighboursBallots(stage, held)])
     context.say(
-      announcement(record),
+      describeResult(counted).text,
       `\nThe same result, and its recount in your browser:\n\n  ${results}\n`,
       'Ctrl+C ends the demo.',
     )

@@ -8,25 +8,24 @@ import { join } from 'node:path'
 import { thresholdText } from '../../../client/records/trustees.ts'
 import { quorum } from '../../../consensus/quorum.ts'
 import { sumOf } from '../../../core/base/collections.ts'
-import { countWhere } from '../../../core/base/lists.ts'
 import type { AnyElection } from '../../../core/election/question-types.ts'
 import { createUuid } from '../../../core/election/setup/election.ts'
 import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
-import { faultText } from '../../../core/ledger/dkg/ceremony.ts'
-import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
 import { draftBody } from '../../../core/ledger/record/companion.ts'
-import { hasEndedWithoutResult, isBeforeClosing } from '../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, isBeforeClosing, isDraft } from '../../../core/ledger/record/status.ts'
 import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
-import type { Ceremony, ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { publishRoll, signRoll } from '../../office/acts/roll/roll-transactions.ts'
 import { OfficeError, orFail } from '../../office/base/error.ts'
 import { writeNewFile } from '../../office/base/files/read-write.ts'
 import { attachCompanion } from '../../office/importing/drafts/translations.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { loadPartyKey } from '../../office/network/session.ts'
 import { sendAndWait } from '../../office/network/transactions.ts'
 import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
+import { ballotTargetOf, watchCeremony } from '../../office/voting/rehearsal.ts'
 import { type BallotCost, type DemoTimes, measureBallot, planTimes } from './plan.ts'
 import {
   awaitStep,
@@ -74,10 +73,10 @@ export async function holdInTime<T>(
     try {
       return await hold(draft)
     } catch (error) {
-      const { record } = await withRetries(context, () => connection.client.election(draft.uuid))
-      const wasLate = !isBeforeClosing(record) || Date.now() >= draft.closesAt || isTransient(error)
+      const member = await withRetries(context, () => fetchMember(connection.client, draft.uuid))
+      const wasLate = !isBeforeClosing(member) || Date.now() >= draft.closesAt || isTransient(error)
       if (!wasLate || patience >= PATIENCE_MAX) throw error
-      const what = hasEndedWithoutResult(record) ? 'its key and roll were ready' : 'all ballots were final'
+      const what = hasEndedWithoutResult(member) ? 'its key and roll were ready' : 'all ballots were final'
       context.warn(`the time ran out before ${what}; starting another election with twice the time`)
     }
   }
@@ -130,8 +129,8 @@ export async function prepareElection(
   uuid: string,
 ): Promise<{ readonly election: AnyElection; readonly issued: readonly IssuedCredential[] }> {
   const [issued] = await Promise.all([publishVoters(stage, uuid), awaitKey(stage, uuid)])
-  const frozen = await awaitStep(stage, uuid, ({ electionHash }) => electionHash !== undefined)
-  const election = electionOf(frozen.record)
+  const frozen = await awaitStep(stage, uuid, (state) => !isDraft(state) && !hasEndedWithoutResult(state))
+  const { election } = ballotTargetOf(frozen) ?? {}
   if (election === undefined) throw new OfficeError('untrusted-answer', 'a frozen election without its key')
   return { election, issued }
 }
@@ -155,51 +154,6 @@ async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly I
 
 async function awaitKey(stage: DemoStage, uuid: string): Promise<void> {
   const { context } = stage
-  let reportProgress: ((ceremony: Ceremony) => void) | undefined
-  const isDone = ({ draft }: ElectionRecord, ceremony: Ceremony): boolean => {
-    reportProgress ??= createCeremonyWatcher(context.progress, (fault) => faultText(draft, fault))
-    reportProgress(ceremony)
-    return ceremony.step === 'done'
-  }
-  const read = await awaitStep(stage, uuid, isDone)
+  const read = await awaitStep(stage, uuid, watchCeremony(context.progress))
   context.show(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
-}
-
-/**
- * What each trustee publishes in the four steps of a key ceremony. Each pair is a field name and its label in
- * the progress output.
- */
-const PARTS = [
-  ['certificate', 'certificates'],
-  ['commitment', 'commitments'],
-  ['dealing', 'dealings'],
-  ['key', 'key shares'],
-] as const
-
-/**
- * Returns a function that reports the progress of a key ceremony. Each call reports only the changes since
- * the previous call: how many trustees have finished each step, and which trustees have been excluded.
- */
-export function createCeremonyWatcher(
-  onProgress: (line: string) => void,
-  textOf: (fault: Ceremony['faults'][number]) => string,
-): (ceremony: Ceremony) => void {
-  let attempt = 0
-  let reportedCounts: Record<string, number> = {}
-  let faults = 0
-  return (ceremony) => {
-    const { members } = ceremony
-    for (const fault of ceremony.faults.slice(faults))
-      onProgress(`ceremony: ${textOf(fault)}, and is left out`)
-    faults = ceremony.faults.length
-
-    if (ceremony.attempt !== attempt) reportedCounts = {}
-    attempt = ceremony.attempt
-    for (const [part, name] of PARTS) {
-      const count = countWhere(members, (member) => member[part] !== undefined)
-      if (count === 0 || count === reportedCounts[part]) continue
-      reportedCounts[part] = count
-      onProgress(`ceremony: attempt ${attempt}, ${count} of ${members.length} ${name}`)
-    }
-  }
 }

@@ -5,14 +5,10 @@
 
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from '../../../client/connection/client.ts'
-import { recordFigures } from '../../../client/queries/record-figures.ts'
-import type { CertifiedElection } from '../../../client/types.ts'
-import { decide } from '../../../client/verdict/decide.ts'
+import { type CertifiedMember, memberOf } from '../../../client/group/member.ts'
 import { clamp } from '../../../core/base/collections.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { decodeStatus } from '../../../network/messages/blocks.ts'
 import { interrupted, isFailure, OfficeError } from '../../office/base/error.ts'
-import { resultText } from '../../office/base/terminal/result-text.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 import { loadPartyKey } from '../../office/network/session.ts'
 import { send } from '../../office/network/transactions.ts'
@@ -58,13 +54,14 @@ export async function pause(context: CommandContext, ms: number): Promise<void> 
 }
 
 /** Waits until an election is as `isDone` wants it: for one step, after the time `from` if that is to come. */
-export function awaitStep(
+export async function awaitStep(
   { connection }: DemoStage,
   uuid: string,
   isDone: Parameters<Client['waitFor']>[1],
   from = 0,
-): Promise<CertifiedElection> {
-  return connection.client.waitFor(uuid, isDone, Math.max(0, from - Date.now()) + STEP_TIMEOUT_S * 1000)
+): Promise<CertifiedMember> {
+  const timeoutMs = Math.max(0, from - Date.now()) + STEP_TIMEOUT_S * 1000
+  return memberOf(await connection.client.waitFor(uuid, isDone, timeoutMs))
 }
 
 /** Sends transactions, and repeats that after a transient error. */
@@ -77,10 +74,6 @@ export function sendWithRetries(
 
 export function loadRegistrar({ testnet }: DemoStage): ReturnType<typeof loadPartyKey> {
   return loadPartyKey(testnet.registrarKeys[0]!, testnet.genesis.registrars, 'registrar')
-}
-
-export function announcement(record: ElectionRecord): string {
-  return `\n${record.draft.name}\n\n${resultText(decide(recordFigures(record)))}`
 }
 
 export function seconds(ms: number): string {

@@ -4,16 +4,15 @@
  * board.
  */
 
+import type { CertifiedMember, Member } from '../../../client/group/member.ts'
 import { trusteeViews } from '../../../client/records/trustees.ts'
-import type { CertifiedElection } from '../../../client/types.ts'
 import { fromBase64 } from '../../../core/base/bytes.ts'
 import { batchesOf, sumOf } from '../../../core/base/collections.ts'
 import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { signReplacement } from '../../../core/election/ballots/replacement.ts'
 import { ballotId } from '../../../core/election/ballots/tracker.ts'
-import type { AnyElection } from '../../../core/election/question-types.ts'
+import { type AnyElection, isNumbers } from '../../../core/election/question-types.ts'
 import { credentialSecret } from '../../../core/election/voters/credentials.ts'
-import { MAX_REQUEST_MS } from '../../../core/ledger/limits.ts'
 import {
   awaitsCount,
   hasResult,
@@ -21,13 +20,14 @@ import {
   isDecryptingOrTallied,
   isUpcoming,
 } from '../../../core/ledger/record/status.ts'
-import { releaseFigures } from '../../../core/ledger/requests/figures.ts'
 import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
 import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
-import type { ElectionDraft, ElectionRecord } from '../../../core/ledger/types.ts'
+import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError } from '../../office/base/error.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
+import { buildRelease } from '../../office/voting/rehearsal.ts'
 import {
   awaitStep,
   type DemoStage,
@@ -70,7 +70,7 @@ export async function castBallots(
   const first = await prepareBallots(stage, election, issued, 0, last)
   const again = await prepareBallots(stage, election, issued, 1, voters.length)
 
-  await awaitStep(stage, uuid, (record) => !isUpcoming(record), draft.opensAt)
+  await awaitStep(stage, uuid, (state) => !isUpcoming(state), draft.opensAt)
   context.show('open: ballots are accepted')
   await submitBallots(
     stage,
@@ -101,42 +101,35 @@ export async function castBallots(
   return { cast: total, halfWay: archive, receipt }
 }
 
-export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promise<CertifiedElection> {
+export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promise<CertifiedMember> {
   const { context } = stage
   context.progress(`closing in ${seconds(draft.closesAt - Date.now())} s`)
-  const ended = await awaitStep(stage, draft.uuid, (record) => !isBeforeClosing(record), draft.closesAt)
-  if (awaitsCount(ended.record)) await releaseCount(stage, ended)
+  const ended = await awaitStep(stage, draft.uuid, (state) => !isBeforeClosing(state), draft.closesAt)
+  if (awaitsCount(ended)) await releaseCount(stage, ended)
 
   const closed = await awaitStep(stage, draft.uuid, isDecryptingOrTallied)
-  const isMixed = closed.record.mixing !== undefined
+  const isMixed = draft.questions.some(isNumbers)
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
-  context.show(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
+  context.show(`tally: closed with ${closed.ballots} ballots, the trustees ${task}`)
 
   const tallied = await awaitStep(stage, draft.uuid, hasResult)
-  if (isMixed) context.show(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
+  const shufflers = trusteeViews(tallied).flatMap(({ name, hasShuffled }) => (hasShuffled ? name : []))
+  if (isMixed) context.show(`tally: shuffled by ${shufflers.join(', ')}`)
   context.show(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
   return tallied
 }
 
 /** Releases a count that waits because the network stood still, as it does while a laptop sleeps. */
-async function releaseCount(stage: DemoStage, read: CertifiedElection): Promise<void> {
+async function releaseCount(stage: DemoStage, read: CertifiedMember): Promise<void> {
   stage.context.show('tally: the network stood still over the closing, so the registrar releases the count')
   const { party, privateKey } = await loadRegistrar(stage)
-  const act = { kind: 'release', figures: releaseFigures(read.record) } as const
-  const parts = [{ uuid: read.record.draft.uuid, act }]
-  const request = { parts, reason: '', expiresAt: read.time + MAX_REQUEST_MS }
+  const request = buildRelease(read)
   const body = { kind: 'request', registrar: party.publicKey, request, isRetraction: false } as const
   await sendWithRetries(stage, [signTransaction(stage.connection.trust.networkId, body, privateKey)])
 }
 
-export function decryptersOf(read: CertifiedElection): readonly string[] {
+export function decryptersOf(read: CertifiedMember): readonly string[] {
   return trusteeViews(read).flatMap(({ name, hasDecrypted }) => (hasDecrypted ? [name] : []))
-}
-
-function shufflersOf(read: CertifiedElection): readonly string[] {
-  const { shuffles = [] } = read.record.mixing ?? {}
-  const views = trusteeViews(read)
-  return shuffles.map((shuffle) => views.find(({ owner }) => owner === shuffle.owner)?.name ?? '')
 }
 
 interface Prepared {
@@ -177,11 +170,11 @@ async function submitBallots(
 ): Promise<void> {
   const { context, connection } = stage
   let reportedBallots = before
-  const fetchTurnout = async (): Promise<ElectionRecord> => {
-    const { record } = await withRetries(context, () => connection.client.election(uuid))
-    if (record.ballots > reportedBallots) context.progress(`ballots: ${record.ballots} of ${total} final`)
-    reportedBallots = Math.max(reportedBallots, record.ballots)
-    return record
+  const fetchTurnout = async (): Promise<Member> => {
+    const member = await withRetries(context, () => fetchMember(connection.client, uuid))
+    if (member.ballots > reportedBallots) context.progress(`ballots: ${member.ballots} of ${total} final`)
+    reportedBallots = Math.max(reportedBallots, member.ballots)
+    return member
   }
 
   for (const batch of batchesOf(ballots, BALLOTS_AT_ONCE)) {

@@ -1,14 +1,7 @@
 /** Reads what the network says about a home's key sets, for `psephos keys rotate` and `retire`. */
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
-import { shell } from '../../../core/base/shell.ts'
 import { publicKeyOf } from '../../../core/crypto/signatures.ts'
-import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
-import { canOpenOnlineBallots } from '../../../core/ledger/record/secrecy.ts'
-import { membershipOf } from '../../../core/ledger/record/series.ts'
-import { hasEnded, hasResult, isDraft } from '../../../core/ledger/record/status.ts'
-import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
 import type { OpenMotion } from '../../../core/ledger/state/governance-ssz.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { cardPath, readHome } from '../../../node/home/home.ts'
 import { deleteTemporaryKeyFiles, withKeyFilesLock } from '../../../node/home/key-lock.ts'
 import { judgeKey, type KeyStanding } from '../../../node/home/key-standing.ts'
@@ -19,9 +12,9 @@ import type { KeySet } from '../../../node/keys/key-set.ts'
 import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { OfficeError } from '../../office/base/error.ts'
-import { oneLine } from '../../office/base/format/text.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 import { fetchChainView } from '../../office/trustee/chain-view.ts'
+import { type KeyNeed, listKeyNeeds } from '../../office/trustee/forget-plan.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { type GovernanceState, readGovernanceState } from '../governance/decisions.ts'
@@ -104,53 +97,15 @@ export function handOver({ home, options }: OpenedKeySets, sets: readonly Judged
   return handOverKeySets(home, offered, Math.min(1000 * options.timeout, MAX_HAND_OVER_MS))
 }
 
-/** An election that needs a trustee's key. */
-export interface KeyNeed {
-  readonly uuid: string
-  /** Names the election, and says what it needs the key for. */
-  readonly text: string
-  /** Whether a key ceremony is still to come or to end. A removed key cannot take part. */
-  readonly isCeremony: boolean
-}
-
 /** Lists the elections that need a trustee's key. `giveUp` has the ids of those that will never be held. */
 export async function fetchKeyNeeds(
   { connection: { client }, home, context }: Pick<OpenedKeySets, 'connection' | 'home' | 'context'>,
   trustee: Uint8Array,
   giveUp: readonly string[] = [],
 ): Promise<readonly KeyNeed[]> {
-  const records = new Map<string, ElectionRecord>()
-  const needs: KeyNeed[] = []
-  const view = await fetchChainView(client, context)
-  for await (const { record, ceremony } of view.elections()) {
-    const { uuid, name } = record.draft
-    records.set(uuid, record)
-    const isOver = hasEnded(record) && !canOpenOnlineBallots(record, view.time)
-    if (isOver || trusteePlace(record.draft, trustee) === undefined) continue
-
-    const member = membershipOf(record)
-    const isMeeting = member?.series.kind === 'meeting' && member.number === 0
-    const isMaking = isDraft(record) && ceremony.step !== 'done'
-    const need = isMaking ? 'is making its key' : isMeeting ? 'can get further motions' : 'is not counted yet'
-    needs.push({ uuid, text: `"${oneLine(name)}" (${uuid}) ${need}`, isCeremony: isMaking || isMeeting })
-  }
-
-  // An exchange's key opens tickets until the end of its election, which must have the same trustees.
-  const addAbsent = (uuid: string, why: string, isCeremony: boolean): void => {
-    const text = `${uuid} ${why}. ${shell`If it will never be held, add --give-up ${uuid}`}`
-    if (!records.has(uuid) && !giveUp.includes(uuid)) needs.push({ uuid, text, isCeremony })
-  }
-  for (const record of records.values()) {
-    const served = exchangeIn(record.draft.questions)?.election
-    const isOurs = trusteePlace(record.draft, trustee) !== undefined
-    if (served !== undefined && isOurs && (hasResult(record) || !hasEnded(record)))
-      addAbsent(served, 'has an exchange, but is not drafted yet', true)
-  }
-
   const own = { network: toHex(home.networkId), trustee: toHex(trustee) }
-  for (const uuid of await openDecryptionRecords(home.directory).loadCeremonyElectionUuids(own))
-    addAbsent(uuid, 'had a key ceremony, but the network lacks it', false)
-  return needs
+  const recorded = await openDecryptionRecords(home.directory).loadCeremonyElectionUuids(own)
+  return listKeyNeeds(trustee, await fetchChainView(client, context), { giveUp, recorded })
 }
 
 /** Fails if a change that is no rotation would shut a trustee out of a key ceremony. `remedy` is for urgent cases. */

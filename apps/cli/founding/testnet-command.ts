@@ -1,16 +1,17 @@
 /** Implements `psephos testnet DIR`, which creates a network on this machine, and with `--start` runs it. */
 
 import { join, relative, resolve } from 'node:path'
+import type { Member } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { takesBallots } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { genesisPath, homeKeyFiles, pathExists, settingsPath } from '../../../node/home/home.ts'
 import { loadKey, memoizePassphraseProvider } from '../../../node/keys/files/key-files.ts'
 import { isFailure, OfficeError, usageError } from '../../office/base/error.ts'
 import { count, table } from '../../office/base/format/text.ts'
 import { withClient } from '../../office/network/connection.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { logOf, startDaemons } from '../daemons.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
@@ -178,33 +179,29 @@ async function prepareSample(
   context: CommandContext,
 ): Promise<readonly OutputPassage[]> {
   if (!opensSample) {
-    const record = testnet.isNew || context.isJson ? undefined : await fetchSampleRecord(testnet, context)
-    const advice = await sampleAdvice(testnet, unlock, record)
-    if (record !== undefined) return advice
+    const sample = testnet.isNew || context.isJson ? undefined : await fetchSample(testnet, context)
+    const advice = await sampleAdvice(testnet, unlock, sample)
+    if (sample !== undefined) return advice
     return context.isForPerson ? ['To get a sample election, start the network with --sample.'] : advice
   }
 
   const { openSample } = await import('./testnet-opening.ts')
-  const record = await openSample(testnet, testnet.passphrase, context)
+  const sample = await openSample(testnet, testnet.passphrase, context)
   context.include({ sample: SAMPLE_ID })
-  const awaitsAda = takesBallots(record) && record.voted === 2
-  return awaitsAda ? invitationLines(testnet, record) : sampleAdvice(testnet, unlock, record)
+  const awaitsAda = takesBallots(sample) && sample.voted === 2
+  return awaitsAda ? invitationLines(testnet, sample) : sampleAdvice(testnet, unlock, sample)
 }
 
 /** Reads the sample election. Returns undefined if it is not drafted, or if the nodes do not answer. */
-async function fetchSampleRecord(
-  testnet: Testnet,
-  { signal }: CommandContext,
-): Promise<ElectionRecord | undefined> {
+function fetchSample(testnet: Testnet, { signal }: CommandContext): Promise<Member | undefined> {
   const peers = testnet.nodes.map(({ address }) => address)
   // Hide the warning of an old head, which is normal after a pause.
   const reporter = { signal, warn: () => {} }
-  const read = await withClient(testnet, peers, reporter, ({ client }) => client.election(SAMPLE_ID)).catch(
-    (error: unknown) => {
+  return withClient(testnet, peers, reporter, ({ client }) => fetchMember(client, SAMPLE_ID)).catch(
+    (error: unknown): undefined => {
       if (!isFailure(error) || signal().aborted) throw error
     },
   )
-  return read?.record
 }
 
 async function describeNetwork(

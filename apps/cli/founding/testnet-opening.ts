@@ -8,13 +8,14 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import type { Client } from '../../../client/connection/client.ts'
 import { unlessUnknown } from '../../../client/error.ts'
+import { type Member, memberOf } from '../../../client/group/member.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/limits.ts'
-import { isUpcoming, statusOf, takesBallots } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { isDraft, isUpcoming, takesBallots, type WithStatus } from '../../../core/ledger/record/status.ts'
 import { pathExists } from '../../../node/home/home.ts'
 import { planPublication } from '../../office/acts/draft/plan.ts'
 import { changePlan } from '../../office/acts/requests/plan.ts'
 import { planRequests } from '../../office/acts/requests/requests.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { confirmAndSign } from '../change/signing.ts'
 import { withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -32,12 +33,12 @@ import { SAMPLE_DAYS, SAMPLE_ID } from './testnet-sample.ts'
 /** These two ballots tie, so the user's ballot decides. */
 const FIRST_BALLOTS = { '2-Ben': '[[1,0]]', '3-Cy': '[[0,1]]' } as const
 
-/** Publishes the sample and its roll, opens it, and casts the first ballots. Returns its record. */
+/** Publishes the sample and its roll, opens it, and casts the first ballots. */
 export function openSample(
   { directory, nodes, administratorKey, registrarKeys }: Testnet,
   passphrase: string | undefined,
   context: CommandContext,
-): Promise<ElectionRecord> {
+): Promise<Member> {
   const network = { home: join(directory, 'node-1'), timeout: SAMPLE_STEP_S }
   const asRegistrar = { ...network, key: registrarKeys[0] ?? '' }
   const letters = join(directory, 'letters')
@@ -59,22 +60,22 @@ export function openSample(
         quiet(),
         planByHand,
       )
-    const { record: drafted } = await client.election(SAMPLE_ID)
+    const drafted = await fetchMember(client, SAMPLE_ID)
     if (isUpcoming(drafted) && drafted.roll === undefined)
       await runPublish(SAMPLE_ID, roll, asRegistrar, quiet())
 
     context.progress('the trustees are making its key')
-    const ready = await waitUntil(client, (record) => statusOf(record) !== 'draft')
-    if (isUpcoming(ready) && ready.course?.awaitsOpening)
+    const ready = await waitUntil(client, (state) => !isDraft(state))
+    if (isUpcoming(ready) && ready.awaitsOpening)
       await withOffice('registrar', asRegistrar, quiet(), (session) => {
         const requests = planRequests(
-          [{ record: ready, change: { kind: 'open' } }],
+          [{ ...ready, change: { kind: 'open' } }],
           'The sample is ready',
           session.key,
         )
         return confirmAndSign(session, changePlan(requests), quiet())
       })
-    const opened = await waitUntil(client, (record) => !isUpcoming(record))
+    const opened = await waitUntil(client, (state) => !isUpcoming(state))
     if (!takesBallots(opened)) return opened
 
     context.progress('Ben and Cy are voting')
@@ -83,7 +84,7 @@ export function openSample(
       const options = { ...network, credential, answers: '-', keep: join(letters, 'sent') }
       await runVote(SAMPLE_ID, options, { ...quiet(), stdin: Readable.from([Buffer.from(answers)]) })
     }
-    return (await client.election(SAMPLE_ID)).record
+    return fetchMember(client, SAMPLE_ID)
   })
 }
 
@@ -96,11 +97,8 @@ const planByHand: typeof planPublication = (json, around) => {
   return planPublication({ ...fields, ...times }, { ...around, provisions: { opensByHand: true, closing } })
 }
 
-async function waitUntil(
-  client: Client,
-  isDone: (record: ElectionRecord) => boolean,
-): Promise<ElectionRecord> {
-  return (await client.waitFor(SAMPLE_ID, isDone, SAMPLE_STEP_S * 1000)).record
+async function waitUntil(client: Client, isDone: (state: WithStatus) => boolean): Promise<Member> {
+  return memberOf(await client.waitFor(SAMPLE_ID, isDone, SAMPLE_STEP_S * 1000))
 }
 
 /** Returns the context of a command that prints nothing, and runs as with `--yes`. */

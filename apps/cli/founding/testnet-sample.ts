@@ -7,10 +7,10 @@
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Member } from '../../../client/group/member.ts'
 import { letterLink } from '../../../client/voting/letter-link.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { isUpcoming, takesBallots } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { pathExists } from '../../../node/home/home.ts'
 import { usageError } from '../../office/base/error.ts'
 import { writeNewFile } from '../../office/base/files/read-write.ts'
@@ -71,13 +71,13 @@ export async function requireUnchangedSample(testnet: Testnet): Promise<void> {
 /** Returns the lines that invite the user to cast the sample's third ballot. */
 export async function invitationLines(
   { directory, nodes }: Testnet,
-  { draft }: ElectionRecord,
+  { title }: Member,
 ): Promise<readonly OutputPassage[]> {
   const letter = join('letters', 'voters', '1-Ada.txt')
   const page = nodes[0]?.pages
   const code = (await readFile(join(directory, letter), 'utf8')).trim()
   return [
-    `"${draft.name}" is open. Ben and Cy have voted. Vote as Ada in ${page ? 'a browser:' : 'another terminal:'}`,
+    `"${title}" is open. Ben and Cy have voted. Vote as Ada in ${page ? 'a browser:' : 'another terminal:'}`,
     !!page && `  ${letterLink(page, SAMPLE_ID, code)}\nor in another terminal:`,
     shell`  cd ${directory} && export PSEPHOS_HOME=node-1`,
     shell`  psephos vote ${SAMPLE_ID} --credential ${letter}`,
@@ -85,13 +85,13 @@ export async function invitationLines(
 }
 
 /**
- * Returns the commands that are left to do. `record` is the sample election if it is drafted, and `unlock` has
+ * Returns the commands that are left to do. `sample` is the sample election if it is drafted, and `unlock` has
  * the options that open encrypted keys.
  */
 export async function sampleAdvice(
   { directory }: Testnet,
   unlock: readonly string[],
-  record?: ElectionRecord,
+  sample?: Member,
 ): Promise<readonly string[]> {
   const read = (name: string): Promise<string> => readFile(join(directory, name), 'utf8').catch(() => '')
   const steps = (goal: string, ...commands: readonly string[]): readonly string[] => [
@@ -103,9 +103,8 @@ export async function sampleAdvice(
   if (!(await read('election.json')).includes(`"${SAMPLE_ID}"`)) return steps('draft your election', draft)
   const voter = (await read('voters.csv')) === VOTERS ? '1-Ada' : 'VOTER'
   const vote = shell`psephos vote ${SAMPLE_ID} --credential letters/voters/${voter}.txt --home node-1`
-  if (record && (isUpcoming(record) || takesBallots(record)))
-    return steps('vote in the sample election', vote)
-  if (record)
+  if (isBeforeClosing(sample)) return steps('vote in the sample election', vote)
+  if (sample)
     return [
       ...steps('see how the sample election ended', shell`psephos election show ${SAMPLE_ID} --home node-1`),
       'To hold it again, start a network in a new directory.',

@@ -1,26 +1,19 @@
 /** Implements `psephos governance hold`, `governance propose lift-hold` and `remove-file`. */
 
-import { equalBytes, fromHex, toHex } from '../../../core/base/bytes.ts'
+import { fromHex, toHex } from '../../../core/base/bytes.ts'
 import { without } from '../../../core/base/lists.ts'
 import { ok } from '../../../core/base/result.ts'
 import { MAX_REMOVED_PIECES } from '../../../core/ledger/limits.ts'
-import { countHoldsOf, findStandingHold } from '../../../core/ledger/record/disposal.ts'
 import { removalsAt } from '../../../core/ledger/record/removals.ts'
-import type { HoldLifting } from '../../../core/ledger/state/measure.ts'
-import { requireDisposals } from '../../office/acts/disposal/group.ts'
-import { fetchHeldRecords } from '../../office/acts/disposal/hold.ts'
-import { listHolds } from '../../office/acts/disposal/view.ts'
+import { findHoldToLift, findRemovablePart } from '../../office/acts/disposal/measures.ts'
 import { checkedReason } from '../../office/acts/requests/requests.ts'
-import { OfficeError, usageError } from '../../office/base/error.ts'
-import { oneLine } from '../../office/base/format/text.ts'
-import { nameOf } from '../../office/network/party-names.ts'
+import { usageError } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
 import { type HoldOptions, signHold } from '../election/disposal.ts'
 import type { GovernanceState } from './decisions.ts'
 import type { DecideOptions } from './effects.ts'
 import { withValidator } from './governance.ts'
 import { type ProposeOptions, proposeAs } from './propose.ts'
-import { findRemovablePart } from './remove-file.ts'
 
 export function runGovernanceHold(
   id: string,
@@ -38,35 +31,17 @@ export function runProposeLiftHold(
   options: ProposeOptions & { readonly holder?: string; readonly reason: string },
   context: CommandContext,
 ): Promise<void> {
-  const { holder: typed } = options
   const reason = checkedReason(options.reason)
   return withValidator(options, context, async (session) => {
-    const { client } = session.connection
-    await requireDisposals(client)
-    const records = await fetchHeldRecords(client, id)
-    const holds = listHolds(records).map(({ office, holder }) => ({
-      holder,
-      name: nameOf(session.state.genesis, office, holder),
-      key: toHex(holder).slice(0, 16),
-    }))
-    if (holds.length === 0) throw new OfficeError('hold-invalid', `no hold stands on ${id}`)
-    const [chosen, other] = holds.filter(({ name, key }) => [undefined, name, key].includes(typed))
-    if (chosen === undefined || other !== undefined) {
-      const choices = holds.map(({ name, key }) => `"${oneLine(name)}" (key ${key})`).join(', ')
-      throw usageError(`give the name or key of one holder with --holder: ${choices}`)
-    }
-
-    const { holder } = chosen
-    const record = records.find((one) => findStandingHold(one, holder))!
-    const number = countHoldsOf(record, holder)
-    const intent = { kind: 'liftHold', uuid: record.draft.uuid, holder, number, reason } as const
-    const isAlike = (measure: HoldLifting): boolean =>
-      records.some(({ draft }) => draft.uuid === measure.uuid) &&
-      equalBytes(measure.holder, holder) &&
-      measure.number === number
+    const { isAlike, ...hold } = await findHoldToLift(
+      session.connection.client,
+      id,
+      options.holder,
+      session.state.genesis,
+    )
     await proposeAs(
       session,
-      () => ok(intent),
+      () => ok({ kind: 'liftHold', ...hold, reason }),
       ({ read }, height) =>
         read.amendments.some(
           ({ measure }) => measure.kind === 'liftHold' && measure.from <= height && isAlike(measure),

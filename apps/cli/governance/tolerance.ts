@@ -1,9 +1,9 @@
 /** Shows what a change of members leaves of the network's failure tolerance, before a validator signs it. */
 
+import { equalBytes } from '../../../core/base/bytes.ts'
 import { quorum } from '../../../core/base/quorum.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import { hasEnded } from '../../../core/ledger/record/status.ts'
-import { trusteePlace } from '../../../core/ledger/record/trustees.ts'
 import { amendedAt } from '../../../core/ledger/state/amendments.ts'
 import type { Measure } from '../../../core/ledger/state/measure.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
@@ -20,6 +20,7 @@ import {
 import { oneLine } from '../../office/base/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { nameOf } from '../../office/network/party-names.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from '../operating/ask-node.ts'
 import { fetchCheckedReport } from '../operating/report.ts'
@@ -93,10 +94,10 @@ export async function listNeededKeys(
   const lines: string[] = []
   for (const summary of (await client.currentElections(1)).elections) {
     if (hasEnded(summary)) continue
-    const { draft } = (await client.election(summary.uuid)).record
-    for (const key of leaving.filter((key) => trusteePlace(draft, key) !== undefined))
+    const { uuid, title, trustees } = await fetchMember(client, summary.uuid)
+    for (const key of leaving.filter((key) => trustees.some(({ publicKey }) => equalBytes(publicKey, key))))
       lines.push(
-        `The election "${oneLine(draft.name)}" (${draft.uuid}) needs the key of ` +
+        `The election "${oneLine(title)}" (${uuid}) needs the key of ` +
           `${nameOf(genesis, 'trustee', key)}. That node must keep running until the count.`,
       )
   }

@@ -1,11 +1,10 @@
 /** `psephos load run UUID`: casts prepared ballots at a fixed rate and reports what happened to them. */
 
 import { setFlagsFromString } from 'node:v8'
+import type { Member } from '../../../client/group/member.ts'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { sumOf } from '../../../core/base/collections.ts'
-import { closingOf } from '../../../core/ledger/record/course.ts'
-import { statusOf, takesBallots } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { takesBallots } from '../../../core/ledger/record/status.ts'
 import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { type Clock, systemClock } from '../../../node/system/time/clock.ts'
 import { OfficeError, ofFile } from '../../office/base/error.ts'
@@ -18,6 +17,7 @@ import {
   type NetworkConnection,
   withClient,
 } from '../../office/network/connection.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { loadLibp2pNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
@@ -48,16 +48,16 @@ export async function runLoadRun(
   const { trust, peers, canDial } = await loadLibp2pNetwork(options, context)
 
   const cast = async ({ client, transport }: NetworkConnection): Promise<LoadOutcome> => {
-    const { record, height } = await client.election(uuid)
+    const member = await fetchMember(client, uuid)
     const { next } = await client.genesis()
     const { blockIntervalMs } = next.parameters
-    requirePurpose(purpose, record, trust.networkId, options)
+    requirePurpose(purpose, member, trust.networkId, options)
     const published = canDial ? genesisPeers(next).filter(canDial) : []
     const takers = await reachTargets(transport, [...peers, ...published], context)
     context.show(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
     return runLoad(
       { ...options, ballots },
-      { client, takers, height, blockIntervalMs },
+      { client, takers, height: member.height, blockIntervalMs },
       { clock: steadyClock, signal },
       (book, due) => context.progress(`load: ${due} due, ${book.settled()} final or refused`),
     )
@@ -90,11 +90,11 @@ export async function loadBallots(uuid: string, options: LoadRunOptions): Promis
 /** Fails unless the ballots fit the election, and the election stays open during the load. */
 export function requirePurpose(
   purpose: BallotTarget,
-  record: ElectionRecord,
+  member: Member,
   networkId: Uint8Array,
   { ballots: path, warmUp, seconds }: LoadRunOptions,
 ): void {
-  const expected = requireBallotTarget(record, networkId)
+  const expected = requireBallotTarget(member, networkId)
   if (!equalBytes(purpose.networkId, expected.networkId))
     throw new OfficeError('wrong-network', `${path} is for network ${toHex(purpose.networkId)}`)
   if (!equalBytes(purpose.electionHash, expected.electionHash))
@@ -103,12 +103,10 @@ export function requirePurpose(
       `the ballots in ${path} do not fit the questions or the key of this election; prepare them again`,
     )
 
-  const { uuid, opensAt } = record.draft
-  const closesAt = closingOf(record)
-  if (statusOf(record) === 'frozen' && !record.course?.awaitsOpening)
+  const { uuid, status, opensAt, closesAt } = member
+  if (status === 'frozen' && !member.awaitsOpening)
     throw new OfficeError('not-open', `election ${uuid} opens on ${localTime(opensAt)}`)
-  if (!takesBallots(record))
-    throw new OfficeError('not-open', `election ${uuid} has the status ${statusOf(record)}`)
+  if (!takesBallots(member)) throw new OfficeError('not-open', `election ${uuid} has the status ${status}`)
   if (Date.now() + 1000 * (warmUp + seconds) >= closesAt)
     throw new OfficeError('closes-too-soon', `election ${uuid} already closes on ${localTime(closesAt)}`)
 }

@@ -3,11 +3,10 @@
  * distort the measurement.
  */
 
+import type { Member } from '../../../client/group/member.ts'
 import { batchesOf } from '../../../core/base/collections.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
-import { encodeRecord } from '../../../core/ledger/record/record.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
 import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { runOnThreads } from '../../../node/system/threads/thread-pool.ts'
@@ -15,7 +14,9 @@ import { OfficeError } from '../../office/base/error.ts'
 import { readBytesAs, writeNewFileOf } from '../../office/base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../office/base/limits.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { readCredentials } from '../../office/register/codes/credentials-file.ts'
+import { ballotTargetOf, encodeForThread } from '../../office/voting/rehearsal.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { BALLOTS_PER_ORDER, LOAD_PROGRESS_MS, MAX_PREPARED_BALLOTS } from '../limits.ts'
@@ -35,16 +36,16 @@ export async function runLoadPrepare(
 ): Promise<void> {
   const { out } = options
   const signal = context.signal()
-  const { record, purpose } = await withNetwork(options, context, async ({ client, trust }) => {
-    const { record } = await client.election(uuid)
-    return { record, purpose: requireBallotTarget(record, trust.networkId) }
+  const { member, purpose } = await withNetwork(options, context, async ({ client, trust }) => {
+    const member = await fetchMember(client, uuid)
+    return { member, purpose: requireBallotTarget(member, trust.networkId) }
   })
   const credentials = await loadCredentials(options)
 
   const total = credentials.length
   const began = performance.now()
   const onProgress = (done: number): void => context.progress(`ballots: ${done} of ${total} made`)
-  const batches = withProgress(makeBallots(record, credentials), onProgress, signal)
+  const batches = withProgress(makeBallots(member, credentials), onProgress, signal)
   await writeNewFileOf(out, encodeBallotFile(purpose, total, batches), 0o600)
   const seconds = (performance.now() - began) / 1000
 
@@ -60,23 +61,22 @@ export async function runLoadPrepare(
  * Returns the network and the election that the ballots are for. Fails if the election does not have its key
  * and roll yet, or is an exchange.
  */
-export function requireBallotTarget(
-  { draft, electionHash, phase }: ElectionRecord,
-  networkId: Uint8Array,
-): BallotTarget {
-  const exchange = exchangeIn(draft.questions)
+export function requireBallotTarget(member: Member, networkId: Uint8Array): BallotTarget {
+  const { uuid, questions, phase } = member
+  const { electionHash } = ballotTargetOf(member) ?? {}
+  const exchange = exchangeIn(questions)
   if (exchange !== undefined)
     throw new OfficeError(
       'wrong-election',
-      `${draft.uuid} only exchanges credentials for election ${exchange.election}; rehearse an election ` +
+      `${uuid} only exchanges credentials for election ${exchange.election}; rehearse an election ` +
         'without an exchange',
     )
   if (electionHash === undefined)
     throw new OfficeError(
       'not-open',
-      `election ${draft.uuid} is still in phase ${phase}; prepare ballots once it has its key and its roll`,
+      `election ${uuid} is still in phase ${phase}; prepare ballots once it has its key and its roll`,
     )
-  return { networkId, uuid: draft.uuid, electionHash }
+  return { networkId, uuid, electionHash }
 }
 
 async function loadCredentials({ credentials: path, count }: LoadPrepareOptions): Promise<readonly string[]> {
@@ -114,11 +114,8 @@ async function* withProgress(
  * Makes a ballot with random answers for each private credential. Yields encoded transactions in batches, in
  * any order. Uses one thread per core.
  */
-export function makeBallots(
-  record: ElectionRecord,
-  credentials: readonly string[],
-): AsyncGenerator<BallotBatch> {
-  const encoded = encodeRecord(record)
+export function makeBallots(member: Member, credentials: readonly string[]): AsyncGenerator<BallotBatch> {
+  const encoded = encodeForThread(member)
   return runOnThreads(
     () => startThread('ballot-worker', import.meta.url, encoded),
     batchesOf(credentials, BALLOTS_PER_ORDER).values(),

@@ -3,11 +3,12 @@
 import { addTo } from '../../../core/base/collections.ts'
 import { tabulate } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
 import { normaliseWebAddress } from '../../../network/http/requests.ts'
 import { encodeVoterRequest } from '../../../network/messages/voting.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { count, pairs } from '../../office/base/format/text.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
+import { ballotTargetOf } from '../../office/voting/rehearsal.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { LOAD_RESPONSE_MS } from '../limits.ts'
@@ -33,9 +34,9 @@ export async function runLoadCrowd(
   const { ballots: prepared, ...purpose } = await loadBallots(uuid, load)
   const { networkId } = purpose
   const election = await withNetwork(load, context, async ({ client, trust }) => {
-    const { record } = await client.election(uuid)
-    requirePurpose(purpose, record, trust.networkId, load)
-    return electionOf(record)!
+    const member = await fetchMember(client, uuid)
+    requirePurpose(purpose, member, trust.networkId, load)
+    return ballotTargetOf(member)!.election
   })
   const ballots = tabulate(prepared.length, (i) => prepareBallot(election, prepared.at(i)!))
   await requireAnswers({ networkId, nodes }, ballots[0]!)

@@ -77,20 +77,21 @@ export async function promptSettings(
   context: CommandContext,
 ): Promise<{ readonly settings: NodeSettings; readonly address: string | undefined }> {
   const { httpListen, pagesListen, telephone, liveCopy } = options
-  const isCopy = choices.way === 'copy'
+  const onlyCopies = choices.way === 'copy'
   const known = { pages: before?.pages, address: before?.pages?.address ?? choices.address }
   if (before !== undefined) requireSameCard(options, before, known.address)
 
-  const name = before?.name ?? (await promptFor(NAME, options.name ?? (isCopy ? 'copy' : undefined), context))
-  const { pages, address } = await askSite(options, known, isCopy, context)
+  const name =
+    before?.name ?? (await promptFor(NAME, options.name ?? (onlyCopies ? 'copy' : undefined), context))
+  const { pages, address } = await askSite(options, known, onlyCopies, context)
   if (pages === undefined && (pagesListen ?? telephone) !== undefined)
     throw usageError('this node serves no pages; give --pages-listen and --telephone where they are served')
 
   const port = before === undefined ? (options.port ?? DEFAULT_PORT) : portOf(before)
-  const hasSentry = !isCopy && pages === undefined
+  const hasSentry = !onlyCopies && pages === undefined
   const listenAddresses = (): readonly string[] =>
     hasSentry || isLocal(address!) ? [`/ip4/127.0.0.1/tcp/${port}`] : wildcardAddresses(port).peers
-  const hadSentry = !isCopy && choices.address !== undefined
+  const hadSentry = !onlyCopies && choices.address !== undefined
   const { pages: _, ...otherSettings } = before ?? { name, peers: [], logLevel: 'info' as const, pages }
   const { settings, faults } = checkSettings(
     formatSettingsYaml({
@@ -160,7 +161,7 @@ function refuseOtherSources(options: SetupOptions, tls: TlsMode | undefined): vo
 async function askSite(
   options: SetupOptions,
   known: Site,
-  isCopy: boolean,
+  onlyCopies: boolean,
   context: CommandContext,
 ): Promise<Site> {
   if (options.tls === undefined && (known.pages ?? known.address) !== undefined) {
@@ -170,8 +171,8 @@ async function askSite(
 
   const domain = known.address === undefined ? await promptFor(DOMAIN, options.domain, context) : undefined
   const source = { option: '--tls', text: 'Where does the certificate for the web pages come from?' }
-  const tls = options.tls ?? (isCopy ? undefined : await promptChoice(source, SOURCES, context))
-  if (isCopy && tls === 'sentry')
+  const tls = options.tls ?? (onlyCopies ? undefined : await promptChoice(source, SOURCES, context))
+  if (onlyCopies && tls === 'sentry')
     throw usageError('--tls sentry is for the validator; give the sentry acme, own or proxy')
   refuseOtherSources(options, tls)
 

@@ -5,11 +5,7 @@ import { shell } from '../../../core/base/shell.ts'
 import { dataPaths, pathExists } from '../../../node/home/home.ts'
 import { detectStartStopCommands } from '../../../node/home/service.ts'
 import { type Home, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
-import {
-  type ForgettingRecord,
-  keyForgettingRecordPath,
-  loadKeyForgettingRecord,
-} from '../../../node/keys/files/trustee-forgotten.ts'
+import { type ForgettingRecord, loadKeyForgettingRecord } from '../../../node/keys/files/trustee-forgotten.ts'
 import { formatMonth, type MonthKey, parseMonth } from '../../../node/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
@@ -19,7 +15,13 @@ import { previewChainDatabase } from '../../../storage/level-preview.ts'
 import type { ChainDatabase } from '../../../storage/types.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'
 import { fetchChainView, loadChainView } from '../../office/trustee/chain-view.ts'
-import { type BackupTarget, beginMonthKeys, forget, withStoppedHome } from '../../office/trustee/forget.ts'
+import {
+  type BackupTarget,
+  beginMonthKeys,
+  forget,
+  forgettingFields,
+  withStoppedHome,
+} from '../../office/trustee/forget.ts'
 import { type ForgetPlan, planForgetting } from '../../office/trustee/forget-plan.ts'
 import { requireSeed } from '../../office/trustee/trustee-home.ts'
 import { withNetwork } from '../connect.ts'
@@ -192,12 +194,12 @@ function reportForgetting(
   context: CommandContext,
 ): void {
   const firstMonth = formatMonth(first)
-  const path = record && keyForgettingRecordPath(home, record.before)
+  const fields = forgettingFields(record, home)
   if (record === undefined)
     context.say(
       `Nothing to do: this home has no month key from before ${firstMonth}.`,
       'Its seed may still open elections of those months. To see them, leave out --before.',
     )
-  else context.say(...recordLines(record, path!, context))
-  context.end({ forgotten: true, firstMonth, record, recordFile: path })
+  else context.say(...recordLines(record, fields.recordFile!, context))
+  context.end({ forgotten: true, firstMonth, ...fields })
 }

@@ -15,12 +15,13 @@ import { mapAsync } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
 import { shareRandomness } from '../../../core/election/ballots/verify-opening.ts'
 import type { AnyElection } from '../../../core/election/question-types.ts'
-import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
 import { OfficeError, ofFile, usageError } from '../../office/base/error.ts'
 import { readText } from '../../office/base/files/read-write.ts'
 import { indent, oneLine } from '../../office/base/format/text.ts'
 import type { Wording } from '../../office/base/format/wording.ts'
 import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
+import { ballotTargetOf } from '../../office/voting/rehearsal.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
@@ -104,7 +105,7 @@ async function checkOnline(
   const challenges: Opened[] = []
   for (const challenge of texts) {
     const { uuid } = openChallenge(challenge, { trust, commitment })
-    const election = electionOf((await client.election(uuid)).record)
+    const election = ballotTargetOf(await fetchMember(client, uuid))?.election
     if (election === undefined)
       throw new OfficeError('not-open', `${challenge.file}: election ${uuid} has no certified key yet`)
 

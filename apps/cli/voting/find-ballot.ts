@@ -3,14 +3,13 @@
 import type { Client } from '../../../client/connection/client.ts'
 import { type BallotName, isBallotName, parseBallotName } from '../../../client/queries/ballot-name.ts'
 import { ballotIdOf } from '../../../client/queries/ballots.ts'
-import { allRecords } from '../../../client/queries/group.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { pathExists } from '../../../node/home/home.ts'
 import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
-
-export type FoundBallot = Pick<BallotName, 'uuid' | 'ballotId'>
+import { fetchWholeModel } from '../../office/network/queries/members.ts'
+import type { FoundBallot } from '../../office/voting/ballot-check.ts'
 
 /** Says what the argument of `receipt check` is. A file can have the form of a tracker, and then wins. */
 export async function classifyArgument(
@@ -55,16 +54,16 @@ async function fetchElectionOfBallot(
 ): Promise<string> {
   const [transaction, group] = await Promise.all([
     client.transaction(ballotId),
-    election === undefined ? undefined : client.wholeGroup(election),
+    election === undefined ? undefined : fetchWholeModel(client, election),
   ])
   if (transaction?.kind === 'ballot') {
     const { uuid } = transaction.ballot
-    if (group === undefined || allRecords(group).some(({ draft }) => draft.uuid === uuid)) return uuid
+    if (group === undefined || group.lineage.some((member) => member.uuid === uuid)) return uuid
     throw new OfficeError('ballot-missing', `this ballot is of election ${uuid}, and not of ${election}`)
   }
 
   const [only, ...others] = group?.selected ?? []
-  if (only !== undefined && others.length === 0) return only.record.draft.uuid
+  if (only !== undefined && others.length === 0) return only.uuid
   const id = group === undefined ? "the election's id" : 'the id of one ballot paper, motion or electorate'
   throw new OfficeError(
     'ballot-missing',

@@ -1,25 +1,23 @@
 /** Shows a voter the election's name, its special terms, and the parties that the voter must trust. */
 
 import type { Custody } from '../../../client/api/custody.ts'
-import { courseLines, withdrawalLines } from '../../../client/changes/lines.ts'
-import { countingLine, originLines } from '../../../client/changes/provisions.ts'
 import type { Client } from '../../../client/connection/client.ts'
 import { asResult, type ClientError } from '../../../client/error.ts'
-import type { CertifiedElection } from '../../../client/types.ts'
+import { type Member, memberOf } from '../../../client/group/member.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { ok, type Result } from '../../../core/base/result.ts'
-import { closingOf, provisionsOf, withdrawalsOf } from '../../../core/ledger/record/course.ts'
-import { takesBallots } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { isUpcoming, takesBallots } from '../../../core/ledger/record/status.ts'
 import { unusualFacts } from '../../office/acts/draft/card.ts'
 import { custodyText } from '../../office/acts/draft/custody.ts'
-import { ENGLISH_CHANGES } from '../../office/base/format/english.ts'
 import { briefTime, machineTimeZone } from '../../office/base/format/local-time.ts'
-import { oneLine } from '../../office/base/format/text.ts'
+import { count, oneLine } from '../../office/base/format/text.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
+import { listNotices } from '../../office/voting/paper.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type TextSpan } from '../layout/layout.ts'
+import { FINALITY_TIMEOUT_S, OPENING_WAIT_MS } from '../limits.ts'
 
-export type ElectionRead = Result<CertifiedElection, ClientError>
+export type ElectionRead = Result<Member, ClientError>
 
 /**
  * Reads an election unless it is known, introduces it, and returns it. A voter can go on if no peer says who
@@ -28,12 +26,12 @@ export type ElectionRead = Result<CertifiedElection, ClientError>
 export async function introduceElection(
   client: Client,
   uuid: string,
-  known: CertifiedElection | undefined,
+  known: Member | undefined,
   context: Pick<CommandContext, 'show'>,
 ): Promise<ElectionRead> {
   const readAndShow = async (): Promise<ElectionRead> => {
-    const read = known ? ok(known) : await asResult(client.election(uuid))
-    if (read.ok) context.show(atTerminal(headingOf(read.value.record)), ...listNotices(read.value.record))
+    const read = known ? ok(known) : await asResult(fetchMember(client, uuid))
+    if (read.ok) context.show(atTerminal(headingOf(read.value)), ...listNotices(read.value))
     return read
   }
   const [read, custody] = await Promise.all([readAndShow(), asResult(client.custody(uuid))])
@@ -41,37 +39,15 @@ export async function introduceElection(
   const full = custody.ok
     ? custodyText(custody.value)
     : [`could not find out who can decrypt: ${custody.error.detail}`]
-  const isOpen = read.ok && takesBallots(read.value.record)
+  const isOpen = read.ok && takesBallots(read.value)
   const brief = custody.ok ? trustLines(custody.value) : full
   context.show(inPipe(...full), atTerminal(...(isOpen ? brief : [])))
   return read
 }
 
-function headingOf(record: ElectionRecord): string {
-  const name = oneLine(record.draft.name)
-  return takesBallots(record)
-    ? `${name}, open until ${briefTime(closingOf(record), machineTimeZone())}`
-    : name
-}
-
-/** Returns the changes and provisions of an open election that could change a voter's choice. */
-function listNotices(record: ElectionRecord): readonly string[] {
-  if (!takesBallots(record)) return []
-
-  const changes = [originLines, courseLines, withdrawalLines].flatMap((of) => of(record, ENGLISH_CHANGES))
-
-  const { oneBallot, returnCodes } = provisionsOf(record)
-  return compact([
-    ...changes.map(oneLine),
-    withdrawalsOf(record).length > 0 &&
-      'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
-        'In a ranking, your later choices move up.',
-    countingLine(record, ENGLISH_CHANGES),
-    oneBallot && 'You can cast only one ballot. You cannot change it afterwards.',
-    returnCodes &&
-      'Keep your letter at hand: after casting, you compare check numbers with it. ' +
-        'If you see none, or others, call the office before the vote ends.',
-  ])
+function headingOf(member: Member): string {
+  const name = oneLine(member.title)
+  return takesBallots(member) ? `${name}, open until ${briefTime(member.closesAt, machineTimeZone())}` : name
 }
 
 /** Says who could read a ballot, and who decides which ballots count. Most elections need only two lines. */
@@ -105,4 +81,19 @@ function namesText(names: readonly string[]): string {
 
 function warning(text: string): readonly TextSpan[] {
   return [{ state: 'warn', text: 'warning:' }, ` ${text}`]
+}
+
+/** Reads an election. Waits for the opening if the chain's time is at most {@link OPENING_WAIT_MS} before it. */
+export async function awaitOpening(
+  client: Client,
+  uuid: string,
+  context: Pick<CommandContext, 'progress'>,
+): Promise<Member> {
+  const member = await fetchMember(client, uuid)
+  const leftMs = member.opensAt - member.time
+  if (!isUpcoming(member) || member.awaitsOpening || leftMs > OPENING_WAIT_MS) return member
+  context.progress(`waiting for the election to open, in ${count(Math.ceil(leftMs / 1000), 'second')}`)
+  return memberOf(
+    await client.waitFor(uuid, (later) => !isUpcoming(later), leftMs + FINALITY_TIMEOUT_S * 1000),
+  )
 }

@@ -23,6 +23,7 @@ import { rulePreview, ruleText, tieLines, withCosts } from '../../office/acts/dr
 import { OfficeError } from '../../office/base/error.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { profileLines } from '../../office/importing/drafts/appearance/text.ts'
+import type { AnswerRow, QuestionLayout } from '../../office/voting/paper.ts'
 import type { CommandContext, PromptTerminal } from '../context.ts'
 import {
   answerLabels,
@@ -42,18 +43,6 @@ type Display = Pick<CommandContext, 'show'>
 interface Dialogue extends Display {
   /** Asks until `read` returns a choice. A text from `read` says what is wrong with the voter's input. */
   askUntil(prompt: string, read: (text: string) => TypedChoice | string): Promise<TypedChoice>
-}
-
-/** An answer as the voter sees it. `answer` is its index in the draft; a list comes before its candidates. */
-export interface AnswerRow {
-  readonly answer: number
-  readonly statement?: string | undefined
-}
-
-/** A question's answers in the voter's order, and lines to show above them. */
-export interface QuestionLayout {
-  readonly notes: readonly string[]
-  readonly rows: readonly AnswerRow[]
 }
 
 /**

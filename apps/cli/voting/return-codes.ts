@@ -16,6 +16,7 @@ import { parseCredential } from '../../../core/election/voters/credentials.ts'
 import { isFailure, OfficeError, orFail } from '../../office/base/error.ts'
 import { readText, writeNewFile } from '../../office/base/files/read-write.ts'
 import { oneLine } from '../../office/base/format/text.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import type { CommandContext } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
 import { type SavedReceipt, saySaved } from './save-receipt.ts'
@@ -174,10 +175,10 @@ export async function printCheckNumbers(
   try {
     const [digits, read] = await Promise.all([
       asResult(client.returnCodes({ election: uuid, opening, timeoutMs })),
-      asResult(client.election(uuid)),
+      asResult(fetchMember(client, uuid)),
     ])
     const returnCodes = orFail(digits)
-    const { questions } = orFail(read).record.draft
+    const { questions } = orFail(read)
     context.say(
       '\nCompare these check numbers with your letter:\n',
       ...returnCodes.flatMap((code) => [

@@ -9,32 +9,25 @@
 import { encodeQR } from 'qr'
 import type { CastBallot, CastOptions, CastProgress, PreparedBallot } from '../../../client/api.ts'
 import type { Client } from '../../../client/connection/client.ts'
-import { shownOrder } from '../../../client/drawing/order.ts'
-import { asResult } from '../../../client/error.ts'
-import { toApiQuestion } from '../../../client/queries/api-question.ts'
+import { asResult, PsephosError } from '../../../client/error.ts'
+import type { Member } from '../../../client/group/member.ts'
 import { ballotName } from '../../../client/queries/ballot-name.ts'
-import { noVoteText } from '../../../client/queries/exchanges.ts'
-import { readOriginals } from '../../../client/queries/group.ts'
-import { credentialOf, notOnRoll } from '../../../client/voting/prepare.ts'
+import { credentialOf } from '../../../client/voting/prepare.ts'
 import { joinReceipts } from '../../../client/voting/receipt-file.ts'
-import { notOpenText } from '../../../client/voting/rejections.ts'
-import { ballotRuleOf } from '../../../client/voting/replacement.ts'
 import { fromBase64, jsonOf } from '../../../core/base/bytes.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { shownAnswers } from '../../../core/election/rules/budget-question.ts'
-import { companionOf } from '../../../core/ledger/record/companion.ts'
-import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import { isSeriesId } from '../../../core/ledger/record/series.ts'
-import { isUpcoming } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { peerName } from '../../../node/chain/validators/validator-peers.ts'
-import { systemRandom } from '../../../node/system/random.ts'
-import { quorumPreview } from '../../office/acts/draft/preview.ts'
 import { isFailure, OfficeError, orFail, usageError } from '../../office/base/error.ts'
 import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
 import { oneLine } from '../../office/base/format/text.ts'
-import { questionNotes } from '../../office/importing/drafts/appearance/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
+import {
+  adviseAfterStop,
+  fetchBallotPaper,
+  isCorrectionOf,
+  requireCanVote,
+} from '../../office/voting/paper.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
@@ -43,11 +36,9 @@ import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { readSecretText, requireOneStdin } from '../passphrase.ts'
 import { askYesOrNo } from '../prompter.ts'
 import { createBallotFiles } from './ballot-files.ts'
-import { type ElectionRead, introduceElection } from './introduction.ts'
+import { awaitOpening, type ElectionRead, introduceElection } from './introduction.ts'
 import { localiseTimes } from './local-times.ts'
-import { awaitOpening } from './opening.ts'
-import { promptAnswers, type QuestionLayout } from './prompt-answers.ts'
-import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
+import { promptAnswers } from './prompt-answers.ts'
 import {
   createOpeningStore,
   finishEarlier,
@@ -59,7 +50,9 @@ import { adviseCheck, type ReceiptOrder, saveReceipt, savesByDefault } from './s
 import { voteInSeries } from './series.ts'
 import type { TypedChoice } from './typed-answers.ts'
 
-export interface VoteOptions extends ConnectionOptions, PromptOptions, ReplacesOption {
+export interface VoteOptions extends ConnectionOptions, PromptOptions {
+  /** The tracker of the ballot that the new one replaces, or `none`. */
+  readonly replaces?: string
   /**
    * A file with the credential, or `-` for standard input. The credential itself is not accepted as an
    * argument, because other users of the machine can see arguments.
@@ -115,15 +108,6 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
       throw error
     },
   )
-}
-
-/** Whether an election is a corrected copy of the election `linked`, or of a member of that series. */
-async function isCorrectionOf(client: Client, uuid: string, linked: string): Promise<boolean> {
-  const originals = await readOriginals(client, (await client.election(uuid)).record)
-  if (originals.length === 0) return false
-  if (originals.some(({ record }) => record.draft.uuid === linked)) return true
-  const { id, series } = await client.wholeGroup(uuid)
-  return series !== undefined && id === linked
 }
 
 interface Vote {
@@ -227,12 +211,12 @@ async function castOrChallenge(
   if (options.challenge !== undefined && (await isChallenged(prepared, context)))
     return endChallenged(uuid, prepared, options.challenge, context)
 
-  const { record } = orFail(read)
-  const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = provisionsOf(record)
+  const member = orFail(read)
+  const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = member.terms
   const nameOf = (peer: string): string => oneLine(peerName(trust.genesis.validators, peer))
   const describe = (progress: CastProgress): string =>
     context.columns('stderr') === undefined ? logLineOf(progress) : screenLineOf(progress, nameOf)
-  const cast = await castBallot(prepared, record, replaces, { ...options, describe }, context)
+  const cast = await castBallot(prepared, member, replaces, { ...options, describe }, context)
   return endCast(uuid, cast, { ...options, isOnly, hasDigits, networkId: trust.networkId }, context)
 }
 
@@ -265,18 +249,17 @@ async function askVoter(
   const readVoter = async () => client.voter(uuid, credentialOf(uuid, credential).credential)
   const [voter, read] = await Promise.all([readVoter().finally(() => introduction), introduction])
 
-  const { record } = orFail(read)
-  const { draft } = record
-  const isNoVote = noVoteText(draft)
-  if (isNoVote !== undefined) throw new OfficeError('answers-invalid', isNoVote)
-  const closed = notOpenText(record)
-  if (closed !== undefined) throw new OfficeError('not-open', closed)
-  if (!voter.isOnRoll && !isUpcoming(voter)) throw notOnRoll(record)
-
-  const { rules } = companionOf(record)
-  for (const line of quorumPreview(draft.uuid, rules)) context.show(line)
-  const layouts = await fetchLayouts(client, record, context)
-  const answers = await promptAnswers(draft.questions, context.terminal!, context, rules, layouts)
+  const member = orFail(read)
+  requireCanVote(member, voter)
+  const command = shell`psephos election files ${uuid} --out DIRECTORY ${context.given.network}`
+  const paper = await fetchBallotPaper(
+    client,
+    member,
+    `   To see pictures and documents: ${command}`,
+    context,
+  )
+  for (const line of paper.quorum) context.show(line)
+  const answers = await promptAnswers(paper.questions, context.terminal!, context, paper.rules, paper.layouts)
 
   // A device that may be challenged must not learn before it encrypts whether the ballot will be cast (T39).
   if (!(await askYesOrNo(context.terminal!, mayChallenge ? 'Encrypt your vote?' : 'Cast your vote?')))
@@ -290,7 +273,7 @@ async function askVoter(
  */
 async function castBallot(
   prepared: PreparedBallot,
-  record: ElectionRecord,
+  member: Member,
   replaces: CastOptions['replaces'],
   {
     timeout,
@@ -326,19 +309,12 @@ async function castBallot(
     return orFail(cast)
   } catch (error) {
     if (!isFailure(error, 'interrupted') || tracker === undefined) throw error
-    const advice = ADVICE_AFTER_STOP[ballotRuleOf(record)]
     throw new OfficeError(
       'interrupted',
-      `stopped before ballot ${tracker} was final. It may still become final. ${advice}`,
+      `stopped before ballot ${tracker} was final. It may still become final. ${adviseAfterStop(member)}`,
     )
   }
 }
-
-const ADVICE_AFTER_STOP = {
-  first: 'Repeat the command: the first ballot that becomes final counts',
-  named: 'If you vote again, this ballot cannot override the new one',
-  last: 'If you vote again, the command first waits until this ballot is final, so that the new one counts',
-} as const
 
 async function prepareBallot(
   client: Client,
@@ -485,29 +461,14 @@ function isAnswer(value: unknown): value is readonly number[] {
   return Array.isArray(value) && value.every(Number.isSafeInteger)
 }
 
-/**
- * Arranges each question's answers and statements for one voter. Only warns if the statements do not load,
- * because a voter must be able to vote without them.
- */
-async function fetchLayouts(
-  client: Client,
-  record: ElectionRecord,
-  context: Pick<CommandContext, 'warn' | 'given'>,
-): Promise<readonly QuestionLayout[]> {
-  const booklet = await asResult(client.booklet(record))
-  if (!booklet.ok) context.warn(`the statements are not shown: ${oneLine(booklet.error.detail)}`)
-  const profiles = booklet.ok ? booklet.value?.profiles : undefined
-  const advice =
-    '   To see pictures and documents: ' +
-    shell`psephos election files ${record.draft.uuid} --out DIRECTORY ${context.given.network}`
-  return record.draft.questions.map(toApiQuestion).map((asked, i) => {
-    const question = { ...asked, answers: shownAnswers(asked, companionOf(record).rules?.questions[i]) }
-    const appearance = companionOf(record).appearance?.questions?.[i] ?? {}
-    const order = appearance.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
-    const rows = order.map((answer) => ({ answer, statement: profiles?.[i]?.[answer]?.statement }))
-    return {
-      notes: questionNotes(appearance).concat(appearance.document || appearance.pictures ? advice : []),
-      rows,
-    }
-  })
+/** Returns the option's value in the form that `cast` takes. */
+function replacesIn({ replaces }: VoteOptions): CastOptions['replaces'] {
+  if (replaces === 'none') return null
+  if (replaces === undefined || fromBase64(replaces, 32) !== undefined) return replaces
+  throw usageError('--replaces takes a tracker, which has 43 characters of base64, or the word none')
+}
+
+/** Returns the option that replaces the ballot that has kept a cast out; undefined after any other error. */
+function optionToReplace(error: unknown): string | undefined {
+  return error instanceof PsephosError && error.tracker ? shell`--replaces ${error.tracker}` : undefined
 }

@@ -2,7 +2,6 @@
 
 import { join } from 'node:path'
 import { archivedElectorate } from '../../../client/archive/audit-figures.ts'
-import { proofsFileOf } from '../../../client/archive/proofs.ts'
 import type { Client } from '../../../client/connection/client.ts'
 import { type Member, memberFor } from '../../../client/group/member.ts'
 import { type GroupModel, modelOf } from '../../../client/group/model.ts'
@@ -25,9 +24,9 @@ import { oneLine } from '../base/format/text.ts'
 import { fetchPublished, savePublished } from '../importing/drafts/appearance/published.ts'
 import type { ConnectionOptions } from '../network/connection.ts'
 import { statusText } from '../network/queries/request-status.ts'
-import { fetchArchive } from './fetch-archive.ts'
+import { fetchArchive, listAuditFiles } from './fetch-archive.ts'
 import { withFile } from './named-files.ts'
-import { pathBeside, writeBeside, writeCompanion, writeProofs } from './sidecar-files.ts'
+import { pathBeside, writeAuditFiles, writeBeside } from './sidecar-files.ts'
 
 export interface ArchiveExportOptions extends ConnectionOptions {
   readonly out: string
@@ -121,8 +120,7 @@ async function exportTo(
     return exported
   })
 
-  const proofs = await writeProofs(out, proofsFileOf(record, limitProofs))
-  const companion = await writeCompanion(out, record)
+  const { proofs, companion } = await writeAuditFiles(out, listAuditFiles({ record, limitProofs }))
   const files = await writeFiles(client, out, record, reporter)
   const pollSize = await notePollSize(client, out, record, group)
 

@@ -3,9 +3,12 @@
 import { mkdtempDisposable, open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { companionFileOf } from '../../../client/archive/companion.ts'
 import type { ArchiveSink, CertifiedExport } from '../../../client/archive/export.ts'
+import { proofsFileOf } from '../../../client/archive/proofs.ts'
 import type { Client } from '../../../client/connection/client.ts'
 import { asResult } from '../../../client/error.ts'
+import type { Member } from '../../../client/group/member.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { statusOf } from '../../../core/ledger/record/status.ts'
@@ -15,6 +18,7 @@ import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { isFailure, orFail } from '../base/error.ts'
 import type { SharedFile } from './file-source.ts'
+import type { BesideArchive } from './timed-audit.ts'
 
 export interface TemporaryFile extends ArchiveSink {
   /** Returns the file in a form that all threads of this process can read. */
@@ -99,4 +103,12 @@ async function fetchBoard(
   return exported.catch((error: unknown) => {
     throw signal.aborted && !isFailure(error) ? interrupted() : error
   })
+}
+
+/** Returns what an audit needs besides the archive of a certified election. */
+export function listAuditFiles({
+  record,
+  limitProofs,
+}: Pick<Member, 'record'> & Partial<Pick<CertifiedExport, 'limitProofs'>>): BesideArchive {
+  return { proofs: proofsFileOf(record, limitProofs), companion: companionFileOf(record), record }
 }

@@ -2,9 +2,9 @@
 
 import { existsSync, statSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
-import { type CheckedCompanion, companionFileOf } from '../../../client/archive/companion.ts'
+import type { CheckedCompanion } from '../../../client/archive/companion.ts'
+import type { AuditFiles } from '../../../core/election/audit/limits.ts'
 import { MAX_COMPANION_BYTES } from '../../../core/election/rules/limits.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { readInput, replaceFile, unwritable } from '../base/files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../base/limits.ts'
 
@@ -25,9 +25,15 @@ export async function writeBeside(
   return content && path
 }
 
-/** Writes the proofs beside the archive. Returns the file's path; undefined if there are no proofs. */
-export function writeProofs(archive: string, proofs: Uint8Array | undefined): Promise<string | undefined> {
-  return writeBeside(pathBeside(archive, 'proofs'), proofs)
+/** Writes the proofs and the companion beside an archive. Returns the paths of those that exist. */
+export async function writeAuditFiles(
+  archive: string,
+  { proofs, companion }: AuditFiles,
+): Promise<Readonly<Record<'proofs' | 'companion', string | undefined>>> {
+  return {
+    proofs: await writeBeside(pathBeside(archive, 'proofs'), proofs),
+    companion: await writeBeside(pathBeside(archive, 'companion'), companion),
+  }
 }
 
 /**
@@ -40,13 +46,6 @@ export async function readProofs(
 ): Promise<Uint8Array | undefined> {
   const path = named ?? pathBeside(archive, 'proofs')
   return named === undefined && !existsSync(path) ? undefined : readInput(path, ARCHIVE_BYTES_MAX)
-}
-
-/**
- * Writes an election's companion beside its archive. Returns the path; undefined if there is no companion.
- */
-export function writeCompanion(archive: string, record: ElectionRecord): Promise<string | undefined> {
-  return writeBeside(pathBeside(archive, 'companion'), companionFileOf(record))
 }
 
 /**

@@ -3,7 +3,6 @@
  * first compared with the event that a quorum of the validators signed.
  */
 
-import { companionFileOf } from '../../../client/archive/companion.ts'
 import type { CertifiedExport } from '../../../client/archive/export.ts'
 import { proofsFileOf } from '../../../client/archive/proofs.ts'
 import type { UrnCounts } from '../../../client/archive/urn.ts'
@@ -20,10 +19,9 @@ import { type OfficeError, orFail } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
 import type { ConnectionOptions } from '../network/connection.ts'
 import { startAuditThreads } from './audit-threads.ts'
-import { fetchArchive } from './export.ts'
+import { fetchArchive, listAuditFiles, withTemporaryFile } from './fetch-archive.ts'
 import { sourceOfShared } from './file-source.ts'
-import { readProofs } from './proofs.ts'
-import { withTemporaryFile } from './temporary-file.ts'
+import { readProofs } from './sidecar-files.ts'
 import { runTimedAudit, type TimedAudit } from './timed-audit.ts'
 
 export interface VerifyOptions extends ConnectionOptions {
@@ -59,14 +57,16 @@ export function verifyElection(
       return { certified, urn: orFail(read), genesis: await client.genesis() }
     })
 
-    const { bytes, record, height } = certified
+    const { bytes, height } = certified
     reporter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)
-    const audit = await runTimedAudit(file.shared(), reporter, threads, reporter.signal(), {
-      proofs: proofsFileOf(record, certified.limitProofs),
-      companion: companionFileOf(record),
-      record,
-    })
+    const audit = await runTimedAudit(
+      file.shared(),
+      reporter,
+      threads,
+      reporter.signal(),
+      listAuditFiles(certified),
+    )
     return { certified, genesis: genesis.at(height), urn, audit, problem: describeFailure(certified, audit) }
   })
 }

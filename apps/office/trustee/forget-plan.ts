@@ -7,6 +7,7 @@
  * an election that has ended stays so.
  */
 
+import { memberOf } from '../../../client/group/member.ts'
 import { unique, without } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
@@ -15,6 +16,7 @@ import { canOpenOnlineBallots } from '../../../core/ledger/record/secrecy.ts'
 import {
   type ElectionStatus,
   hasEnded,
+  hasEndedWithoutResult,
   hasResult,
   isDraft,
   statusOf,
@@ -29,6 +31,7 @@ import {
 } from '../../../node/keys/trustee/dkg-secrets.ts'
 import { formatMonth, type MonthKey, timeToMonthNumber } from '../../../node/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { oneLine } from '../base/format/text.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -224,4 +227,47 @@ function keyNeeded(uuid: string, why: string): ForgetObstacle {
 
 function giveUp(uuid: string): string {
   return shell`If it will never be held, add --give-up ${uuid}`
+}
+
+/** An election that needs a trustee's key. */
+export interface KeyNeed {
+  readonly uuid: string
+  /** Names the election, and says what it needs the key for. */
+  readonly text: string
+  /** Whether a key ceremony is still to come or to end. A removed key cannot take part. */
+  readonly isCeremony: boolean
+}
+
+/** Lists the elections that need a trustee's key, for a change of keys. */
+export async function listKeyNeeds(
+  trustee: Uint8Array,
+  view: ChainView,
+  wish: Pick<ForgetRequest, 'giveUp' | 'recorded'>,
+): Promise<readonly KeyNeed[]> {
+  const drafted = new Set<string>()
+  const served: string[] = []
+  const needs: KeyNeed[] = []
+  for await (const election of view.elections()) {
+    const { record, ceremony, uuid, title, isVotedOn } = memberOf(election)
+    drafted.add(uuid)
+    if (trusteePlace(record.draft, trustee) === undefined) continue
+    // An exchange's key opens tickets until the end of its election, which must have the same trustees.
+    const exchange = exchangeIn(record.draft.questions)
+    if (exchange && !hasEndedWithoutResult(record)) served.push(exchange.election)
+    if (hasEnded(record) && !canOpenOnlineBallots(record, view.time)) continue
+
+    const isMaking = isDraft(record) && ceremony.step !== 'done'
+    const need = isMaking ? 'is making its key' : isVotedOn ? 'is not counted yet' : 'can get further motions'
+    needs.push({ uuid, text: `"${oneLine(title)}" (${uuid}) ${need}`, isCeremony: isMaking || !isVotedOn })
+  }
+
+  const listAbsent = (uuids: readonly string[], why: string, isCeremony: boolean): readonly KeyNeed[] =>
+    uuids
+      .filter((uuid) => !drafted.has(uuid) && !wish.giveUp.includes(uuid))
+      .map((uuid) => ({ uuid, text: `${uuid} ${why}. ${giveUp(uuid)}`, isCeremony }))
+  return [
+    ...needs,
+    ...listAbsent(served, 'has an exchange, but is not drafted yet', true),
+    ...listAbsent(wish.recorded, 'had a key ceremony, but the network lacks it', false),
+  ]
 }

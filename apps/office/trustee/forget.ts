@@ -29,6 +29,7 @@ import { decodeKeystore, type KeyProtection } from '../../../node/keys/files/key
 import { decodeTrusteeBackup, decryptTrusteeBackup } from '../../../node/keys/files/trustee-backup.ts'
 import {
   type ForgettingRecord,
+  keyForgettingRecordPath,
   savePendingForgettingRecord,
   settlePendingForgettingRecords,
 } from '../../../node/keys/files/trustee-forgotten.ts'
@@ -204,4 +205,12 @@ async function holdsSecret({ out, protection }: BackupTarget, secret: Uint8Array
   const backup = decodeTrusteeBackup(await readInput(out, MAX_KEY_FILE_BYTES).catch(() => new Uint8Array(0)))
   const opened = backup.ok ? await decryptTrusteeBackup(backup.value, protection.passphrase) : backup
   return opened.ok && equalBytes(opened.value, secret)
+}
+
+/** Returns the JSON fields for the note that a trustee keeps of its forgetting, and for the note's path. */
+export function forgettingFields(
+  record: ForgettingRecord | undefined,
+  home: string,
+): { readonly record: ForgettingRecord | undefined; readonly recordFile: string | undefined } {
+  return { record, recordFile: record && keyForgettingRecordPath(home, record.before) }
 }

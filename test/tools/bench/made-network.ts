@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { requireBallotTarget } from '../../../apps/cli/load/prepare.ts'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import { statementBytes } from '../../../consensus/statement.ts'
 import type { Certificate } from '../../../consensus/types.ts'
 import { assert } from '../../../core/base/assert.ts'
@@ -261,7 +262,7 @@ async function makeChain(
     const record = electionRecord(chain.state(), draft.uuid)
     const election = record && choiceElectionOf(record)
     assert(record?.phase === 'open' && election !== undefined, 'the election is open')
-    const { electionHash } = requireBallotTarget(record, networkId)
+    const { electionHash } = requireBallotTarget(memberFor(record), networkId)
 
     const cycle = areDistinct ? DISTINCT_BALLOTS : 2
     const make = ballotMaker(election, credentials, cycle)

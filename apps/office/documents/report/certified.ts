@@ -3,10 +3,8 @@
  * election, and includes an audit of every ballot.
  */
 
-import { companionFileOf } from '../../../../client/archive/companion.ts'
 import { type DeclarationProof, verifyDeclarationProof } from '../../../../client/archive/declaration.ts'
 import type { CertifiedExport } from '../../../../client/archive/export.ts'
-import { proofsFileOf } from '../../../../client/archive/proofs.ts'
 import type { Client } from '../../../../client/connection/client.ts'
 import { asResult } from '../../../../client/error.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
@@ -15,11 +13,17 @@ import type { ElectionRecords } from '../../../../client/records/types.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
 import type { ByteSource } from '../../../../core/election/archive/read-tar.ts'
+import type { AuditFiles } from '../../../../core/election/audit/limits.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { fetchArchive, type TemporaryFile, withTemporaryFile } from '../../audit/fetch-archive.ts'
+import {
+  fetchArchive,
+  listAuditFiles,
+  type TemporaryFile,
+  withTemporaryFile,
+} from '../../audit/fetch-archive.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'
-import { writeCompanion, writeProofs } from '../../audit/sidecar-files.ts'
+import { writeAuditFiles } from '../../audit/sidecar-files.ts'
 import { type AuditSummary, runTimedAudit } from '../../audit/timed-audit.ts'
 import { describeFailure } from '../../audit/verify.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -31,7 +35,6 @@ import type { NetworkConnection } from '../../network/connection.ts'
 import { requireAddable } from '../../network/queries/other-questions.ts'
 import { addMembers, listReported } from '../text/group-text.ts'
 import { loadArchiveFacts, piecesOf } from './archive.ts'
-import { recordOf } from './figures.ts'
 import type { Language } from './languages.ts'
 import { drawReport, type ProvedContent } from './proof.ts'
 
@@ -65,20 +68,14 @@ export async function savePublicRecord(
   language?: Language,
   calls?: number,
 ): Promise<CertifiedContent> {
-  const content = await contentOf(uuid, network, reporter, async (archive, proofs) => {
-    await copyTo(files.archive, archive)
-    await writeProofs(files.archive, proofs)
+  const content = await contentOf(uuid, network, reporter, async (archive, beside) => {
+    await replaceFileBy(files.archive, async (draft) => {
+      for (const piece of piecesOf(archive)) await draft.write(piece)
+    })
+    await writeAuditFiles(files.archive, beside)
   })
-  const record = recordOf(content.chain)
-  await writeCompanion(files.archive, record)
   await replaceFile(files.report, await drawReport([content], { language, calls }, network.client))
   return content
-}
-
-async function copyTo(path: string, archive: ByteSource): Promise<void> {
-  await replaceFileBy(path, async (draft) => {
-    for (const piece of piecesOf(archive)) await draft.write(piece)
-  })
 }
 
 /**
@@ -137,7 +134,7 @@ function contentOf(
   uuid: string,
   { client, trust }: Network,
   reporter: Reporter,
-  keep?: (archive: ByteSource, proofs: Uint8Array | undefined) => Promise<void>,
+  keep?: (archive: ByteSource, beside: AuditFiles) => Promise<void>,
 ): Promise<CertifiedContent> {
   return withTemporaryFile(async (archive) => {
     reporter.progress('fetching the acts and the public record of the election, and verifying them')
@@ -153,24 +150,19 @@ function contentOf(
     const logo = fetched.ok ? fetched.value : undefined
     if (certified === undefined) return { chain, proof, logo }
 
-    const { record } = certified
-    const proofs = proofsFileOf(record, certified.limitProofs)
+    const beside = listAuditFiles(certified)
     const audit = await runTimedAudit(
       archive.shared(),
       partOf(reporter, 0.5, 1),
       undefined,
       reporter.signal(),
-      {
-        proofs,
-        companion: companionFileOf(record),
-        record,
-      },
+      beside,
     )
     const source = sourceOfShared(archive.shared())
     const problem = describeFailure(certified, audit) ?? (await problemOfChanges(client, certified, source))
 
     const facts = loadArchiveFacts(source)
-    await keep?.(source, proofs)
+    await keep?.(source, beside)
     const board = { facts, audit: audit.report }
     return { chain, proof, logo, board, summary: audit.summary, problem }
   })

@@ -19,7 +19,6 @@ import {
 } from '../../../../client/archive/declaration.ts'
 import { DECLARATION_BYTES_MAX, DECLARATION_OPENING } from '../../../../client/archive/files.ts'
 import { memberFor } from '../../../../client/group/member.ts'
-import { modelOf } from '../../../../client/group/model.ts'
 import { pollDifferences } from '../../../../client/queries/results.ts'
 import type { CertifiedGenesis, TrustRoot } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
@@ -52,6 +51,7 @@ import { orFail } from '../../base/error.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
+import { fetchModel } from '../../network/queries/members.ts'
 import { requireAddable, requireSameQuestions } from '../../network/queries/other-questions.ts'
 import { statusText } from '../../network/queries/request-status.ts'
 import { describeDifference } from './declaration-difference.ts'
@@ -95,7 +95,7 @@ export async function fetchDeclarationPage(
   language: Language = 'en',
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<string> {
-  const group = modelOf(await client.group(id))
+  const group = await fetchModel(client, id)
   requireAddable(pollDifferences(group))
 
   const records = group.lineage.filter(({ isVotedOn }) => isVotedOn).map(({ record }) => record)

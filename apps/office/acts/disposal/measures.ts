@@ -1,19 +1,22 @@
-/** Finds the file that a validator wants removed, and shows each approver all that the removal deletes. */
+/** Finds what the validators' measures are about: the hold to lift, or the file to remove with all that it deletes. */
 
-import type { Client } from '../../../client/connection/client.ts'
-import type { RemovableFile } from '../../../client/queries/removable-files.ts'
-import { toHex } from '../../../core/base/bytes.ts'
-import { compact, includesAny } from '../../../core/base/lists.ts'
-import { type FileReference, filesOf } from '../../../core/election/rules/appearance.ts'
-import { companionOf, shownDraft } from '../../../core/ledger/record/companion.ts'
-import { isDisposed } from '../../../core/ledger/record/disposal.ts'
-import type { FileRemoval } from '../../../core/ledger/state/measure.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { fetchRecords, requireDisposals } from '../../office/acts/disposal/group.ts'
-import { electionName } from '../../office/acts/requests/faults.ts'
-import { OfficeError } from '../../office/base/error.ts'
-import { oneLine } from '../../office/base/format/text.ts'
-import { nameKey } from '../../office/importing/voters/names.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import type { RemovableFile } from '../../../../client/queries/removable-files.ts'
+import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { compact, includesAny } from '../../../../core/base/lists.ts'
+import { type FileReference, filesOf } from '../../../../core/election/rules/appearance.ts'
+import { companionOf, shownDraft } from '../../../../core/ledger/record/companion.ts'
+import { countHoldsOf, findStandingHold, isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import type { FileRemoval, HoldLifting } from '../../../../core/ledger/state/measure.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { OfficeError, usageError } from '../../base/error.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { nameKey } from '../../importing/voters/names.ts'
+import { nameOf } from '../../network/party-names.ts'
+import { electionName } from '../requests/faults.ts'
+import { fetchRecords, requireDisposals } from './group.ts'
+import { fetchHeldRecords } from './hold.ts'
+import { listHolds } from './view.ts'
 
 /** Names a part as an operator types it, such as `logo`, `document 2` or `picture 1.3`. */
 function labelOf({ kind, question, answer }: RemovableFile): string {
@@ -100,4 +103,37 @@ export async function fetchRemovalLines(client: Client, measure: FileRemoval): P
     `Public reason: "${oneLine(measure.reason)}"`,
     'Ballots stay valid. The removal cannot be undone, and strangers may have kept copies.',
   ]
+}
+
+/** Finds the hold of the holder that is `typed`, or the only one. `isAlike` tests whether a measure lifts it. */
+export async function findHoldToLift(
+  client: Client,
+  id: string,
+  typed: string | undefined,
+  genesis: Parameters<typeof nameOf>[0],
+): Promise<
+  Pick<HoldLifting, 'uuid' | 'holder' | 'number'> & { readonly isAlike: (measure: HoldLifting) => boolean }
+> {
+  await requireDisposals(client)
+  const records = await fetchHeldRecords(client, id)
+  const holds = listHolds(records).map(({ office, holder }) => ({
+    holder,
+    name: nameOf(genesis, office, holder),
+    key: toHex(holder).slice(0, 16),
+  }))
+  if (holds.length === 0) throw new OfficeError('hold-invalid', `no hold stands on ${id}`)
+  const [chosen, other] = holds.filter(({ name, key }) => [undefined, name, key].includes(typed))
+  if (chosen === undefined || other !== undefined) {
+    const choices = holds.map(({ name, key }) => `"${oneLine(name)}" (key ${key})`).join(', ')
+    throw usageError(`give the name or key of one holder with --holder: ${choices}`)
+  }
+
+  const { holder } = chosen
+  const record = records.find((one) => findStandingHold(one, holder))!
+  const number = countHoldsOf(record, holder)
+  const isAlike = (measure: HoldLifting): boolean =>
+    records.some(({ draft }) => draft.uuid === measure.uuid) &&
+    equalBytes(measure.holder, holder) &&
+    measure.number === number
+  return { uuid: record.draft.uuid, holder, number, isAlike }
 }

@@ -6,7 +6,7 @@
 import { statSync } from 'node:fs'
 import { countWhere } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { openArchives, requireKind, withFile } from '../../office/audit/file-source.ts'
+import { openArchives, requireKind, withFile } from '../../office/audit/named-files.ts'
 import { requireSound } from '../../office/audit/require-sound.ts'
 import type { TimedAudit } from '../../office/audit/timed-audit.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'

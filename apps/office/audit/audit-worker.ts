@@ -13,10 +13,10 @@ import {
   type AuditResponse,
   type AuditTask,
   claimBallots,
+  createTaskExaminer,
   type MadeHints,
 } from './audit-task.ts'
 import { sourceOfShared } from './file-source.ts'
-import { createTaskExaminer } from './task-examiner.ts'
 
 const port = parentPort
 assert(port !== null, 'this file is run as a thread')

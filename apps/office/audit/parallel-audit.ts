@@ -10,10 +10,9 @@ import type { AuditFiles } from '../../../core/election/audit/limits.ts'
 import type { AuditReport } from '../../../core/election/audit/report.ts'
 import { findBadCredential, findRoll, rollAt } from '../../../core/election/audit/roll.ts'
 import { BALLOTS_AT_ONCE, ballotCount } from '../../../core/election/audit/work.ts'
-import { claimBallots } from './audit-task.ts'
+import { claimBallots, createTaskExaminer } from './audit-task.ts'
 import { type AuditThreads, allocateShared } from './audit-threads.ts'
 import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
-import { createTaskExaminer } from './task-examiner.ts'
 
 /** The optional files that are published beside an archive. */
 export interface FilesBeside extends AuditFiles {

@@ -10,7 +10,7 @@
  * The voters' ballots share their randomness (`quick-ballots.ts`), which saves only the time to make them.
  */
 import { strict as assert } from 'node:assert'
-import { withTemporaryFile } from '../../../apps/office/audit/temporary-file.ts'
+import { withTemporaryFile } from '../../../apps/office/audit/fetch-archive.ts'
 import { runTimedAudit } from '../../../apps/office/audit/timed-audit.ts'
 import { companionFileOf } from '../../../client/archive/companion.ts'
 import { proofsFileOf } from '../../../client/archive/proofs.ts'

@@ -15,15 +15,9 @@
 
 import { statSync } from 'node:fs'
 import { allocateShared, startAuditThreads } from '../../audit/audit-threads.ts'
-import { readCompanion } from '../../audit/companion.ts'
-import {
-  type NamedArchive,
-  openShared,
-  requireKind,
-  type SharedArchive,
-  sourceOfShared,
-} from '../../audit/file-source.ts'
-import { readProofs } from '../../audit/proofs.ts'
+import { type NamedArchive, openShared, type SharedArchive, sourceOfShared } from '../../audit/file-source.ts'
+import { requireKind } from '../../audit/named-files.ts'
+import { readCompanion, readProofs } from '../../audit/sidecar-files.ts'
 import type { TimedAudit } from '../../audit/timed-audit.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { readInput, requireFree } from '../../base/files/read-write.ts'

@@ -5,9 +5,10 @@
 
 import { mistakesOf } from '../../../../client/counting/explain.ts'
 import { present } from '../../../../core/base/present.ts'
-import { companionNote } from '../../audit/companion.ts'
-import { requireKind, sourceOfShared } from '../../audit/file-source.ts'
+import { sourceOfShared } from '../../audit/file-source.ts'
+import { requireKind } from '../../audit/named-files.ts'
 import { requireSound } from '../../audit/require-sound.ts'
+import { companionNote } from '../../audit/sidecar-files.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readInput, requireFree, writeStacks } from '../../base/files/read-write.ts'

@@ -9,7 +9,7 @@
 import { encodeQR } from 'qr'
 import type { CastBallot, CastOptions, CastProgress, PreparedBallot } from '../../../client/api.ts'
 import type { Client } from '../../../client/connection/client.ts'
-import { asResult, PsephosError } from '../../../client/error.ts'
+import { asResult } from '../../../client/error.ts'
 import type { Member } from '../../../client/group/member.ts'
 import { ballotName } from '../../../client/queries/ballot-name.ts'
 import { credentialOf } from '../../../client/voting/prepare.ts'
@@ -39,6 +39,7 @@ import { createBallotFiles } from './ballot-files.ts'
 import { awaitOpening, type ElectionRead, introduceElection } from './introduction.ts'
 import { localiseTimes } from './local-times.ts'
 import { promptAnswers } from './prompt-answers.ts'
+import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
 import {
   createOpeningStore,
   finishEarlier,
@@ -50,9 +51,7 @@ import { adviseCheck, type ReceiptOrder, saveReceipt, savesByDefault } from './s
 import { voteInSeries } from './series.ts'
 import type { TypedChoice } from './typed-answers.ts'
 
-export interface VoteOptions extends ConnectionOptions, PromptOptions {
-  /** The tracker of the ballot that the new one replaces, or `none`. */
-  readonly replaces?: string
+export interface VoteOptions extends ConnectionOptions, PromptOptions, ReplacesOption {
   /**
    * A file with the credential, or `-` for standard input. The credential itself is not accepted as an
    * argument, because other users of the machine can see arguments.
@@ -459,16 +458,4 @@ export function parseAnswers(text: string): readonly (readonly number[])[] {
 
 function isAnswer(value: unknown): value is readonly number[] {
   return Array.isArray(value) && value.every(Number.isSafeInteger)
-}
-
-/** Returns the option's value in the form that `cast` takes. */
-function replacesIn({ replaces }: VoteOptions): CastOptions['replaces'] {
-  if (replaces === 'none') return null
-  if (replaces === undefined || fromBase64(replaces, 32) !== undefined) return replaces
-  throw usageError('--replaces takes a tracker, which has 43 characters of base64, or the word none')
-}
-
-/** Returns the option that replaces the ballot that has kept a cast out; undefined after any other error. */
-function optionToReplace(error: unknown): string | undefined {
-  return error instanceof PsephosError && error.tracker ? shell`--replaces ${error.tracker}` : undefined
 }

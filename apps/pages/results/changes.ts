@@ -2,11 +2,10 @@
 import { agreedActs, agreedHeading } from '../../../client/changes/agreed-acts.ts'
 import { outageLines } from '../../../client/changes/lines.ts'
 import { originLines, provisionLines } from '../../../client/changes/provisions.ts'
+import type { Member } from '../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
-import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { standingHoldsOf } from '../../../core/ledger/record/disposal.ts'
-import { membershipOf } from '../../../core/ledger/record/series.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { type ElementChild, element, li, paragraph, quietSpan } from '../parts/element.ts'
 import { describeHold } from './disposal.ts'
@@ -15,14 +14,11 @@ import { bullets, linkTo, type ObserverLocale, section } from './parts.ts'
 /** Links to an election's series, its original and its copy, and from an exchange to its election. */
 export function drawOrigin(
   { texts, plans }: ObserverLocale,
-  record: ElectionRecord,
+  { record, membership, corrects, successor, questions }: Member,
 ): readonly ElementChild[] {
-  const member = membershipOf(record)
-  const { corrects } = companionOf(record)
-  const successor = record.course?.successor
-  const exchange = exchangeIn(record.draft.questions)
+  const exchange = exchangeIn(questions)
   return [
-    member && paragraph(linkTo(member.id, originLines(record, plans)[0])),
+    membership && paragraph(linkTo(membership.id, originLines(record, plans)[0])),
     corrects && paragraph(linkTo(corrects, texts.corrected, 'details')),
     successor && paragraph(linkTo(successor, texts.toCopy)),
     exchange && paragraph(linkTo(exchange.election, texts.toElection)),

@@ -1,21 +1,18 @@
 /** Draws the folded details of an election: its questions, dates, changes, trustees and registrars. */
 
-import { isExchangeRecord } from '../../../client/changes/status.ts'
 import { custodyOf, keyHolder } from '../../../client/custody/holders.ts'
 import { custodyLines, holderText } from '../../../client/custody/lines.ts'
+import type { CertifiedMember, Member } from '../../../client/group/member.ts'
 import { trusteeViews } from '../../../client/records/trustees.ts'
 import type { ElectionFigures } from '../../../client/result/figures.ts'
 import { costText } from '../../../client/rules/money.ts'
-import type { CertifiedElection, CertifiedGenesis } from '../../../client/types.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/question-types.ts'
 import { shownAnswers, shownQuestion } from '../../../core/election/rules/budget-question.ts'
 import type { QuestionRule } from '../../../core/election/rules/types.ts'
-import { closingOf, openingOf } from '../../../core/ledger/record/course.ts'
-import { registrarSeatOf, registrarsOf } from '../../../core/ledger/record/registrars.ts'
-import { hasCountBegun, statusOf } from '../../../core/ledger/record/status.ts'
-import { allTrustees } from '../../../core/ledger/record/trustees.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
+import { hasCountBegun } from '../../../core/ledger/record/status.ts'
 import { rangeValues } from '../../locales/range.ts'
 import {
   bold,
@@ -38,12 +35,12 @@ import { drawLater } from './verdict/lazy-drawer.ts'
 /** Draws the dates, changes and safeguards of an election. */
 export function drawHistory(
   locale: ObserverLocale,
-  read: CertifiedElection,
+  read: CertifiedMember,
   genesis: CertifiedGenesis,
 ): readonly ElementChild[] {
   const { texts } = locale
   return [
-    drawDates(locale, read.record),
+    drawDates(locale, read),
     drawChanges(locale, read.record, genesis),
     section(texts.key, drawKeyHolders(locale, read, genesis)),
     section(texts.committee, drawRegistrars(locale, read, genesis)),
@@ -51,17 +48,15 @@ export function drawHistory(
 }
 
 /** Shows the times that apply after all changes. None apply to a cancelled election. */
-function drawDates({ texts, format }: ObserverLocale, record: ElectionRecord): ElementChild {
-  const { course } = record
-  if (statusOf(record) === 'cancelled') return undefined
+function drawDates({ texts, format }: ObserverLocale, member: Member): ElementChild {
+  if (member.status === 'cancelled') return undefined
 
-  const from = format.timeWithZone(openingOf(record))
-  const to = format.timeWithZone(closingOf(record))
-  if (isExchangeRecord(record))
-    return section(texts.dates, drawTimes(definition(texts.exchange, `${from} – ${to}`)))
+  const from = format.timeWithZone(member.opensAt)
+  const to = format.timeWithZone(member.closesAt)
+  if (member.isExchange) return section(texts.dates, drawTimes(definition(texts.exchange, `${from} – ${to}`)))
   return section(
     texts.dates,
-    drawTimes(!course?.awaitsOpening && definition(texts.begins, from), definition(texts.ends, to)),
+    drawTimes(!member.awaitsOpening && definition(texts.begins, from), definition(texts.ends, to)),
   )
 }
 
@@ -100,12 +95,11 @@ export function drawQuestions(
 
 function drawKeyHolders(
   { texts, custody }: ObserverLocale,
-  read: CertifiedElection,
+  read: CertifiedMember,
   genesis: CertifiedGenesis,
 ): readonly ElementChild[] {
-  const { draft } = read.record
-  const isCounting = hasCountBegun(read.record)
-  const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
+  const isCounting = hasCountBegun(read)
+  const names = read.trustees.map((party) => holderText(keyHolder(party, genesis), custody))
   const holders = custodyOf(read, genesis)
   const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }
 
@@ -116,10 +110,10 @@ function drawKeyHolders(
   })
 
   const { facts } = custodyLines(holders, custody)
-  const isVote = !isExchangeRecord(read.record)
+  const isVote = !read.isExchange
   const shown = facts.filter((line) => isVote || line !== custody.texts.revealed)
   return [
-    isVote && paragraph(draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
+    isVote && paragraph(read.record.draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
     paragraphs(shown),
     table([texts.trustee, texts.part], rows),
   ]
@@ -127,12 +121,10 @@ function drawKeyHolders(
 
 function drawRegistrars(
   { texts, format }: ObserverLocale,
-  { record }: CertifiedElection,
+  { record, roll, pendingRolls, registrars: holders, registrarThreshold }: Member,
   genesis: CertifiedGenesis,
 ): readonly ElementChild[] {
-  const { draft, roll, rolls } = record
-  const signers = roll?.signers ?? rolls.flatMap((candidate) => candidate.signers)
-  const holders = registrarsOf(record)
+  const signers = roll?.signers ?? pendingRolls.flatMap((candidate) => candidate.signers)
 
   // A registrar who has signed the roll keeps its row after it has got a successor.
   const former = signers.filter((signer) => registrarSeatOf(record, signer) < 0)
@@ -146,9 +138,9 @@ function drawRegistrars(
   })
 
   const rule = texts.committeeRule({
-    needed: format.number(draft.registrarThreshold),
+    needed: format.number(registrarThreshold),
     all: format.number(holders.length),
-    isAll: draft.registrarThreshold === holders.length,
+    isAll: registrarThreshold === holders.length,
   })
   return [
     paragraph(holders.length === 1 ? texts.oneRegistrar : rule),

@@ -13,10 +13,9 @@ import type { ObserverLocale } from './parts.ts'
  */
 export function drawDisposal(
   locale: ObserverLocale,
-  record: ElectionRecord | undefined,
+  record: ElectionRecord,
   genesis: CertifiedGenesis,
 ): ElementChild {
-  if (record === undefined) return undefined
   const stopping = standingHoldsOf(record).filter(({ stopped }) => stopped)
   const lines = [
     ...describeDecision(locale, record, genesis),

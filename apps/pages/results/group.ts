@@ -3,13 +3,9 @@
  * the state, the date that matters, the main figure and one next step. Rules and proofs are folded.
  */
 import { hasTurnout } from '../../../client/changes/status.ts'
-import { currentRecords, votesIn } from '../../../client/queries/group.ts'
 import type { GroupResult } from '../../../client/queries/group-result.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { setOf } from '../../../core/base/collections.ts'
-import { isDisposed } from '../../../core/ledger/record/disposal.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
 import {
   actionsLine,
   div,
@@ -53,21 +49,22 @@ export interface GroupScreen extends PageScreen {
 /** Draws the page of a group. */
 export function drawGroup(
   locale: ObserverLocale,
-  group: GroupResult,
+  counted: GroupResult,
   genesis: CertifiedGenesis,
 ): GroupScreen {
   // One member's translations must not apply to the texts of another.
-  if (group.series !== undefined) setTranslations({})
-  const view = createView(locale, group)
-  const { contests, only, isOpen } = view
+  if (counted.series !== undefined) setTranslations({})
+  const view = createView(locale, counted)
+  const { group, contests, isOpen } = view
+  const { only, addsUp } = group
   const overview = [drawStanding(view), drawMainFigure(view)]
 
   const [description, ...others] = setOf(contests, ({ figures }) => figures.description)
-  const votingId = group.kind === 'poll' ? undefined : (only?.draft.uuid ?? group.id)
+  const votingId = addsUp ? undefined : (only?.uuid ?? group.id)
   const body = [
     h1(drawName(group)),
     overview,
-    drawDisposal(locale, currentRecords(group)[0], genesis),
+    drawDisposal(locale, group.members[0]!.record, genesis),
     isOpen ? drawButton(votingAddress(votingId), locale.texts.toVoting) : drawRecount(view),
     element(
       'div',
@@ -79,7 +76,7 @@ export function drawGroup(
       only && drawOrigin(locale, only),
       !view.isExchange && others.length === 0 && !!description && prose(description),
     ),
-    group.kind === 'poll' && section(locale.texts.electoratesHeading, drawMembers(view)),
+    addsUp && section(locale.texts.electoratesHeading, drawMembers(view)),
     drawFiguresFold(view),
     drawHistoryFold(view, genesis),
     element('div', { class: 'notes' }, paragraphs(listDangers(locale, group, genesis))),
@@ -107,15 +104,14 @@ function drawButton(href: string, text: string): HTMLElement {
 
 /** Draws the button for a recount. Each member is recounted by itself, so a group's button unfolds a choice. */
 function drawRecount({ locale: { texts }, group }: GroupView): ElementChild {
-  const counted = group.members.filter(({ read }) => read.record.result !== undefined)
+  const counted = group.members.filter(({ isCounted }) => isCounted)
   const [first] = counted
   if (first === undefined) return undefined
-  if (isDisposed(first.read.record)) return drawButton(screenAddress('recount'), texts.recount.fileHeading)
-  if (group.kind === 'election')
-    return drawButton(screenAddress(first.read.record.draft.uuid, 'recount'), texts.recount.here)
+  if (first.isDisposed) return drawButton(screenAddress('recount'), texts.recount.fileHeading)
+  if (group.only) return drawButton(screenAddress(first.uuid, 'recount'), texts.recount.here)
 
-  const items = counted.map(({ name, read }) =>
-    li(linkTo(read.record.draft.uuid, texts.recount.titleOf({ election: name }), 'recount')),
+  const items = counted.map(({ name, uuid }) =>
+    li(linkTo(uuid, texts.recount.titleOf({ election: name }), 'recount')),
   )
   const choice = fold(`recount-${group.id}`, texts.recount.here, ul(items))
   choice.className = 'next'
@@ -124,18 +120,18 @@ function drawRecount({ locale: { texts }, group }: GroupView): ElementChild {
 
 /** Folds each contest's result with its figures, or else its questions with their rules. */
 function drawFiguresFold(view: GroupView): ElementChild {
-  const { locale, group, contests, only, isCounted } = view
+  const { locale, group, contests, isCounted } = view
   const { texts } = locale
-  if (contests.length === 0 || view.isExchange || group.otherQuestions || (only && isRoster(only)))
+  if (contests.length === 0 || view.isExchange || group.otherQuestions || group.only?.isVotedOn === false)
     return undefined
 
-  const sections = contests.map(({ member: { name, read }, figures }) => {
+  const sections = contests.map(({ member: { name, record }, figures }) => {
     const { result } = figures
     const heading = result === undefined ? texts.questions : texts.result
     const turnout =
-      group.kind === 'poll' && result === undefined
+      group.addsUp && result === undefined
         ? [drawQuorum(locale, figures)]
-        : drawTurnout(locale, figures, result !== undefined || hasTurnout(read.record))
+        : drawTurnout(locale, figures, result !== undefined || hasTurnout(record))
     return section(
       group.series === undefined ? heading : userText(name),
       result === undefined
@@ -146,31 +142,36 @@ function drawFiguresFold(view: GroupView): ElementChild {
     )
   })
   const summary = isCounted ? texts.folds.figures : texts.folds.rules
-  return fold(`figures-${group.id}`, summary, sections, only && drawTranslations(locale, only))
+  return fold(
+    `figures-${group.id}`,
+    summary,
+    sections,
+    group.only && drawTranslations(locale, group.only.record),
+  )
 }
 
 /** Folds the dates, changes and safeguards. Those of a larger group are on the pages of its members. */
-function drawHistoryFold({ locale, group, only }: GroupView, genesis: CertifiedGenesis): HTMLElement {
+function drawHistoryFold({ locale, group }: GroupView, genesis: CertifiedGenesis): HTMLElement {
   const { texts } = locale
-  const items = votesIn(group).map(({ name, read: { record }, corrected }) => {
-    const original = corrected.at(-1)?.record.draft.uuid
-    const origin = original && div(linkTo(original, texts.corrected, 'details'))
-    return li(linkTo(record.draft.uuid, userText(name), 'details'), origin)
+  const { only, roster } = group
+  const items = group.votes.map(({ name, uuid, corrected }) => {
+    const original = corrected.at(-1)?.uuid
+    return li(
+      linkTo(uuid, userText(name), 'details'),
+      original && div(linkTo(original, texts.corrected, 'details')),
+    )
   })
-  const roster = group.kind === 'meeting' ? currentRecords(group)[0] : undefined
   const parts = only
-    ? group.members.flatMap(({ read }) => drawHistory(locale, read, genesis))
-    : ul(roster && li(linkTo(roster.draft.uuid, texts.series.roster)), items)
+    ? drawHistory(locale, only, genesis)
+    : ul(roster && li(linkTo(roster.uuid, texts.series.roster)), items)
   return fold(`history-${group.id}`, texts.folds.history, parts)
 }
 
-function drawLinks({ locale: { texts }, group, only }: GroupView): ElementChild {
-  if (group.kind === 'meeting') return actionsLine(linkTo(group.id, texts.series.hall, 'hall'))
-  if (only === undefined) return undefined
+function drawLinks({ locale: { texts }, group: { id, only, roster } }: GroupView): ElementChild {
+  if (only === undefined) return roster && actionsLine(linkTo(id, texts.series.hall, 'hall'))
 
-  const { uuid } = only.draft
-  const hasBallots =
-    only.board !== undefined && only.result === undefined && statusOf(only) !== 'sorting' && !isDisposed(only)
+  const { uuid } = only
+  const hasBallots = only.hasBoard && !only.isCounted && only.status !== 'sorting' && !only.isDisposed
   return actionsLine(
     hasBallots && linkTo(uuid, texts.recount.soFar, 'recount'),
     linkTo(uuid, texts.records.see, 'records'),

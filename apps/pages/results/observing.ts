@@ -3,32 +3,34 @@
  * shown its first screen.
  */
 
-import type { Client } from '../../../client/connection/client.ts'
-import { asResult, unlessUnknown } from '../../../client/error.ts'
-import { followCopies, readOriginals } from '../../../client/queries/group.ts'
+import { asResult } from '../../../client/error.ts'
+import { modelOf } from '../../../client/group/model.ts'
 import { countGroup } from '../../../client/queries/results.ts'
-import type { CertifiedElection } from '../../../client/types.ts'
+import {
+  fetchNewSeries,
+  fetchShownId,
+  type ListedVote,
+  listEntries,
+} from '../../../client/records/listed-votes.ts'
 import { minOf } from '../../../core/base/collections.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { checkedExchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
 import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
-import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
 import { NEWEST_MAX } from '../../../core/ledger/proofs/selection.ts'
-import { membershipOf, memberUuid, seriesIdIn } from '../../../core/ledger/record/series.ts'
-import { isDraft } from '../../../core/ledger/record/status.ts'
+import { closingOf } from '../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import type { DrawScreen } from '../parts/frame.ts'
+import { element, h2, paragraph, userText } from '../parts/element.ts'
+import type { DrawScreen, PageScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { drawGroup, type GroupScreen } from './group.ts'
-import { findLatest, withLatest } from './latest.ts'
-import { drawList, listEntries } from './list.ts'
+import { drawList } from './list.ts'
 import { withLoneWarning } from './lone.ts'
 import { createElectionLetterhead, type ObserverNetwork, openNetwork } from './network.ts'
 import { canChange } from './overview.ts'
-import { type ObserverLocale, screenAddress } from './parts.ts'
+import { linkTo, type ObserverLocale, screenAddress } from './parts.ts'
 import { drawRecords } from './records.ts'
 
-export { createElectionLetterhead, openNetwork }
+export { createElectionLetterhead, fetchShownId, openNetwork }
 
 /** The screen for the current URL. */
 export interface ObservedScreen {
@@ -43,13 +45,6 @@ export interface ObservedScreen {
 interface Live {
   readonly subjects: readonly string[]
   readonly height: number
-}
-
-function describeLive(id: string, reads: readonly CertifiedElection[]): Live {
-  return {
-    subjects: [id, ...reads.map(({ record }) => record.draft.uuid)],
-    height: minOf(reads, ({ height }) => height),
-  }
 }
 
 /** Number of newest elections that the list has at first, however long ago they ended. */
@@ -70,7 +65,7 @@ export async function observe(
       const read = await asResult(client.election(uuid))
       return read.ok ? read.value.record.draft.questions : undefined
     })
-    await fetchNewSeries(client, listed.elections)
+    await fetchNewSeries(client, listed.elections, knownSeries)
 
     const latestId = place
       ? undefined
@@ -94,30 +89,21 @@ export async function observe(
   }
 
   const [group, genesis] = await Promise.all([
-    client.group(id).then((read) => countGroup(read, recomputed)),
+    client
+      .group(id)
+      .then((read) => countGroup(read, recomputed))
+      .then(modelOf),
     client.genesis(),
   ])
 
-  const reads = group.members.map(({ read }) => read)
+  const { members } = group
   const draw: DrawScreen = () =>
-    withLoneWarning(drawGroup(locale(), group, genesis), locale(), genesis, reads)
-  return { draw, record: reads[0]?.record, live: canChange(group) ? describeLive(id, reads) : undefined }
-}
-
-/**
- * Returns the id of the screen to which an address leads: a ballot paper's series, or an election's latest copy.
- * A draft keeps its own screen, on which registrars read it, and so does a copy without a place.
- */
-export async function fetchShownId({ client }: ObserverNetwork, id: string): Promise<string> {
-  const named = id === '' ? undefined : await unlessUnknown(client.election(id))
-  if (named === undefined || isDraft(named.record)) return id
-
-  const originals = await readOriginals(client, named.record)
-  const { corrected, read } = await followCopies(client, originals[0] ?? named)
-  if (![...corrected, read].some(({ record }) => record.draft.uuid === id)) return id
-
-  const member = membershipOf((originals[0] ?? named).record)
-  return member?.series.kind === 'papers' ? member.id : read.record.draft.uuid
+    withLoneWarning(drawGroup(locale(), group, genesis), locale(), genesis, members)
+  const live = {
+    subjects: [id, ...members.map(({ uuid }) => uuid)],
+    height: minOf(members, ({ height }) => height),
+  }
+  return { draw, record: members[0]!.record, live: canChange(group) ? live : undefined }
 }
 
 /** The uuids of the elections whose result this page has recomputed. */
@@ -125,23 +111,6 @@ const recomputed = new Set<string>()
 
 /** The series that this page has read, by id. A series never changes, because its id is its hash. */
 const knownSeries = new Map<string, ElectionSeries>()
-const READ_AT_ONCE = 8
-
-/** Reads the first member of each new series. If that fails, the list shows the members one by one. */
-async function fetchNewSeries(client: Client, elections: readonly ElectionSummary[]): Promise<void> {
-  const firsts = elections.filter(({ uuid }) => {
-    const id = seriesIdIn(uuid)
-    return id !== undefined && !knownSeries.has(id) && uuid === memberUuid(id, 0)
-  })
-  while (firsts.length > 0) {
-    const reads = firsts.splice(0, READ_AT_ONCE).map(({ uuid }) => asResult(client.election(uuid)))
-    for (const read of await Promise.all(reads)) {
-      const member = read.ok ? membershipOf(read.value.record) : undefined
-      if (member !== undefined) knownSeries.set(member.id, member.series)
-    }
-  }
-}
-
 /** Reads the history of an election: who did what, and when. */
 export async function observeRecords(
   { client }: ObserverNetwork,
@@ -152,4 +121,29 @@ export async function observeRecords(
   const draw: DrawScreen = () =>
     withLoneWarning(drawRecords(locale(), records), locale(), records.genesis, [records.read])
   return { draw, record: records.read.record }
+}
+
+/** How long after its closing a result heads the list. Each visitor has to load and verify that result. */
+const LATEST_MS: number = 7 * 86_400_000
+
+/** Returns the id of the counted vote that closed last, if that was shortly before `now`. */
+export function findLatest(entries: readonly ListedVote[], now: number): string | undefined {
+  return entries
+    .filter(({ group, leading }) => group === 'tallied' && now - closingOf(leading) < LATEST_MS)
+    .sort((one, other) => closingOf(other.leading) - closingOf(one.leading))[0]?.id
+}
+
+/** Adds the table of the screen `vote`, whose address is `id`. */
+export function withLatest(
+  list: PageScreen,
+  id: string,
+  vote: GroupScreen,
+  { texts }: ObserverLocale,
+): GroupScreen {
+  const { title, overview } = vote
+  if (overview === undefined) return list
+
+  const more = paragraph(linkTo(id, texts.folds.figures))
+  const latest = element('section', { class: 'latest' }, h2(userText(title)), overview, more)
+  return { ...list, overview, body: [latest, list.body] }
 }

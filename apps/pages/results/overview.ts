@@ -1,6 +1,6 @@
 /** Draws the top of a group's page, which `<psephos-result>` also shows on other sites. */
-import { hasTurnout, isExchangeRecord, stateText } from '../../../client/changes/status.ts'
-import { currentRecords, type GroupMember, votesIn } from '../../../client/queries/group.ts'
+import { hasTurnout, stateText } from '../../../client/changes/status.ts'
+import { type GroupModel, type ModelMember, type ModelOf, modelOf } from '../../../client/group/model.ts'
 import type { GroupResult } from '../../../client/queries/group-result.ts'
 import { pollFigures, recordFigures } from '../../../client/queries/record-figures.ts'
 import { gapOf } from '../../../client/queries/results.ts'
@@ -19,43 +19,42 @@ import type { ObservedPaper } from './verdict/drawer.ts'
 /** The members whose votes give one verdict: an election, a ballot paper, a motion, or all electorates. */
 interface Contest {
   /** The only member, or the first electorate. */
-  readonly member: GroupMember
+  readonly member: ModelMember
   /** Those of a poll have a result only if its electorates have a sum. */
   readonly figures: ElectionFigures
 }
 
+export type CountedGroup = ModelOf<GroupResult>
+
 export interface GroupView {
   readonly locale: ObserverLocale
-  readonly group: GroupResult
+  readonly group: CountedGroup
   readonly contests: readonly Contest[]
   readonly states: readonly string[]
-  /** The record of a group of one. */
-  readonly only: ElectionRecord | undefined
   readonly isExchange: boolean
   readonly isOpen: boolean
   readonly isCounted: boolean
 }
 
 /** Prepares a group for drawing. */
-export function createView(locale: ObserverLocale, group: GroupResult): GroupView {
-  const members = group.kind === 'poll' ? group.members.slice(0, 1) : votesIn(group)
-  const contests = members.map((member): Contest => {
-    const figures = recordFigures(member.read.record)
-    if (group.kind !== 'poll') return { member, figures }
+export function createView(locale: ObserverLocale, counted: GroupResult): GroupView {
+  const group = modelOf(counted)
+  const contests = (group.only ? [[group.only]] : group.contests).map((members): Contest => {
+    const member = members[0]!
+    const figures = recordFigures(member.record)
+    if (!group.addsUp) return { member, figures }
     const { result: _, ...uncounted } = figures
     return { member, figures: pollFigures(group) ?? uncounted }
   })
 
-  const only = group.kind === 'election' ? currentRecords(group)[0] : undefined
-  const isExchange = only !== undefined && isExchangeRecord(only)
+  const isExchange = group.only?.isExchange ?? false
   return {
     locale,
     group,
     contests,
     states: listStates(locale, group),
-    only,
     isExchange,
-    isOpen: currentRecords(group).some(takesBallots) && !isExchange,
+    isOpen: group.members.some(takesBallots) && !isExchange,
     isCounted: contests.some(({ figures }) => figures.result !== undefined),
   }
 }
@@ -76,7 +75,7 @@ export function drawStanding({ locale, group, states, isOpen }: GroupView): read
 export function drawProgress(view: GroupView): ElementChild {
   const { locale, group, contests } = view
   if (group.series !== undefined) return contests.length > 0 && drawMembers(view)
-  const bar = drawTurnoutBar(locale, currentRecords(group))
+  const bar = drawTurnoutBar(locale, group.members)
   return bar.length > 0 && element('p', { class: 'turnout' }, bar)
 }
 
@@ -87,17 +86,17 @@ export function listPapers({
   contests,
 }: GroupView): readonly ObservedPaper[] {
   if (group.series === undefined) {
-    const names = group.kind === 'poll' ? group.members.filter(gapOf).map(({ name }) => name) : []
+    const names = group.addsUp ? group.members.filter(gapOf).map(({ name }) => name) : []
     const notes = names.length > 0 ? [texts.withoutSome({ names: format.all(names) })] : []
     return contests.map(({ figures }) => ({ figures, notes }))
   }
 
-  const papers = contests.map(({ member: { name, read }, figures }) => ({
+  const papers = contests.map(({ member: { name, uuid, record }, figures }) => ({
     name,
-    href: screenAddress(read.record.draft.uuid, 'details'),
-    state: stateText(read.record, plans),
-    figures: hasTurnout(read.record) ? figures : undefined,
-    translations: approvedTranslations(read.record),
+    href: screenAddress(uuid, 'details'),
+    state: stateText(record, plans),
+    figures: hasTurnout(record) ? figures : undefined,
+    translations: approvedTranslations(record),
   }))
   return [...papers, ...group.missing.map((name) => ({ name, state: texts.series.missing }))]
 }
@@ -109,13 +108,14 @@ export function approvedTranslations(record: ElectionRecord): Translations {
 
 /** Lists the members with their turnouts. A member has a state only if the group's does not say it. */
 export function drawMembers({ locale, group, states }: GroupView): HTMLElement {
-  const items = votesIn(group).map(({ name, read: { record } }) => {
+  const items = group.votes.map((member) => {
+    const { name, uuid, record } = member
     const state = stateText(record, locale.plans)
     const translations = approvedTranslations(record)
     return li(
-      linkTo(record.draft.uuid, userText(name, { translations }), 'details'),
+      linkTo(uuid, userText(name, { translations }), 'details'),
       states.join() !== state && quietSpan(state),
-      drawTurnoutBar(locale, [record]),
+      drawTurnoutBar(locale, [member]),
     )
   })
   const missing = group.missing.map((name) => li(userText(name), quietSpan(locale.texts.series.missing)))
@@ -133,19 +133,19 @@ export function explainPollSum({ locale: { texts, format }, group }: GroupView):
 
 /** Names the oldest of the blocks at which the members were read. */
 export function drawCertificate({ locale: { texts, format }, group }: GroupView): HTMLElement {
-  const reads = group.members.map(({ read }) => read)
-  const { height, time } = reads.reduce((oldest, read) => (read.height < oldest.height ? read : oldest))
+  const { height, time } = group.members.reduce((oldest, read) =>
+    read.height < oldest.height ? read : oldest,
+  )
   const [before, after] = texts.certified({ height: '\0', time: format.timeWithZone(time) }).split('\0')
   return element('p', { class: 'notes quiet' }, before, blockLink(height, format.number(height)), after)
 }
 
 /** Whether a later block can change what a page shows of this group. */
-export function canChange(group: GroupResult): boolean {
-  const records = currentRecords(group)
-  if (group.kind === 'poll')
-    return !group.isComplete || records.some((record) => record.ending && !isFinal(record))
+export function canChange(counted: GroupResult): boolean {
+  const { addsUp, only, members, isComplete } = modelOf(counted)
+  if (addsUp) return !isComplete || members.some(({ record }) => record.ending && !isFinal(record))
   // An abandoned election can still get a corrected copy.
-  return group.kind !== 'election' || records.some((record) => !record.course?.successor && !isFinal(record))
+  return only === undefined || (!only.successor && !isFinal(only.record))
 }
 
 /** Whether a result is declared. Before protocol version 5, one without paper is taken to be final. */
@@ -155,7 +155,7 @@ function isFinal(record: ElectionRecord): boolean {
 }
 
 /** Draws the name of a group. Each paper of a series translates it, except a corrected copy. */
-export function drawName({ name, series, members }: GroupResult): HTMLElement {
-  const signed = members.find(({ read: { record } }) => record.roll && companionOf(record).series)
-  return userText(name, { translations: series && signed && companionOf(signed.read.record).translations })
+export function drawName({ name, series, members }: GroupModel): HTMLElement {
+  const signed = members.find((member) => member.roll && member.series)
+  return userText(name, { translations: signed && series && companionOf(signed.record).translations })
 }

@@ -3,16 +3,12 @@ import { storedCause } from '../../../client/causes/stored-cause.ts'
 import { storedCauseText } from '../../../client/causes/text.ts'
 import { shortageText, waitLines } from '../../../client/changes/count.ts'
 import { courseLines, withdrawalLines } from '../../../client/changes/lines.ts'
-import { isExchangeRecord, stateText } from '../../../client/changes/status.ts'
+import { isPastMeeting, stateText } from '../../../client/changes/status.ts'
 import { custodyOf, keyHolder } from '../../../client/custody/holders.ts'
 import { custodyLines, holderText, loneRegistrarLines } from '../../../client/custody/lines.ts'
 import { joinSentences } from '../../../client/format/format.ts'
-import {
-  currentRecords,
-  type ElectionGroup,
-  type GroupMember,
-  votesIn,
-} from '../../../client/queries/group.ts'
+import type { Member } from '../../../client/group/member.ts'
+import type { GroupModel, ModelMember } from '../../../client/group/model.ts'
 import { lacksPaperVotes, recordFigures } from '../../../client/queries/record-figures.ts'
 import { findShortMembers, shortageOf } from '../../../client/queries/short-members.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../client/types.ts'
@@ -21,9 +17,7 @@ import { collect, unique, without } from '../../../core/base/lists.ts'
 import { awaitedPlaces } from '../../../core/ledger/dkg/ceremony.ts'
 import { awaitsValidators } from '../../../core/ledger/mixing/review.ts'
 import { lacksRequiredPaperTotals } from '../../../core/ledger/paper/paper-totals.ts'
-import { closingOf, latestCountStartOf, openingOf } from '../../../core/ledger/record/course.ts'
 import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
 import {
   hasEndedWithoutResult,
   hasResult,
@@ -35,88 +29,83 @@ import {
 } from '../../../core/ledger/record/status.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../../../core/ledger/record/trustees.ts'
 import { ticketSteps } from '../../../core/ledger/trustee/awaited-tickets.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { ObserverLocale } from './parts.ts'
 
+/** Returns the members that a page is about. A roster is one only on its own page. */
+function shownIn({ only, votes }: GroupModel): readonly ModelMember[] {
+  return only ? [only] : votes
+}
+
 /** Returns the members whose ballots can count, or all if there is none. */
-function liveIn(group: ElectionGroup): readonly GroupMember[] {
-  const votes = votesIn(group)
-  const live = votes.filter(({ read }) => !hasEndedWithoutResult(read.record))
-  return live.length > 0 ? live : votes
+function liveIn(group: GroupModel): readonly ModelMember[] {
+  const live = shownIn(group).filter((member) => !hasEndedWithoutResult(member))
+  return live.length > 0 ? live : shownIn(group)
 }
 
 /** Names the state of a group. It has several if its members differ. */
-export function listStates({ texts, plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
-  const states = unique(currentRecords({ members: liveIn(group) }).map((record) => stateText(record, plans)))
-  const [first] = currentRecords(group)
-  if (first === undefined) return states
+export function listStates({ texts, plans }: ObserverLocale, group: GroupModel): readonly string[] {
+  const { only, roster } = group
+  const states = unique(liveIn(group).map(({ record }) => stateText(record, plans)))
+  if (only?.isExchange && !hasEndedWithoutResult(only)) return [texts.exchange]
+  if (roster === undefined) return states
 
   // A meeting's roster never opens, so the ledger abandons it when the meeting ends.
-  const isOver = first.roll !== undefined && hasEndedWithoutResult(first)
-  if (group.kind === 'meeting')
-    return isOver ? [texts.hall.over, ...states] : states.length > 0 ? states : [texts.hall.none]
-  if (isRoster(first) && first.roll !== undefined) return [isOver ? texts.hall.over : texts.series.roster]
-  return !isExchangeRecord(first) || hasEndedWithoutResult(first) ? states : [texts.exchange]
+  const isOver = isPastMeeting(roster.record)
+  if (only) return roster.roll ? [isOver ? texts.hall.over : texts.series.roster] : states
+  return isOver ? [texts.hall.over, ...states] : states.length > 0 ? states : [texts.hall.none]
 }
 
 /** Says the date that matters: the closing while people vote, else the next opening, else the end. */
-export function describeDates(locale: ObserverLocale, group: ElectionGroup): readonly string[] {
+export function describeDates(locale: ObserverLocale, group: GroupModel): readonly string[] {
   const { texts, format, plans } = locale
-  const members = liveIn(group).filter(
-    ({ read: { record } }) =>
-      !hasEndedWithoutResult(record) && !isRoster(record) && !isExchangeRecord(record),
-  )
+  const members = group.live.filter(({ isVotedOn, isExchange }) => isVotedOn && !isExchange)
   const at = (ms: number): { readonly time: string } => ({ time: format.timeWithZone(ms) })
 
-  const open = members.filter(({ read }) => takesBallots(read.record))
-  if (open.length > 0)
-    return mergeLines(locale, open, ({ read }) => [texts.votingUntil(at(closingOf(read.record)))])
+  const open = members.filter(takesBallots)
+  if (open.length > 0) return mergeLines(locale, open, ({ closesAt }) => [texts.votingUntil(at(closesAt))])
 
-  const upcoming = members.filter(({ read }) => isUpcoming(read.record))
+  const upcoming = members.filter(isUpcoming)
   if (upcoming.length > 0)
-    return mergeLines(locale, upcoming, ({ read: { record } }) => [
-      record.course?.awaitsOpening
-        ? plans.changes.provisions.opensByHand
-        : texts.votingFrom(at(openingOf(record))),
+    return mergeLines(locale, upcoming, ({ awaitsOpening, opensAt }) => [
+      awaitsOpening ? plans.changes.provisions.opensByHand : texts.votingFrom(at(opensAt)),
     ])
 
-  const records = currentRecords({ members })
-  if (records.length === 0) return []
-  const declared = collect(records, ({ ending }) => ending?.declaration?.time)
-  return declared.length === records.length
+  if (members.length === 0) return []
+  const declared = collect(members, ({ declaredAt }) => declaredAt)
+  return declared.length === members.length
     ? [texts.finalSince(at(Math.max(...declared)))]
-    : [texts.votingEnded(at(maxOf(records, closingOf)))]
+    : [texts.votingEnded(at(maxOf(members, ({ closesAt }) => closesAt)))]
 }
 
 /** Names each member that has too few ballots. */
-export function describeShortages({ plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
+export function describeShortages({ plans }: ObserverLocale, group: GroupModel): readonly string[] {
   return findShortMembers(group).map((short) =>
-    shortageText(group.kind === 'election' ? undefined : short.member.name, short, plans),
+    shortageText(group.only ? undefined : short.member.name, short, plans),
   )
 }
 
 /** Says what has changed, what the members wait for, and why they have no result. `listSteps` adds to that. */
 export function listNotes(
   locale: ObserverLocale,
-  group: ElectionGroup,
+  group: GroupModel,
   listSteps?: (read: CertifiedElection) => readonly string[],
 ): readonly string[] {
   const { texts, plans } = locale
-  return mergeLines(locale, votesIn(group), ({ read, corrected }) => {
-    const { record } = read
+  return mergeLines(locale, shownIn(group), (member) => {
+    const { record, corrected } = member
     const waits = waitLines(record, plans)
 
     const course = courseLines(record, plans).filter(
       (line) => !waits.includes(line) && line !== plans.changes.provisions.opensByHand,
     )
     // A motion is meant to close by hand, so only its own page describes that as a change.
-    const isRoutine = group.kind === 'meeting' && !hasEndedWithoutResult(record)
-    const mustVoteAgain = takesBallots(record) && corrected.some((original) => original.record.ballots > 0)
+    const isRoutine = !group.only && group.roster !== undefined && !hasEndedWithoutResult(record)
+    const mustVoteAgain = takesBallots(record) && corrected.some(({ ballots }) => ballots > 0)
     return [
-      joinSentences(explainWait(locale, group, record)),
+      joinSentences(explainWait(locale, group, member)),
       mustVoteAgain && texts.corrected,
-      ...describeOutcome(locale, record),
-      ...(listSteps?.(read) ?? []),
+      ...describeOutcome(locale, member),
+      ...(listSteps?.(member) ?? []),
       !isRoutine && joinSentences(course),
       ...withdrawalLines(record, plans),
     ]
@@ -126,27 +115,27 @@ export function listNotes(
 /** Says why a count waits. On a group's page, the member that holds up the others gives the reason for all. */
 function explainWait(
   { texts, format, plans }: ObserverLocale,
-  group: ElectionGroup,
-  record: ElectionRecord,
+  group: GroupModel,
+  member: ModelMember,
 ): readonly string[] {
-  const awaits = record.ending?.awaits
-  if (awaits === 'others' && group.kind !== 'election') return []
+  const { record, waitsFor, countBeginsBy } = member
+  if (waitsFor === 'others' && !group.only) return []
 
-  const deadline = latestCountStartOf(record)
-  if (
-    group.kind === 'papers' &&
-    awaits === 'ballots' &&
-    shortageOf(record)?.isFatal &&
-    deadline !== undefined
-  )
-    return [plans.changes.awaited.ballots, texts.failsAlone({ time: format.timeWithZone(deadline) })]
+  // Members that are counted together, but decided apart, do not fail together.
+  const failsAlone =
+    !group.only && !group.addsUp && !group.roster && waitsFor === 'ballots' && shortageOf(record)?.isFatal
+  if (failsAlone && countBeginsBy !== undefined)
+    return [plans.changes.awaited.ballots, texts.failsAlone({ time: format.timeWithZone(countBeginsBy) })]
   return without(waitLines(record, plans), [plans.changes.course.closed])
 }
 
-function describeOutcome({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly string[] {
-  if (statusOf(record) === 'abandoned' && !(isRoster(record) && record.roll !== undefined))
+function describeOutcome(
+  { texts, plans }: ObserverLocale,
+  { record, status, isExchange }: Member,
+): readonly string[] {
+  if (status === 'abandoned' && !isPastMeeting(record))
     return [texts.reason({ reason: storedCauseText(storedCause(record), plans) })]
-  if (!hasResult(record) || isExchangeRecord(record)) return []
+  if (!hasResult(record) || isExchange) return []
 
   const figures = recordFigures(record)
   if (figures.paper?.totals !== undefined) return lacksPaperVotes(figures) ? [texts.withoutPaperRankings] : []
@@ -157,7 +146,7 @@ function describeOutcome({ texts, plans }: ObserverLocale, record: ElectionRecor
 /** Names the parties that alone could read ballots or decide a poll's roll. */
 export function listDangers(
   locale: ObserverLocale,
-  group: ElectionGroup,
+  group: GroupModel,
   genesis: CertifiedGenesis,
 ): readonly string[] {
   const dangers = mergeLines(locale, group.members, ({ read }) => {
@@ -165,7 +154,7 @@ export function listDangers(
     const { loneValidator: _, ...custody } = custodyOf(read, genesis)
     return custodyLines(custody, locale.custody).dangers
   })
-  if (group.kind !== 'poll') return dangers
+  if (!group.addsUp) return dangers
 
   const custodies = group.members.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   return [...dangers, ...loneRegistrarLines(custodies, locale.custody)]
@@ -174,8 +163,8 @@ export function listDangers(
 /** Returns each of the members' lines once. A line that holds for only some of them begins with their names. */
 function mergeLines(
   { texts, format, plans }: ObserverLocale,
-  members: readonly GroupMember[],
-  linesOf: (member: GroupMember) => readonly (string | false)[],
+  members: readonly ModelMember[],
+  linesOf: (member: ModelMember) => readonly (string | false)[],
 ): readonly string[] {
   const owners = new Map<string, string[]>()
   for (const member of members)

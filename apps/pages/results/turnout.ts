@@ -1,11 +1,11 @@
 /** Draws the turnout of an election or a poll. */
 import { hasTurnout } from '../../../client/changes/status.ts'
+import type { Member } from '../../../client/group/member.ts'
 import { summariseTurnout } from '../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../client/result/figures.ts'
 import { turnoutOf } from '../../../client/result/model.ts'
 import { sumOf } from '../../../core/base/collections.ts'
 import { hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { bold, type ElementChild, element } from '../parts/element.ts'
 import { type ObserverLocale, pairs } from './parts.ts'
 import { drawLater } from './verdict/lazy-drawer.ts'
@@ -16,9 +16,11 @@ import { drawLater } from './verdict/lazy-drawer.ts'
  */
 export function drawTurnoutBar(
   { texts, format }: ObserverLocale,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
 ): readonly HTMLElement[] {
-  const live = records.filter((record) => hasTurnout(record) || !hasEndedWithoutResult(record))
+  const live = members
+    .map(({ record }) => record)
+    .filter((record) => hasTurnout(record) || !hasEndedWithoutResult(record))
   if (live.length === 0 || live.some(({ roll }) => roll === undefined)) return []
 
   const summaries = live.map(summariseTurnout)

@@ -11,7 +11,7 @@ import { div, type ElementChild, element, lead, paragraph, userText } from '../p
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
 import { drawReason, strong } from './screens/parts.ts'
-import { type ChangeNotices, electionOf, type VoterSession } from './session.ts'
+import { type ChangeNotices, closesByHand, electionOf, type VoterSession } from './session.ts'
 
 /** Loads the texts of the notices in the page's language. */
 export async function loadNotices(session: VoterSession, methodOf: MethodOf): Promise<ChangeNotices> {
@@ -23,8 +23,8 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
   return {
     wording: () => chooseWording(session.election, texts()),
     changes: (election) => {
-      const { correction, moved, closesAt, series } = election
-      if (hasEndedWithoutResult(election) || series?.kind === 'meeting') return []
+      const { correction, moved, closesAt } = election
+      if (hasEndedWithoutResult(election) || closesByHand(election)) return []
       const earliest = findEarlyClosing(election)
       return [
         correction && paragraph(texts().corrected),

@@ -150,8 +150,7 @@ async function withSeriesJoined(
     // One incomplete series must not hide the other elections.
     const isRead = uuid !== election.uuid || (entries.size > 1 && entries.size <= TRANSLATED_MAX)
     const { series, translations } = (isRead && (await voter.peek(uuid).catch(ignoreError))) || {}
-    const isSeries = series !== undefined && uuid !== election.uuid
-    return { ...election, translations, ...(isSeries && { uuid, name: series.name }) }
+    return { ...election, translations, ...(series && uuid !== election.uuid && { uuid, name: series.name }) }
   })
   return (await Promise.all(named)).sort((a, b) => a.name.localeCompare(b.name))
 }

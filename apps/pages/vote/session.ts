@@ -408,3 +408,8 @@ export function networkTime({ clockAheadMs = 0 }: VoterSession): number {
   const proved = Date.now() - clockAheadMs
   return Math.min(Math.max(proved, Date.now()), proved + REST_MS)
 }
+
+/** Whether a chair closes the voting, so that the planned closing would mislead. */
+export function closesByHand({ series }: Election): boolean {
+  return series?.kind === 'meeting'
+}

@@ -1,7 +1,6 @@
 /** Draws the content of `<psephos-result>` from the parts of the observers' page. */
 
 import { readLink, writeLink } from '../../../client/links.ts'
-import type { GroupResult } from '../../../client/queries/group-result.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import type { VerdictLocale } from '../../../client/verdict/texts.ts'
 import { hasResult } from '../../../core/ledger/record/status.ts'
@@ -11,6 +10,7 @@ import { setLanguage, setTranslations } from '../parts/original.ts'
 import { loneWarning } from '../results/lone.ts'
 import {
   approvedTranslations,
+  type CountedGroup,
   createView,
   drawCertificate,
   drawName,
@@ -52,18 +52,18 @@ export function drawState(locale: WidgetLocale, { reading, problem }: WidgetStat
 
 function drawGroup(
   locale: WidgetLocale,
-  group: GroupResult,
+  group: CountedGroup,
   genesis: CertifiedGenesis,
 ): readonly ElementChild[] {
   const { texts } = locale
-  const reads = group.members.map(({ read }) => read)
+  const { members } = group
   // All elements of a page share these two settings, so nothing below may wait.
   setLanguage(locale.language)
-  const { record } = reads[0]!
+  const { record, draftedBy } = members[0]!
   setTranslations(group.series === undefined ? approvedTranslations(record) : {})
 
   const view = createView(locale, group)
-  const warnings = [genesis.next.practice && texts.widget.practice, loneWarning(locale, genesis, reads)]
+  const warnings = [genesis.next.practice && texts.widget.practice, loneWarning(locale, genesis, members)]
   const hasPaper = view.isCounted && group.members.some(({ paper }) => paper !== undefined)
   const figure = view.isCounted ? drawPapers(listPapers(view), locale.verdict, texts) : drawProgress(view)
   return [
@@ -76,10 +76,10 @@ function drawGroup(
       { class: 'notes' },
       paragraphs([...explainPollSum(view), ...listNotes(locale, group)]),
       hasPaper && paragraph(texts.paperUnchecked),
-      reads.some(({ record }) => hasResult(record) && !record.result) && paragraph(texts.widget.large),
+      members.some((member) => hasResult(member) && !member.isCounted) && paragraph(texts.widget.large),
       paragraph(
         texts.widget.by({
-          name: locale.plans.name(genesis.nameOf('administrator', record.administrator) ?? '?'),
+          name: locale.plans.name(genesis.nameOf('administrator', draftedBy) ?? '?'),
         }),
       ),
     ),

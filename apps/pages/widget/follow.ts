@@ -1,9 +1,9 @@
 /** Follows what an id names. It only reads, so it wakes no resting network. */
 
 import { PsephosError, unlessUnknown } from '../../../client/error.ts'
+import { modelOf } from '../../../client/group/model.ts'
 import { type ChainReader, electionWithoutVotes, withVotes } from '../../../client/queries/certified-reads.ts'
-import { allRecords, readCurrentGroup } from '../../../client/queries/group.ts'
-import type { GroupResult } from '../../../client/queries/group-result.ts'
+import { readCurrentGroup } from '../../../client/queries/group.ts'
 import { groupSource } from '../../../client/queries/group-source.ts'
 import { readGenesis } from '../../../client/queries/offices.ts'
 import { sumGroup } from '../../../client/queries/results.ts'
@@ -14,7 +14,7 @@ import { reasonOf } from '../../../core/base/text.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
 import { sleep } from '../parts/sleep.ts'
 import { READ_ANYWAY_MS, REFRESH_MS } from '../results/limits.ts'
-import { canChange } from '../results/overview.ts'
+import { type CountedGroup, canChange } from '../results/overview.ts'
 import { connectOnce } from './network.ts'
 
 /** Maximum number of rankings or grades that a visitor of another site downloads and counts. */
@@ -33,7 +33,7 @@ export interface WidgetAttributes {
 export interface WidgetReading {
   readonly site: string
   readonly genesis: CertifiedGenesis
-  readonly group: GroupResult | undefined
+  readonly group: CountedGroup | undefined
 }
 
 /** An outage keeps the last reading. Any other problem removes it. */
@@ -60,7 +60,7 @@ export async function follow(
       // Reads never go back, so the group is at least as new as this height.
       const genesis = await readGenesis(reader)
       const group = await unlessUnknown(readShownGroup(reader, id))
-      if (group && organiser !== null && organiser !== toHex(allRecords(group)[0]!.administrator))
+      if (group && organiser !== null && organiser !== toHex(group.lineage[0]!.draftedBy))
         throw new PsephosError('unknown-election', `organiser="${organiser}" has not drafted this election`)
       if (signal.aborted) break
       reading = { site: findSite(), genesis, group }
@@ -70,7 +70,7 @@ export async function follow(
       if (isFinal) break
 
       watch ??= new ElectionWatch(reader, 'record', genesis.height)
-      const subjects = [id, ...(group?.members ?? []).map(({ read }) => read.record.draft.uuid)]
+      const subjects = [id, ...(group?.members ?? []).map(({ uuid }) => uuid)]
       const isDue = (): boolean => signal.aborted || watch!.changedAt() > genesis.height
       await watch.next({ subjects, pauseMs: REFRESH_MS, maxMs: READ_ANYWAY_MS, isDue })
     } catch (error) {
@@ -89,13 +89,13 @@ export async function follow(
   watch?.release()
 }
 
-async function readShownGroup(reader: ChainReader, id: string): Promise<GroupResult> {
+async function readShownGroup(reader: ChainReader, id: string): Promise<CountedGroup> {
   const source = groupSource(reader, async (_, uuid) => {
     const read = await electionWithoutVotes(reader, uuid)
     const { result: _result, ...record } = read.record
     return record.mixing && record.voted > BALLOTS_MAX ? { ...read, record } : withVotes(reader, read)
   })
-  return sumGroup(await readCurrentGroup(source, id))
+  return modelOf(sumGroup(await readCurrentGroup(source, id)))
 }
 
 function classifyProblem(error: unknown): NonNullable<WidgetState['problem']> {

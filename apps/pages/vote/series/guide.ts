@@ -3,9 +3,15 @@
  * meeting motion by motion. An overview replaces the screen with the receipt. The page loads this folder only
  * for a series.
  */
-import type { Election, OwnPaper } from '../../../../client/pages.ts'
+import type { Election, ListedElection, OwnPaper } from '../../../../client/pages.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
-import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.ts'
+import {
+  type ElectionStatus,
+  hasEndedWithoutResult,
+  isBeforeClosing,
+  isDraft,
+  takesBallots,
+} from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { IDLE_MS } from '../forgetting.ts'
@@ -20,9 +26,8 @@ import {
   type VoteStep,
 } from '../session.ts'
 import { choosePossibleStep, drawOnPaper, fillIn, findForm, listForms } from './forms.ts'
-import { fetchLeading } from './leading.ts'
 import { follow, steer } from './meeting.ts'
-import { drawOverview } from './overview.ts'
+import { drawMeetingOverview, drawPapersOverview } from './overview.ts'
 import { translateAs } from './parts.ts'
 import { resume, sendStored } from './resume.ts'
 import { drawPapersReview } from './review.ts'
@@ -48,12 +53,12 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
     session.addTexts(TEXTS, loadTexts),
     fetchLeading(voter, id, first),
   ])
-  const { name, kind } = first.series!
-  const isMeeting = kind === 'meeting'
+  const { name } = first.series!
+  const isMeeting = hasMotions(first)
   const leading = isMeeting ? first : member
   await addCount(session, [leading])
 
-  const context: SeriesContext = { session, voter, texts, id, name, first, leading, isMeeting }
+  const context: SeriesContext = { session, voter, texts, id, name, first, leading }
   return {
     id,
     name,
@@ -67,12 +72,12 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
     forms: () => listForms(context),
     admit: (code, isGone) => admit(context, code, isGone),
     resume: (step) => resume(context, step),
-    possible: (step) => (context.isMeeting ? undefined : choosePossibleStep(context, step)),
+    possible: (step) => (isMeeting ? undefined : choosePossibleStep(context, step)),
     draw: (step, ordinary) => draw(context, step, ordinary),
     shown: (step) => {
       const { progress } = context
       if (progress?.code === undefined) return
-      if (context.isMeeting) return steer(context, progress)
+      if (isMeeting) return steer(context, progress)
       if (step.name === 'check') progress.isReviewed = true
       // The voter may now change a choice, and no retry may cast it before the review.
       if (step.name === 'question') session.memory.casting = undefined
@@ -98,16 +103,24 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
   }
 }
 
+function hasMotions({ series }: Election): boolean {
+  return series?.kind === 'meeting'
+}
+
 function draw(context: SeriesContext, step: VoteStep, ordinary: () => PageScreen): PageScreen {
   const { session, progress } = context
   const elections = electionsOf(progress?.papers)
-  if (!context.isMeeting && progress !== undefined)
-    translateAs([...elections, context.leading, context.first])
+  const isMeeting = hasMotions(context.first)
+  if (!isMeeting && progress !== undefined) translateAs([...elections, context.leading, context.first])
 
   if (['code', 'receipt', 'enrolment'].includes(step.name)) return ordinary()
   if (step.name === 'start' || progress === undefined) return drawStart(session)
-  if (step.name === 'done') return session.digits?.screen(elections) ?? drawOverview(context, progress)
-  if (context.isMeeting) return drawOnMotion(context, progress, ordinary())
+  if (step.name === 'done')
+    return (
+      session.digits?.screen(elections) ??
+      (isMeeting ? drawMeetingOverview : drawPapersOverview)(context, progress)
+    )
+  if (isMeeting) return drawOnMotion(context, progress, ordinary())
   if (step.name === 'casting') return drawSending(context, progress)
   if (step.name !== 'question') return drawPapersReview(context, progress)
   const form = findForm(progress, step.paper)!
@@ -125,7 +138,8 @@ async function admit(
   code: string,
   isGone: () => boolean,
 ): Promise<TextPicker | undefined> {
-  const { session, voter, isMeeting } = context
+  const { session, voter } = context
+  const isMeeting = hasMotions(context.first)
   const letter = { series: context.id, credential: code }
   const member = isMeeting
     ? await voter.ballotOf({ election: context.first.uuid, credential: code })
@@ -174,4 +188,49 @@ function isNews(context: SeriesContext, paper: OwnPaper, knowsOwn: boolean): boo
   const { tracker, isOnRoll, isStruckOff } = paper.status
   if (!isOnRoll || isStruckOff || isPending(context, paper)) return true
   return tracker !== undefined && !(knowsOwn && ownCounts(context, paper))
+}
+
+/** The statuses that can speak for a series. The first leaves voters the most to do or to wait for. */
+const PRECEDENCE: readonly ElectionStatus[] = [
+  'open',
+  'frozen',
+  'draft',
+  'on-hold',
+  'closed',
+  'sorting',
+  'decrypting',
+  'tallied',
+  'declared',
+]
+
+/**
+ * Reads the member that speaks for a series on the start screen; `first` if all have ended without a result. A series
+ * can have 128 members, so this reads the list of elections, and only if the first member cannot speak for all.
+ */
+export async function fetchLeading(
+  voter: Pick<SeriesClient, 'election' | 'elections' | 'currentElections'>,
+  id: string,
+  first: Election,
+): Promise<Election> {
+  const isMeeting = hasMotions(first)
+  if (isMeeting ? !hasEndedWithoutResult(first) : takesBallots(first)) return first
+
+  let members = selectLeading(await voter.currentElections(1), id)
+  // That list leaves out a series that ended long ago.
+  if (members.length === 0 && !isMeeting && hasEndedWithoutResult(first))
+    members = selectLeading(await voter.elections(), id)
+
+  let leading = first
+  for (const { uuid } of members) {
+    leading = uuid === first.uuid ? first : await voter.election(uuid)
+    // A paper with too few ballots would announce that there will be no result, which is not true of the others.
+    if (leading.awaits !== 'ballots') break
+  }
+  return leading
+}
+
+function selectLeading(listed: readonly ListedElection[], id: string): readonly ListedElection[] {
+  const members = listed.filter(({ seriesId }) => seriesId === id)
+  const leading = PRECEDENCE.find((status) => members.some((member) => member.status === status))
+  return members.filter(({ status }) => status === leading)
 }

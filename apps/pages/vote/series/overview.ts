@@ -29,7 +29,7 @@ import { notice } from '../../parts/notices.ts'
 import { drawAsOf, drawState, stateOfCode } from '../answer.ts'
 import { actions, drawOpensAt, drawReason, folded, resultsAddress, strong } from '../screens/parts.ts'
 import { drawTracker } from '../screens/tracker.ts'
-import { removeReceipt } from '../session.ts'
+import { closesByHand, removeReceipt } from '../session.ts'
 import { fillIn } from './forms.ts'
 import { drawPaperSection, drawSharedFirst, ofPaper, splitShared } from './parts.ts'
 import {
@@ -46,17 +46,59 @@ import {
 } from './state.ts'
 import { enter, forgetCode, refresh } from './steps.ts'
 
-/** Lists the ballot papers or motions. It is green only if a ballot from this device counts on each paper. */
-export function drawOverview(context: SeriesContext, progress: VoterProgress): PageScreen {
-  const { session, isMeeting } = context
+/** Lists the ballot papers. The screen is green only if a ballot from this device counts on each. */
+export function drawPapersOverview(context: SeriesContext, progress: VoterProgress): PageScreen {
+  const texts = context.texts()
+  const { papers = [], unready } = progress
+  const allCount = unready === 0 && papers.every((paper) => ownCounts(context, paper))
+  const isDone = allCount && !drawReminder(context, progress)
+  const title = isDone ? context.session.texts().done : texts.yourPapers
+  return drawOverview(context, progress, {
+    title,
+    heading: element('div', { class: isDone && 'done' }, h1(title), allCount && paragraph(texts.allCount)),
+    state: drawPapersState(context, progress),
+    list: drawPapers(context, progress, allCount),
+    allCount,
+  })
+}
+
+/** Lists the motions of a meeting. */
+export function drawMeetingOverview(context: SeriesContext, progress: VoterProgress): PageScreen {
+  const { meetingOver, left, following } = context.texts()
+  const running = progress.code === undefined ? lead(left) : waitingLine(following)
+  return drawOverview(context, progress, {
+    title: context.name,
+    heading: h1(userText(context.name)),
+    state: progress.isOver ? lead(meetingOver) : running,
+    list: drawMotions(context, progress),
+    allCount: false,
+  })
+}
+
+interface OverviewParts extends Readonly<Record<'heading' | 'state' | 'list', ElementChild>> {
+  readonly title: string
+  /** Whether the voter has nothing left to cast. */
+  readonly allCount: boolean
+}
+
+function listCast({ papers = [] }: VoterProgress): readonly OwnPaper[] {
+  return papers.filter(({ status }) => status.tracker !== undefined)
+}
+
+function drawReminder({ session }: SeriesContext, progress: VoterProgress): ElementChild {
+  return session.digits?.reminder(electionsOf(listCast(progress)))
+}
+
+function drawOverview(
+  context: SeriesContext,
+  progress: VoterProgress,
+  { title, heading, state, list, allCount }: OverviewParts,
+): PageScreen {
+  const { session } = context
   const common = session.texts()
   const texts = context.texts()
-  const { papers = [], code, unready, trouble } = progress
-  const allCount = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(context, paper))
-  const cast = papers.filter(({ status }) => status.tracker !== undefined)
-  const reminder = session.digits?.reminder(electionsOf(cast))
-  const isDone = allCount && !reminder
-  const heading = isDone ? common.done : texts.yourPapers
+  const { papers, code, trouble } = progress
+  const cast = listCast(progress)
 
   const finish = (): void => {
     forgetCode(context, progress)
@@ -70,16 +112,14 @@ export function drawOverview(context: SeriesContext, progress: VoterProgress): P
   const hasReceipts = elections.some((election) => storedBallot(context, election)?.arrived !== undefined)
 
   return {
-    title: isMeeting ? context.name : heading,
+    title,
     body: [
-      isMeeting
-        ? h1(userText(context.name))
-        : element('div', { class: isDone && 'done' }, h1(heading), allCount && paragraph(texts.allCount)),
+      heading,
       trouble !== undefined && element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble)),
-      isMeeting ? drawMeetingState(context, progress) : drawPapersState(context, progress),
-      reminder,
+      state,
+      drawReminder(context, progress),
       allCount && drawReceiptActions(context, progress, true),
-      isMeeting ? drawMotions(context, progress) : drawPapers(context, progress, allCount),
+      list,
       !allCount && hasReceipts && drawReceiptActions(context, progress, false),
       code === undefined
         ? paragraph(texts.forgotten)
@@ -110,14 +150,6 @@ function drawReceiptActions(
     receipts.length > 0 && button(saveReceipt, save, { id: 'save', class: !isMain && 'secondary' }),
     button(print, () => window.print(), { id: 'print', class: 'secondary' }),
   )
-}
-
-function drawMeetingState(
-  { texts }: SeriesContext,
-  { code, isOver }: VoterProgress,
-): readonly ElementChild[] {
-  if (isOver) return [lead(texts().meetingOver)]
-  return [code === undefined ? lead(texts().left) : waitingLine(texts().following)]
 }
 
 /** Says what is left to do, and offers to do it. */
@@ -240,7 +272,7 @@ function drawBallotStatus(
   return [pending, drawState(context.session, { state: shown, canVote: canVote(paper) })]
 }
 
-function drawElectionState({ session, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
+function drawElectionState({ session, first }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
   const texts = session.texts()
   const { election } = paper
   const { cancelled, closesAt } = election
@@ -259,7 +291,7 @@ function drawElectionState({ session, isMeeting }: SeriesContext, paper: OwnPape
     texts.until({ time: session.time(closesAt) }),
     session.notices?.deadline(election),
   ])
-  if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(until)]
+  if (takesBallots(election)) return [!closesByHand(first) && canVote(paper) && paragraph(until)]
   return (
     session.notices?.waiting(election) ?? [
       !hasResult(election) && paragraph(joinSentences([texts.ended, texts.resultLater])),

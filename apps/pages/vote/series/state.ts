@@ -26,7 +26,6 @@ export interface SeriesContext {
   readonly first: Election
   /** See `SeriesGuide.leading`. */
   readonly leading: Election
-  readonly isMeeting: boolean
   /** Set once a voting code is accepted. */
   progress?: VoterProgress | undefined
 }

@@ -1,7 +1,7 @@
 /** Draws the screen on which a voter chooses one ballot paper, such as that of a district, and then logs in. */
 
-import { itemsAt } from '../../../../../core/base/lists.ts'
 import { choicesIn } from '../../../../../core/election/rules/choice.ts'
+import type { PaperSeries } from '../../../../../core/election/rules/provisions.ts'
 import {
   bold,
   button,
@@ -23,7 +23,7 @@ import { type EnrolmentState, loadClient } from '../state.ts'
 
 /** Returns the names of the papers of which the voter chooses one. Most elections have none. */
 export function choicesOf({ election: { series } }: EnrolmentState): readonly string[] {
-  return series?.kind === 'papers' ? itemsAt(series.papers, choicesIn(series)) : []
+  return choicesIn(series).map((number) => (series as PaperSeries).papers[number]!)
 }
 
 export function drawChoice(state: EnrolmentState, mistake?: () => string): PageScreen {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { fetchLeading } from '../../../../apps/pages/vote/series/leading.ts'
+import { fetchLeading } from '../../../../apps/pages/vote/series/guide.ts'
 import type { Election, ElectionStatus } from '../../../../client/api.ts'
 
 type Member = ElectionStatus | Partial<Election>

@@ -2,12 +2,12 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { statusFileOf } from '../../../client/records/archive-status.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { sumOf } from '../../../core/base/collections.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import type { ZippedFile } from '../../office/base/files/zip.ts'
 import { ZIP_BYTES_MAX } from '../../office/base/limits.ts'
+import { listStatusFiles } from '../../office/documents/report/certified.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
@@ -47,14 +47,13 @@ export function listVoteFiles({ folder }: Desk, { home, group }: WholeVote): Pro
 /** Returns the files about one election, apart from its report. */
 export async function listElectionFiles(part: WholeVote['counted'][number]): Promise<readonly PublicFile[]> {
   const { path } = part.folder
-  const status = statusFileOf(part.record)
   const files = await findOnDisk({
     'election.bel': fileIn(path, 'election.bel'),
     'election.proofs': fileIn(path, 'election.proofs'),
     'election.companion': fileIn(path, 'election.companion'),
-    'roll.json': await findRollFile(path, toHex(part.record.roll!.hash)),
+    'roll.json': await findRollFile(path, toHex(part.roll!.hash)),
   })
-  return status ? [...files, fileOf('election.status', status)] : files
+  return [...files, ...listStatusFiles(part).map(({ name, content }) => fileOf(name, content))]
 }
 
 /**

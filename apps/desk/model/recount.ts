@@ -1,12 +1,11 @@
 /** Recounts a vote, and stores its archives, reports and declaration. */
 
 import { rm } from 'node:fs/promises'
-import { allRecords, currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
-import { haveSameQuestions } from '../../../client/queries/same-questions.ts'
+import type { Member } from '../../../client/group/member.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
+import { pollDifferences } from '../../../client/queries/results.ts'
 import { sumOf } from '../../../core/base/collections.ts'
 import { collect, mapAsync } from '../../../core/base/lists.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { auditFailure } from '../../office/audit/verify.ts'
 import { partOf, type Reporter } from '../../office/base/diagnostics/reporter.ts'
@@ -24,30 +23,27 @@ import { fileIn } from '../store/files.ts'
 import { hasMisprint, keepSuperseded } from '../store/superseded.ts'
 import type { Desk } from './desk.ts'
 import type { DeskElection } from './desk-election.ts'
-import { recordsOf } from './members.ts'
 
 /** The elections that share one declaration, report and dossier: a poll, a series, or a single one. */
 export interface WholeVote {
   readonly id: string
   readonly name: string
   /** Undefined for a single election. */
-  readonly group: ElectionGroup | undefined
+  readonly group: GroupModel | undefined
   /** The folder with the declaration and the report. */
   readonly home: ElectionFolder
   /** The elections that have a result. */
-  readonly counted: readonly { readonly record: ElectionRecord; readonly folder: ElectionFolder }[]
+  readonly counted: readonly (Member & { readonly folder: ElectionFolder })[]
 }
 
 export function wholeVoteOf({ folder: desk }: Pick<Desk, 'folder'>, election: DeskElection): WholeVote {
   const known = election.group
-  const isJoint = known?.series || (known?.kind === 'poll' && haveSameQuestions(currentRecords(known)))
-  const group = isJoint ? known : undefined
-  const records = group ? allRecords(group) : recordsOf(election)
+  const group = known && !known.only && !pollDifferences(known).otherQuestions ? known : undefined
   const { id, name } = group ?? { id: election.uuid, name: election.name }
-  const home = new ElectionFolder(desk, group && group.kind !== 'papers' ? records[0]!.draft.uuid : id)
-  const counted = records
-    .filter(({ result }) => result)
-    .map((record) => ({ record, folder: new ElectionFolder(desk, record.draft.uuid) }))
+  const home = new ElectionFolder(desk, group?.lineage[0]!.codesId ?? id)
+  const counted = (group?.lineage ?? election.members)
+    .filter(({ isCounted }) => isCounted)
+    .map((member) => ({ ...member, folder: new ElectionFolder(desk, member.uuid) }))
   return { id, name, group, home, counted }
 }
 
@@ -68,12 +64,12 @@ export async function loadRecountStanding(vote: WholeVote): Promise<RecountStand
   const hasJointReport =
     group === undefined ||
     (callsInJointReport === ((await countCalls(vote)) ?? 0) &&
-      allRecords(group).every((record) => statesInJointReport?.[record.draft.uuid] === stateOf(record)))
+      group.lineage.every((member) => statesInJointReport?.[member.uuid] === stateOf(member)))
 
   const recounts = collect(steps, ({ record }) => record)
   return {
     recounts,
-    isUpToDate: hasJointReport && counted.every(({ record }, i) => isCurrent(steps[i]!, record)),
+    isUpToDate: hasJointReport && counted.every((member, i) => isCurrent(steps[i]!, member)),
     problem: recounts.find(({ problem }) => problem !== undefined)?.problem,
   }
 }
@@ -105,14 +101,15 @@ export async function recountVote(
   const none = takesCalls ? 0 : undefined
 
   // A recount counts as done once it is noted, so the declaration comes first.
-  if (counted.some(({ record }) => statusOf(record) === 'declared'))
+  if (counted.some(({ status }) => status === 'declared'))
     await replaceFile(
       fileIn(home.path, 'declaration.html'),
       await fetchDeclarationPage(id, connection, language),
     )
 
   const audited = new Map<string, CertifiedContent>()
-  for (const [i, { record, folder }] of counted.entries()) {
+  for (const [i, member] of counted.entries()) {
+    const { folder } = member
     const { uuid, path } = folder
     const { calls = group?.series ? undefined : none } = await loadAfterwards(folder)
     const files = { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
@@ -121,14 +118,14 @@ export async function recountVote(
     await afterwardsFile(folder).change((after) => ({
       ...after,
       record: {
-        state: stateOf(record),
+        state: stateOf(member),
         ballots: content.board?.audit.ballots ?? 0,
         problem: content.problem,
         language,
         calls,
       },
       // After corrected paper totals or further calls, the stored dossier is out of date.
-      archivedAt: isCurrent(after, record) ? after.archivedAt : undefined,
+      archivedAt: isCurrent(after, member) ? after.archivedAt : undefined,
     }))
   }
   if (group === undefined) return
@@ -142,7 +139,7 @@ export async function recountVote(
     calls,
     audited,
   )
-  const states = Object.fromEntries(allRecords(group).map((record) => [record.draft.uuid, stateOf(record)]))
+  const states = Object.fromEntries(group.lineage.map((member) => [member.uuid, stateOf(member)]))
   const { statesInJointReport = {}, archivedAt } = await loadAfterwards(home)
   const changed = Object.entries(statesInJointReport).filter(([uuid, state]) => state !== states[uuid])
   // The state of a declared result changes only if the stored report may miscount its quorum.

@@ -4,12 +4,14 @@
  */
 
 import type { CertifiedExport } from '../../../client/archive/export.ts'
-import { proofsFileOf } from '../../../client/archive/proofs.ts'
+import { factorProofsOf, proofsFileOf } from '../../../client/archive/proofs.ts'
 import type { UrnCounts } from '../../../client/archive/urn.ts'
 import type { Client } from '../../../client/connection/client.ts'
 import { asResult } from '../../../client/error.ts'
+import type { Member } from '../../../client/group/member.ts'
 import { differenceOf } from '../../../client/records/compare-audit.ts'
 import { splitProofsFile } from '../../../core/election/audit/proofs-file.ts'
+import { isNumbers } from '../../../core/election/question-types.ts'
 import { provedLimitsOf } from '../../../core/ledger/record/ballot-limits.ts'
 import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
 import { say } from '../base/diagnostics/message.ts'
@@ -98,4 +100,13 @@ export async function loadRecordProofs(
 ): Promise<Uint8Array | undefined> {
   const beside = provedLimitsOf(record).length > 0 ? await readProofs(archive, undefined) : undefined
   return proofsFileOf(record, beside && splitProofsFile(beside).lines)
+}
+
+/**
+ * Whether rankings or grades lack factor proofs (docs/specification/counting.md), so that one trustee could
+ * have falsified them. Votes that are simply added up are not affected.
+ */
+export function isUnproven({ record }: Member): boolean {
+  const proven = factorProofsOf(record)?.proofs.length ?? 0
+  return proven < record.decryptions.length && record.draft.questions.some(isNumbers)
 }

@@ -3,16 +3,13 @@
  * voting codes can be deleted before the voting is over.
  */
 
-import { isPastMeeting } from '../../../../client/changes/status.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { flatMapAsync } from '../../../../core/base/lists.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
 import { hasEnded, hasEndedWithoutResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { declaredAt, noteForWholeVote } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { recordsIn } from '../../model/members.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
 import { findFoldersToClear } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
@@ -56,7 +53,6 @@ import {
 } from '../page.ts'
 import { drawFinality, linkParagraph } from '../parts.ts'
 import { timeText } from '../phrases.ts'
-
 import { partiesHtml } from './parties.ts'
 import { beginRecount, drawRecount } from './result.ts'
 
@@ -86,8 +82,8 @@ export const destroyPage: DeskPage = electionPage({
 })
 
 /** Whether voting is over. From then on, the voting codes and the lists of voters may be deleted. */
-function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
-  return record !== undefined && !isBeforeCount(record)
+function isOver(member: Member | undefined): member is Member {
+  return member !== undefined && !isBeforeCount(member)
 }
 
 /**
@@ -95,28 +91,24 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
  * trustees have the key of the return codes, which is deleted with them.
  */
 function mayDelete({ slowest, snapshot }: DeskElection, id: FileGroupId): boolean {
-  if (isOver(slowest?.record)) return true
+  if (isOver(slowest)) return true
   return id === 'codes' && letters(snapshot)?.state === 'done' && withoutReturnKey(snapshot).length === 0
 }
 
 /** Whether people have voted or could vote, even if the election was cancelled afterwards. */
-function mayBeContested(record: ElectionRecord): boolean {
-  return !hasEndedWithoutResult(record) || record.ballots > 0 || isPastMeeting(record)
+function mayBeContested(member: Member): boolean {
+  return (
+    !hasEndedWithoutResult(member) || member.ballots > 0 || (!member.isVotedOn && member.roll !== undefined)
+  )
 }
 
 /** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
-async function loadDeletionDay(
-  id: FileGroupId,
-  folder: ElectionFolder,
-  record: ElectionRecord,
-): Promise<string> {
+async function loadDeletionDay(id: FileGroupId, folder: ElectionFolder, member: Member): Promise<string> {
   const until = await FILE_GROUPS[id].until?.(folder)
   if (until) return until
-  if (mayBeContested(record) && FILE_GROUPS[id].isEvidence)
-    return contestDay(await loadAfterwards(folder), record)
-  const end = hasEndedWithoutResult(record)
-    ? (record.course?.cancelledAt ?? record.draft.opensAt)
-    : closingOf(record)
+  if (mayBeContested(member) && FILE_GROUPS[id].isEvidence)
+    return contestDay(await loadAfterwards(folder), member)
+  const end = hasEndedWithoutResult(member) ? (member.cancelledAt ?? member.planned.opensAt) : member.closesAt
   return isoTime(end).slice(0, 10)
 }
 
@@ -126,19 +118,19 @@ async function drawArchiving(
   errors: FieldErrors = {},
 ): Promise<DeskScreen> {
   const t = request.texts.afterwards.putAway
-  const record = election.slowest?.record
+  const member = election.slowest
   const common = { title: request.texts.elections.tasks['put-away'], errors }
   const after = await loadAfterwards(election.folder)
   const keeping = await drawKeeping(request, election, after)
-  if (!isOver(record)) return { ...common, body: [keeping, paragraph(stillNeeded(request, election))] }
+  if (!isOver(member)) return { ...common, body: [keeping, paragraph(stillNeeded(request, election))] }
 
   return {
     ...common,
     body: [
       keeping,
       heading(t.destroy),
-      await drawDeletions(request, election, record, after, errors),
-      hasEnded(record) &&
+      await drawDeletions(request, election, member, after, errors),
+      hasEnded(member) &&
         linkParagraph(linkTo('disposal', election.uuid), request.texts.elections.tasks.disposal),
       details(t.elsewhere, [list(t.elsewhereList), partiesHtml(request, election)]),
     ],
@@ -146,10 +138,10 @@ async function drawArchiving(
 }
 
 function stillNeeded(request: DeskPageRequest, election: DeskElection): string {
-  const record = election.slowest?.record
-  return record === undefined
+  const member = election.slowest
+  return member === undefined
     ? whyNoRecord(request, election)
-    : request.texts.afterwards.putAway.stillNeeded({ until: timeText(request.texts, closingOf(record)) })
+    : request.texts.afterwards.putAway.stillNeeded({ until: timeText(request.texts, member.closesAt) })
 }
 
 async function drawKeeping(
@@ -171,9 +163,9 @@ async function drawKeeping(
           button(t.notArchived, 'undo', 'plain'),
         ]
   return [
-    election.kind !== 'meeting' &&
+    election.slowest?.isVotedOn &&
       linkParagraph(`${linkTo('result', uuid)}#notice`, texts.afterwards.result.announce),
-    declaredAt(recordsIn(vote.counted)) > 0 &&
+    declaredAt(vote.counted) > 0 &&
       linkParagraph(linkTo('declaration-file', uuid), texts.ending.print.open, NEW_TAB),
     heading(t.keep),
     await drawRecount(request, election, 'put-away', paragraph(t.keepStory)),
@@ -184,7 +176,7 @@ async function drawKeeping(
 async function drawDeletions(
   request: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
+  member: Member,
   after: ClosingSteps,
   errors: FieldErrors,
 ): Promise<Html> {
@@ -198,7 +190,7 @@ async function drawDeletions(
     if (left.includes(id))
       return withDetailBelow(
         link(linkTo('destroy', uuid, { what: id }), name),
-        t.from({ day: formatOf(texts).day(await loadDeletionDay(id, folder, record)) }),
+        t.from({ day: formatOf(texts).day(await loadDeletionDay(id, folder, member)) }),
       )
     return deletedAt === undefined
       ? undefined
@@ -209,7 +201,7 @@ async function drawDeletions(
     paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
     list(await Promise.all(rows), 'rows'),
     left.some((id) => FILE_GROUPS[id].isEvidence) &&
-      mayBeContested(record) &&
+      mayBeContested(member) &&
       foldedFields(
         t.contest,
         electionForm('put-away', uuid, [
@@ -219,7 +211,7 @@ async function drawDeletions(
               label: t.contest,
               hint: t.contestHint,
               type: 'date',
-              value: contestDay(after, record),
+              value: contestDay(after, member),
             },
             errors,
           ),
@@ -246,25 +238,24 @@ async function confirmDeletion(
   election: DeskElection,
   id: FileGroupId,
 ): Promise<DeskScreen> {
-  const { uuid, folder, slowest } = election
+  const { uuid, folder, slowest: member } = election
   const { texts, now } = request
   const group = texts.afterwards.places[id]
-  const record = slowest?.record
   const back = [linkTo('put-away', uuid), texts.elections.tasks['put-away']] as const
-  const common = { title: group.name, ...(isOver(record) && { back }) }
+  const common = { title: group.name, ...(isOver(member) && { back }) }
 
   if (!mayDelete(election, id)) {
     const isKeyNeeded = id === 'codes' && withoutReturnKey(election.snapshot).length > 0
     return messageScreen(common, isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election))
   }
 
-  const day = await loadDeletionDay(id, folder, record!)
-  const warning = isOver(record)
+  const day = await loadDeletionDay(id, folder, member!)
+  const warning = isOver(member)
     ? texts.afterwards.putAway.early({ day: formatOf(texts).day(day) })
     : texts.letters.beforeDeleting
   return {
     ...common,
-    notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
+    notices: [{ rank: 'know', when: !isOver(member) || now < Date.parse(day), content: paragraph(warning) }],
     body: [
       paragraph(group.loss),
       id === 'codes' && hasDigits(election) && paragraph(texts.digits.deletion),

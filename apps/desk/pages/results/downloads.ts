@@ -1,6 +1,7 @@
 /** The two downloads at the end of a vote: the report, and the dossier with all public files. */
 
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import type { GroupResult } from '../../../../client/queries/group-result.ts'
 import { addFigures } from '../../../../client/queries/record-figures.ts'
 import { countGroup } from '../../../../client/queries/results.ts'
@@ -8,8 +9,6 @@ import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { utf8 } from '../../../../core/base/bytes.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
-import { membershipOf } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { streamZip } from '../../../office/base/files/zip.ts'
 import { reportZoneOf } from '../../../office/documents/report/proof.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -95,41 +94,37 @@ export async function drawDownloads(
 
 /** Whether the clerk has deleted the ballots after a disposal. A dossier would then prove nothing. */
 function lacksArchives({ counted }: WholeVote, files: readonly PublicFile[]): boolean {
-  return counted.some(({ record }) => isDisposed(record)) && !files.some(({ name }) => name.endsWith('.bel'))
+  return counted.some(({ isDisposed }) => isDisposed) && !files.some(({ name }) => name.endsWith('.bel'))
 }
 
 /** Collects the public files. Each election of a poll or series has a numbered folder, and a motion keeps its number. */
 async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<readonly PublicFile[]> {
   const { group, counted } = vote
-  const tablesOf = (figures: ElectionFigures, record: ElectionRecord, poll?: GroupResult) =>
-    writeDossierTables(figures, request.texts.tag, reportZoneOf(record), poll)
+  const tablesOf = (figures: ElectionFigures, member: Member, poll?: GroupResult) =>
+    writeDossierTables(figures, request.texts.tag, reportZoneOf(member), poll)
 
   const files = [...(await listVoteFiles(request, vote))]
   for (const [i, part] of counted.entries()) {
     const own = [
       ...(await listElectionFiles(part)),
-      ...(await tablesOf(await loadFigures(part.folder, part.record), part.record)),
+      ...(await tablesOf(await loadFigures(part.folder, part), part)),
       ...(group ? await findOnDisk({ 'report.html': fileIn(part.folder.path, 'report.html') }) : []),
     ]
-    const number = group?.kind === 'meeting' ? membershipOf(part.record)!.number : i + 1
+    const number = group?.roster ? part.membership!.number : i + 1
     files.push(...own.map((file) => (group ? { ...file, name: `${number}/${file.name}` } : file)))
   }
-  if (group?.kind !== 'poll') return files
+  if (!group?.addsUp) return files
 
   const sum = await loadPollFigures(request, group)
-  return sum
-    ? [...files, ...(await tablesOf(sum, currentRecords(group)[0]!, await countGroup(group)))]
-    : files
+  return sum ? [...files, ...(await tablesOf(sum, group.members[0]!, await countGroup(group)))] : files
 }
 
 /** Adds up the electorates of a poll; undefined if none has a result. */
 export async function loadPollFigures(
   { folder }: DeskPageRequest,
-  poll: Pick<ElectionGroup, 'id' | 'name' | 'members'>,
+  poll: GroupModel,
 ): Promise<ElectionFigures | undefined> {
-  const parts = currentRecords(poll).map((record) =>
-    loadFigures(new ElectionFolder(folder, record.draft.uuid), record),
-  )
+  const parts = poll.members.map((member) => loadFigures(new ElectionFolder(folder, member.uuid), member))
   const sum = addFigures(await Promise.all(parts))
   return sum && { ...sum, uuid: poll.id, name: poll.name }
 }

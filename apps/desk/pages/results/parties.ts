@@ -5,7 +5,6 @@ import { shell } from '../../../../core/base/shell.ts'
 import { formatMonth, timeToMonthNumber } from '../../../../node/keys/trustee-months.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { paragraph, stack, subheading, table, verbatim } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
@@ -18,7 +17,7 @@ export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection):
     const { name, keeps, destroys } = t[id]
     return [name, keeps, destroys]
   })
-  const closing = maxOf(recordsOf(election), ({ draft }) => draft.closesAt)
+  const closing = maxOf(election.members, ({ planned }) => planned.closesAt)
   const month = formatMonth(timeToMonthNumber(closing) + 1)
   const command = shell`psephos trustee forget --home DIR --before ${month} --out FILE`
   return stack([

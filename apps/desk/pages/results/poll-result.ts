@@ -1,12 +1,11 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
 import { asResult } from '../../../../client/error.ts'
-import { currentRecords } from '../../../../client/queries/group.ts'
+import { type ModelOf, modelOf } from '../../../../client/group/model.ts'
 import type { GroupResult } from '../../../../client/queries/group-result.ts'
 import { countGroup } from '../../../../client/queries/results.ts'
 import { maxOf } from '../../../../core/base/collections.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
 import { otherQuestionsMessage } from '../../../office/network/queries/other-questions.ts'
 import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
@@ -35,18 +34,21 @@ async function show(request: DeskPageRequest): Promise<PageResponse> {
   const back = [linkTo('election', id), poll?.name ?? texts.elections.title] as const
   if (poll === undefined && problem !== undefined)
     return { title: t.ofAll, back, body: errorHtml(texts, problem) }
-  if (poll?.kind !== 'poll') return unknownElection(request)
+  if (!poll?.addsUp) return unknownElection(request)
 
   const counted = await asResult(countGroup(poll))
   if (!counted.ok) return { title: t.ofAll, back, body: errorHtml(texts, counted.error) }
 
-  const { record } = poll.members[0]!.read
-  const subject = { name: poll.name, timeZone: await electionZone(request, record.draft.uuid, record) }
-  return about(request, subject, async (local) => ({ back, ...(await drawSum(local, counted.value)) }))
+  const first = poll.members[0]!
+  const subject = { name: poll.name, timeZone: await electionZone(request, first.uuid, first) }
+  return about(request, subject, async (local) => ({
+    back,
+    ...(await drawSum(local, modelOf(counted.value))),
+  }))
 }
 
-async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<PageResponse> {
-  const records = currentRecords(poll)
+async function drawSum(request: DeskPageRequest, poll: ModelOf<GroupResult>): Promise<PageResponse> {
+  const { members } = poll
   const { texts } = request
   const t = texts.afterwards.result
   if (poll.otherQuestions !== undefined)
@@ -63,7 +65,10 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
   const notice = await noticeText(
     voterTexts,
     figures,
-    timeText(voterTexts, maxOf(records, closingOf)),
+    timeText(
+      voterTexts,
+      maxOf(members, ({ closesAt }) => closesAt),
+    ),
     page[0],
   )
   const warnings = [
@@ -72,7 +77,7 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
   ]
 
   const parts = [notice, ...warnings]
-  const table = linkTo('kept', records[0]!.draft.uuid, { file: 'result.xlsx' })
+  const table = linkTo('kept', members[0]!.uuid, { file: 'result.xlsx' })
   return {
     title: t.ofAll,
     body: [

@@ -3,24 +3,19 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
-import { factorProofsOf } from '../../../../client/archive/proofs.ts'
-import { currentRecords } from '../../../../client/queries/group.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { type ElectionFigures, lacksPaperTotals } from '../../../../client/result/figures.ts'
 import { compact, mapAsync } from '../../../../core/base/lists.ts'
-import { isNumbers } from '../../../../core/election/question-types.ts'
-import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { closingOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
 import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { overviewPaper } from '../../../office/acts/requests/overview.ts'
+import { isUnproven } from '../../../office/audit/verify.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { ownRecord, recordsIn } from '../../model/members.ts'
 import { loadRecountStanding, recountVote, wholeVoteOf } from '../../model/recount.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
 import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
@@ -59,41 +54,35 @@ export const resultPage: DeskPage = electionPage({
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, snapshot, papers } = election
+  const { uuid, snapshot, single, members } = election
   const t = texts.afterwards.result
-  const record = ownRecord(election)
-  if (!papers && !record) return messageScreen(t.title, whyNoRecord(request, election))
-  if (record && !record.result) {
+  if (members.length === 0) return messageScreen(t.title, whyNoRecord(request, election))
+  if (single && !single.isCounted) {
     const task = findTask(snapshot, 'result')
     const why = describeObstacle(texts, task) ?? t.notYet
     return { title: t.title, body: [paragraph(why), task && awaitedHtml(request, election, task)] }
   }
 
-  const records = papers ? currentRecords(papers) : [record!]
-  const figures = await mapAsync(
-    records,
-    (paper) => paper.result && loadFigures(folderOf(request, paper.draft.uuid), paper),
+  const figures = await mapAsync(members, (paper) =>
+    paper.isCounted ? loadFigures(folderOf(request, paper.uuid), paper) : undefined,
   )
   const voterTexts = await votersTexts(request, election.progress.letters)
   const { page } = await presentSettings(request)
-  const notices = records.map((paper, i) => {
-    if (figures[i]) return noticeText(voterTexts, figures[i], timeText(voterTexts, closingOf(paper)), page[0])
+  const notices = members.map((paper, i) => {
+    if (figures[i]) return noticeText(voterTexts, figures[i], timeText(voterTexts, paper.closesAt), page[0])
     const why = hasEndedWithoutResult(paper)
       ? statusText(voterTexts, paper)
       : voterTexts.afterwards.result.notYet
-    return oneLine(`${paper.draft.name}: ${why}`)
+    return oneLine(`${paper.title}: ${why}`)
   })
-  const parts = [
-    ...(await Promise.all(notices)),
-    ...(await loneWarnings(request, voterTexts, election.members)),
-  ]
+  const parts = [...(await Promise.all(notices)), ...(await loneWarnings(request, voterTexts, members))]
 
   return {
     title: t.title,
     body: [
-      record
-        ? [drawPaperGap(texts, election, record), await summaryHtml(texts, figures[0]!)]
-        : await drawPapers(texts, uuid, records, figures),
+      single
+        ? [drawPaperGap(texts, election, single, figures[0]!), await summaryHtml(texts, figures[0]!)]
+        : await drawPapers(texts, uuid, members, figures),
       figures.some(Boolean) && [
         await drawRecount(request, election, 'result', drawOnward(texts, election)),
         announcementHtml(request, voterTexts, { parts, page: 'result', query: { election: uuid } }),
@@ -103,16 +92,21 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
 }
 
 /** Warns if the paper totals are missing, or differ from the number of strikes. */
-function drawPaperGap(texts: Texts, { uuid, snapshot }: DeskElection, record: ElectionRecord): PageContent {
+function drawPaperGap(
+  texts: Texts,
+  { uuid, snapshot }: DeskElection,
+  member: Member,
+  { paper }: ElectionFigures,
+): PageContent {
   const t = texts.afterwards.result
-  const ballots = agreedTotals(record)?.ballots
-  const struck = votersOnPaper(record)
+  const ballots = paper?.totals?.ballots
+  const struck = member.votersOnPaper
   if (ballots !== undefined)
     return (
       ballots !== struck && panel(translate((all) => all.totals.otherNumber({ ballots, struck }), texts.tag))
     )
 
-  const why = areTotalsDue(record, snapshot) ? t.paperMissing : t.paperNotAgreed
+  const why = areTotalsDue(member, snapshot) ? t.paperMissing : t.paperNotAgreed
   return findTask(snapshot, 'totals') && panel(html`${why} ${taskLink(texts, 'totals', uuid)}`)
 }
 
@@ -120,18 +114,18 @@ function drawPaperGap(texts: Texts, { uuid, snapshot }: DeskElection, record: El
 async function drawPapers(
   texts: Texts,
   uuid: string,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
   figures: readonly (ElectionFigures | undefined)[],
 ): Promise<PageContent> {
   const words = await loadTableLocale(texts)
-  const changes = await loadChangeLocale(texts, records[0]!)
+  const changes = await loadChangeLocale(texts, members[0]!)
   const counted = compact(figures)
   const parts = counted.map(async (paper) => details(userText(paper.name), await resultHtml(texts, paper)))
   return [
     counted.some(lacksPaperTotals) &&
       panel(html`${texts.afterwards.result.paperMissing} ${taskLink(texts, 'totals', uuid)}`),
     resultsTableHtml(
-      records.map((record, i) => overviewPaper(record, changes, figures[i])),
+      members.map((member, i) => overviewPaper(member, changes, figures[i])),
       words,
     ),
     parts.length > 0 && details(texts.ending.figures, await Promise.all(parts)),
@@ -180,12 +174,13 @@ export async function drawRecount(
   const { texts, query } = request
   const t = texts.afterwards.result
   const vote = wholeVoteOf(request, election)
-  const records = recordsIn(vote.counted)
+  const { counted } = vote
+  const isDisposed = counted.some((member) => member.isDisposed)
   const { recounts, isUpToDate, problem } = await loadRecountStanding(vote)
   const drawButton = (text: string, kind?: 'secondary'): Html =>
     electionForm(path, election.uuid, submitRow(text, 'recount', kind))
 
-  if (records.some(isDisposed) && problem === undefined)
+  if (isDisposed && problem === undefined)
     return [paragraph(texts.disposal.noRecount), isUpToDate && (await drawDownloads(request, election))]
   if (problem !== undefined)
     return [
@@ -195,19 +190,16 @@ export async function drawRecount(
         details(texts.details, paragraph(problem, { lang: 'en', class: 'exact' })),
       ]),
       await drawDownloads(request, election),
-      !records.some(isDisposed) && [
-        !isUpToDate && paragraph(t.recountAgain),
-        drawButton(t.recountNow, 'secondary'),
-      ],
+      !isDisposed && [!isUpToDate && paragraph(t.recountAgain), drawButton(t.recountNow, 'secondary')],
     ]
   if (isUpToDate)
     return [
-      paragraph(records.some(isUnproven) ? t.isUnproven : t.isSound),
+      paragraph(counted.some(isUnproven) ? t.isUnproven : t.isSound),
       onward,
       await drawDownloads(request, election, query.opens),
       recounts.some(({ language }) => language !== texts.tag) && drawButton(t.inThisLanguage, 'secondary'),
     ]
-  if (declaredAt(records) === 0)
+  if (declaredAt(counted) === 0)
     return [paragraph(recounts.length > 0 ? t.recountAgain : t.recountStory), drawButton(t.recountNow)]
 
   const downloads = actions(
@@ -215,15 +207,6 @@ export async function drawRecount(
     button(texts.afterwards.putAway.saveAll, 'all', 'secondary'),
   )
   return [onward, electionForm(path, election.uuid, downloads)]
-}
-
-/**
- * Whether rankings or grades lack factor proofs (docs/specification/counting.md), so that one trustee could
- * have falsified them. Votes that are simply added up are not affected.
- */
-function isUnproven(record: ElectionRecord): boolean {
-  const proven = factorProofsOf(record)?.proofs.length ?? 0
-  return proven < record.decryptions.length && record.draft.questions.some(isNumbers)
 }
 
 /** Starts a recount as the background work of the page at `path`, and leads there. `opens` names a download. */
@@ -237,7 +220,7 @@ export async function beginRecount(
   const { uuid, snapshot } = election
   const vote = wholeVoteOf(request, election)
   const options = { language: texts.tag, takesCalls: printsDigits(snapshot) }
-  if (vote.counted.length > 0 && !recordsIn(vote.counted).some(isDisposed))
+  if (vote.counted.length > 0 && !vote.counted.some(({ isDisposed }) => isDisposed))
     await work.begin(linkTo(path, uuid), (reporter) =>
       network!.whileSending(reporter, (connection) => recountVote(vote, options, connection, reporter)),
     )

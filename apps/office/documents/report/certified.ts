@@ -5,10 +5,13 @@
 
 import { type DeclarationProof, verifyDeclarationProof } from '../../../../client/archive/declaration.ts'
 import type { CertifiedExport } from '../../../../client/archive/export.ts'
+import type { DossierFile } from '../../../../client/archive/files.ts'
 import type { Client } from '../../../../client/connection/client.ts'
 import { asResult } from '../../../../client/error.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import { pollDifferences } from '../../../../client/queries/results.ts'
+import { statusFileOf } from '../../../../client/records/archive-status.ts'
 import type { ElectionRecords } from '../../../../client/records/types.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
@@ -204,4 +207,10 @@ async function readAtOnce(
 /** Sums up an election's status, its decryptions, and the registrars' signatures and retractions of requests. */
 function progressOf(record: ElectionRecord): string {
   return [statusOf(record), record.decryptions.length, sumOf(record.changes?.acts ?? [])].join()
+}
+
+/** Returns the file that a dossier has beside an archive if a count of its rankings or grades needs it. */
+export function listStatusFiles({ record }: Member): readonly DossierFile[] {
+  const content = statusFileOf(record)
+  return content ? [{ name: 'election.status', content }] : []
 }

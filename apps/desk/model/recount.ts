@@ -40,7 +40,7 @@ export function wholeVoteOf({ folder: desk }: Pick<Desk, 'folder'>, election: De
   const known = election.group
   const group = known && !known.only && !pollDifferences(known).otherQuestions ? known : undefined
   const { id, name } = group ?? { id: election.uuid, name: election.name }
-  const home = new ElectionFolder(desk, group?.lineage[0]!.codesId ?? id)
+  const home = new ElectionFolder(desk, group ? group.lineage[0]!.codesId : id)
   const counted = (group?.lineage ?? election.members)
     .filter(({ isCounted }) => isCounted)
     .map((member) => ({ ...member, folder: new ElectionFolder(desk, member.uuid) }))

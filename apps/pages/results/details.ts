@@ -1,35 +1,48 @@
-/** Draws the folded details of an election: its questions, dates, changes, trustees and registrars. */
+/** Draws the details of an election: its origin, questions, translations, dates, changes, trustees and registrars. */
 
+import { agreedActs, agreedHeading } from '../../../client/changes/agreed-acts.ts'
+import { outageLines } from '../../../client/changes/lines.ts'
+import { originLines, provisionLines } from '../../../client/changes/provisions.ts'
 import { custodyOf, keyHolder } from '../../../client/custody/holders.ts'
 import { custodyLines, holderText } from '../../../client/custody/lines.ts'
 import type { CertifiedMember, Member } from '../../../client/group/member.ts'
+import { readDescription } from '../../../client/queries/translations.ts'
 import { trusteeViews } from '../../../client/records/trustees.ts'
 import type { ElectionFigures } from '../../../client/result/figures.ts'
 import { costText } from '../../../client/rules/money.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
+import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/question-types.ts'
 import { shownAnswers, shownQuestion } from '../../../core/election/rules/budget-question.ts'
 import type { QuestionRule } from '../../../core/election/rules/types.ts'
+import { companionOf } from '../../../core/ledger/record/companion.ts'
+import { standingHoldsOf } from '../../../core/ledger/record/disposal.ts'
 import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
 import { hasCountBegun } from '../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { rangeValues } from '../../locales/range.ts'
 import {
+  AS_WRITTEN,
   bold,
   definition,
+  disclosure,
   div,
   type ElementChild,
   element,
   h3,
+  inOrder,
   li,
   paragraph,
   paragraphs,
+  quietSpan,
   ul,
   userText,
 } from '../parts/element.ts'
+import { allTranslations } from '../parts/original.ts'
 import { table } from '../parts/table.ts'
-import { drawChanges } from './changes.ts'
-import { type ObserverLocale, section } from './parts.ts'
+import { describeHold } from './disposal.ts'
+import { bullets, linkTo, type ObserverLocale, section } from './parts.ts'
 import { drawLater } from './verdict/lazy-drawer.ts'
 
 /** Draws the dates, changes and safeguards of an election. */
@@ -145,5 +158,77 @@ function drawRegistrars(
   return [
     paragraph(holders.length === 1 ? texts.oneRegistrar : rule),
     table([texts.registrar, texts.signature], rows),
+  ]
+}
+
+/**
+ * Lists each original text with its translation, grouped by language. Returns undefined if the election has
+ * no translations. Registrars read them before they sign the roll.
+ */
+export function drawTranslations({ texts }: ObserverLocale, record: ElectionRecord): HTMLElement | undefined {
+  const { draft, roll } = record
+  const hasFile = readDescription(draft.description).file !== undefined
+  if (!hasFile && companionOf(record).translations === undefined) return undefined
+
+  const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
+    disclosure(language, drawPairs(pairs)),
+  )
+  // Mention a missing translations file only until the roll is signed. The note is meant for registrars who
+  // have yet to sign.
+  if (languages.length === 0 && roll !== undefined) return undefined
+  return section(
+    texts.translations,
+    languages.length === 0 ? paragraph(texts.translationsMissing) : languages,
+  )
+}
+
+function drawPairs(pairs: Readonly<Record<string, string>>): HTMLElement {
+  const items = Object.entries(pairs).flatMap(([original, translation]) => [
+    element('dt', AS_WRITTEN, inOrder(original)),
+    element('dd', AS_WRITTEN, inOrder(translation)),
+  ])
+  return element('dl', {}, items)
+}
+
+/** Links to an election's series, its original and its copy, and from an exchange to its election. */
+export function drawOrigin(
+  { texts, plans }: ObserverLocale,
+  { record, membership, corrects, successor, questions }: Member,
+): readonly ElementChild[] {
+  const exchange = exchangeIn(questions)
+  return [
+    membership && paragraph(linkTo(membership.id, originLines(record, plans)[0])),
+    corrects && paragraph(linkTo(corrects, texts.corrected, 'details')),
+    successor && paragraph(linkTo(successor, texts.toCopy)),
+    exchange && paragraph(linkTo(exchange.election, texts.toElection)),
+  ]
+}
+
+/**
+ * Lists the provisions, the registrars' acts and the outages. Requests that lack signatures are left out, so that one
+ * registrar cannot put a notice on the page.
+ */
+function drawChanges(
+  locale: ObserverLocale,
+  record: ElectionRecord,
+  genesis: CertifiedGenesis,
+): readonly ElementChild[] {
+  const { texts, plans, format } = locale
+  const holds = standingHoldsOf(record).map((hold) => describeHold(locale, hold, genesis))
+  const { headings } = plans.changes
+  const history = agreedActs(record, genesis, plans).map(({ text, signers }) => {
+    const names = signers.map(plans.name)
+    const signed = texts.signedBy({ names: format.all(names) })
+    return li(text, names.length > 0 && quietSpan(signed))
+  })
+
+  return [
+    section(headings.provisions, bullets(provisionLines(record, plans))),
+    section(
+      agreedHeading(record, history.length, plans),
+      history.length > 0 && element('ol', { class: 'rows' }, history),
+    ),
+    section(plans.changes.kinds.dispose, bullets(holds)),
+    section(headings.outages, bullets(outageLines(record, plans))),
   ]
 }

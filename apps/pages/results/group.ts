@@ -21,8 +21,7 @@ import {
 import type { PageScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { prose } from '../parts/prose.ts'
-import { drawOrigin } from './changes.ts'
-import { drawHistory, drawQuestions } from './details.ts'
+import { drawHistory, drawOrigin, drawQuestions, drawTranslations } from './details.ts'
 import { drawDisposal } from './disposal.ts'
 import {
   createView,
@@ -37,7 +36,6 @@ import {
 } from './overview.ts'
 import { fold, linkTo, type ObserverLocale, screenAddress, section, votingAddress, ways } from './parts.ts'
 import { listAwaitedSteps, listDangers, listNotes } from './standing.ts'
-import { drawTranslations } from './translations.ts'
 import { drawQuorum, drawTurnout } from './turnout.ts'
 import { drawLater } from './verdict/lazy-drawer.ts'
 

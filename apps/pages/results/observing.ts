@@ -127,19 +127,14 @@ export async function observeRecords(
 const LATEST_MS: number = 7 * 86_400_000
 
 /** Returns the id of the counted vote that closed last, if that was shortly before `now`. */
-export function findLatest(entries: readonly ListedVote[], now: number): string | undefined {
+function findLatest(entries: readonly ListedVote[], now: number): string | undefined {
   return entries
     .filter(({ group, leading }) => group === 'tallied' && now - closingOf(leading) < LATEST_MS)
     .sort((one, other) => closingOf(other.leading) - closingOf(one.leading))[0]?.id
 }
 
 /** Adds the table of the screen `vote`, whose address is `id`. */
-export function withLatest(
-  list: PageScreen,
-  id: string,
-  vote: GroupScreen,
-  { texts }: ObserverLocale,
-): GroupScreen {
+function withLatest(list: PageScreen, id: string, vote: GroupScreen, { texts }: ObserverLocale): GroupScreen {
   const { title, overview } = vote
   if (overview === undefined) return list
 

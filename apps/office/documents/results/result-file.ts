@@ -6,7 +6,6 @@ import { decide } from '../../../../client/verdict/decide.ts'
 import type { DecidedQuestion } from '../../../../client/verdict/types.ts'
 import { resultView } from '../../../../client/verdict/view.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { requireFree, writeNewFile } from '../../base/files/read-write.ts'
 import { writeTable } from '../../base/files/spreadsheet.ts'
@@ -37,13 +36,13 @@ type Rows = readonly (readonly string[])[]
 export async function resultFileOf(options: SaveOptions): Promise<ResultFile | undefined> {
   const { save: path, ballots = false, question } = options
   if (path === undefined) {
-    if (ballots || question !== undefined) throw new Refusal('usage', 'no file is named', 'give-result-file')
+    if (ballots || question !== undefined) throw usageError('no file is named').withRemedy('give-result-file')
     return undefined
   }
 
   const format = chooseFormat(path, ballots)
   if (format === 'table' && question !== undefined)
-    throw new Refusal('usage', 'the table has all questions', 'omit-setting', { setting: 'question' })
+    throw usageError('the table has all questions').withRemedy('omit-setting', { setting: 'question' })
   await requireFree(path)
   return { path, format, question }
 }
@@ -84,13 +83,11 @@ async function saveBallots(file: ResultFile, figures: ElectionFigures): Promise<
   const isBlt = file.format === 'blt'
   const write = createBallotWriters(decided, figures, figures.name)[isBlt ? 'blt' : 'csv']
   if (write === undefined)
-    throw new Refusal(
-      'usage',
+    throw usageError(
       isBlt
         ? 'a BLT file needs a method that counts rankings'
         : 'a CSV file of rankings cannot say that a candidate has withdrawn',
-      isBlt ? 'save-csv' : 'save-blt',
-    )
+    ).withRemedy(isBlt ? 'save-csv' : 'save-blt')
   await writeNewFile(file.path, write(), 0o644)
   return isBlt
     ? `${file.path} has each ranking as far as it counts, and no invalid ballots.`
@@ -114,7 +111,7 @@ function chooseQuestion<T>(questions: readonly (T | undefined)[], file: ResultFi
   const number = file.question ?? (numbers.length === 1 ? numbers[0] : undefined)
   const chosen = number === undefined ? undefined : questions[number - 1]
   if (chosen !== undefined) return chosen
-  throw new Refusal('usage', `choose a question with ${content}`, 'choose-question', { numbers })
+  throw usageError(`choose a question with ${content}`).withRemedy('choose-question', { numbers })
 }
 
 /** Fails if the verdict is withheld, because another program would name winners from the file. */

@@ -134,7 +134,7 @@ export function actText({ by, text }: RecordedAct): string {
 }
 
 /** Says which block contains an act. If the exact block is unknown, says "by block N" or "after block N". */
-export function blockText({ height, bound }: RecordedAct): string {
+function blockText({ height, bound }: RecordedAct): string {
   if (bound === undefined) return `block ${height}`
   return bound === 'latest' ? `by block ${height}` : `after block ${height}`
 }

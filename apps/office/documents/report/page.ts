@@ -21,7 +21,7 @@ import { type Html, html, pageHead, userText } from '../../base/format/html.ts'
 import { loadArchiveFacts } from './archive.ts'
 import { auditErrorHtml, checksSection, outcomeText } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
-import { proseHtml } from './drawing.ts'
+import { overviewHtml, proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
 import {
   callsSection,
@@ -34,7 +34,6 @@ import {
 import type { Language } from './languages.ts'
 import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
 import { bold, boldParagraph, section } from './markup.ts'
-import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
 import { networkAndTime, rulesSection, statusHtml } from './rules.ts'
 import { buildStyle } from './style.ts'

@@ -12,8 +12,8 @@ import { resultView } from '../../../../client/verdict/view.ts'
 import { isDeskLanguage } from '../../../locales/languages.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { overviewHtml } from './drawing.ts'
 import { loadReportLocale, type ReportLocale } from './locale.ts'
-import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
 
 /** Describes the first result in a report that is none of `results`; undefined if all are. */

@@ -1,6 +1,6 @@
 /** The verdict at the desk, in its notice and files, in the report and on the observers' page. */
 import assert from 'node:assert/strict'
-import { writeRecountFiles } from '../../../../apps/desk/pages/results/recount-files.ts'
+import { writeRecountFiles } from '../../../../apps/desk/pages/results/dossier-tables.ts'
 import {
   describeGaps,
   noticeText,

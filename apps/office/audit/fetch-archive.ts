@@ -109,6 +109,6 @@ async function fetchBoard(
 export function listAuditFiles({
   record,
   limitProofs,
-}: Pick<Member, 'record'> & Partial<Pick<CertifiedExport, 'limitProofs'>>): BesideArchive {
+}: Pick<Member, 'record'> & { readonly limitProofs?: Uint8Array | undefined }): BesideArchive {
   return { proofs: proofsFileOf(record, limitProofs), companion: companionFileOf(record), record }
 }

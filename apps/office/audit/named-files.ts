@@ -1,6 +1,6 @@
 /** Opens the archives and dossiers that a command names, and refuses files of other kinds. */
 
-import { closeSync, fstatSync, statSync } from 'node:fs'
+import { closeSync, fstatSync } from 'node:fs'
 import { type FileKind, kindOfFile } from '../../../client/archive/files.ts'
 import { shell } from '../../../core/base/shell.ts'
 import type { ByteSource } from '../../../core/election/archive/read-tar.ts'

@@ -3,6 +3,7 @@
  * the state, the date that matters, the main figure and one next step. Rules and proofs are folded.
  */
 import { hasTurnout } from '../../../client/changes/status.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
 import type { GroupResult } from '../../../client/queries/group-result.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { setOf } from '../../../core/base/collections.ts'
@@ -151,8 +152,8 @@ function drawFiguresFold(view: GroupView): ElementChild {
 /** Folds the dates, changes and safeguards. Those of a larger group are on the pages of its members. */
 function drawHistoryFold({ locale, group }: GroupView, genesis: CertifiedGenesis): HTMLElement {
   const { texts } = locale
-  const { only, roster } = group
-  const items = group.votes.map(({ name, uuid, corrected }) => {
+  const { only, roster, votes }: GroupModel = group
+  const items = votes.map(({ name, uuid, corrected }) => {
     const original = corrected.at(-1)?.uuid
     return li(
       linkTo(uuid, userText(name), 'details'),

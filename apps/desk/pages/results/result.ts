@@ -6,7 +6,6 @@
 import type { Member } from '../../../../client/group/member.ts'
 import { type ElectionFigures, lacksPaperTotals } from '../../../../client/result/figures.ts'
 import { compact, mapAsync } from '../../../../core/base/lists.ts'
-import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { overviewPaper } from '../../../office/acts/requests/overview.ts'

@@ -135,7 +135,7 @@ describe('the report of an election', () => {
       const words = await loadReportLocale(language)
       const pagesOf = (one: Whole, name: string): string => {
         const poll = { id: 'id', name, members: [{ name }], missing: [], otherDescriptions: [name] }
-        return reportPage(one, words) + groupPage({ ...poll, kind: 'poll' }, [one], words)
+        return reportPage(one, words) + groupPage(poll, [one], words)
       }
       const plain = pagesOf(content, 'North')
       const page = pagesOf(withHostileNames(withHostileTexts(content)), `North\u2069${HOSTILE}`)

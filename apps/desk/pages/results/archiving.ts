@@ -8,6 +8,7 @@ import { isoTime } from '../../../../core/base/iso-time.ts'
 import { flatMapAsync } from '../../../../core/base/lists.ts'
 import { hasEnded, hasEndedWithoutResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import type { Html } from '../../../office/base/format/html.ts'
+import { recordsIn } from '../../../office/network/queries/records.ts'
 import { declaredAt, noteForWholeVote } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
@@ -107,7 +108,7 @@ async function loadDeletionDay(id: FileGroupId, folder: ElectionFolder, member: 
   const until = await FILE_GROUPS[id].until?.(folder)
   if (until) return until
   if (mayBeContested(member) && FILE_GROUPS[id].isEvidence)
-    return contestDay(await loadAfterwards(folder), member)
+    return contestDay(await loadAfterwards(folder), member.record)
   const end = hasEndedWithoutResult(member) ? (member.cancelledAt ?? member.planned.opensAt) : member.closesAt
   return isoTime(end).slice(0, 10)
 }
@@ -165,7 +166,7 @@ async function drawKeeping(
   return [
     election.slowest?.isVotedOn &&
       linkParagraph(`${linkTo('result', uuid)}#notice`, texts.afterwards.result.announce),
-    declaredAt(vote.counted) > 0 &&
+    declaredAt(recordsIn(vote.counted)) > 0 &&
       linkParagraph(linkTo('declaration-file', uuid), texts.ending.print.open, NEW_TAB),
     heading(t.keep),
     await drawRecount(request, election, 'put-away', paragraph(t.keepStory)),
@@ -211,7 +212,7 @@ async function drawDeletions(
               label: t.contest,
               hint: t.contestHint,
               type: 'date',
-              value: contestDay(after, member),
+              value: contestDay(after, member.record),
             },
             errors,
           ),

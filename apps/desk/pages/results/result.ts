@@ -11,6 +11,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { overviewPaper } from '../../../office/acts/requests/overview.ts'
 import { isUnproven } from '../../../office/audit/verify.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
+import { recordsIn } from '../../../office/network/queries/records.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
@@ -63,14 +64,14 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   }
 
   const figures = await mapAsync(members, (paper) =>
-    paper.isCounted ? loadFigures(folderOf(request, paper.uuid), paper) : undefined,
+    paper.isCounted ? loadFigures(folderOf(request, paper.uuid), paper.record) : undefined,
   )
   const voterTexts = await votersTexts(request, election.progress.letters)
   const { page } = await presentSettings(request)
   const notices = members.map((paper, i) => {
     if (figures[i]) return noticeText(voterTexts, figures[i], timeText(voterTexts, paper.closesAt), page[0])
     const why = hasEndedWithoutResult(paper)
-      ? statusText(voterTexts, paper)
+      ? statusText(voterTexts, paper.record)
       : voterTexts.afterwards.result.notYet
     return oneLine(`${paper.title}: ${why}`)
   })
@@ -105,7 +106,7 @@ function drawPaperGap(
       ballots !== struck && panel(translate((all) => all.totals.otherNumber({ ballots, struck }), texts.tag))
     )
 
-  const why = areTotalsDue(member, snapshot) ? t.paperMissing : t.paperNotAgreed
+  const why = areTotalsDue(member.record, snapshot) ? t.paperMissing : t.paperNotAgreed
   return findTask(snapshot, 'totals') && panel(html`${why} ${taskLink(texts, 'totals', uuid)}`)
 }
 
@@ -117,14 +118,14 @@ async function drawPapers(
   figures: readonly (ElectionFigures | undefined)[],
 ): Promise<PageContent> {
   const words = await loadTableLocale(texts)
-  const changes = await loadChangeLocale(texts, members[0]!)
+  const changes = await loadChangeLocale(texts, members[0]!.record)
   const counted = compact(figures)
   const parts = counted.map(async (paper) => details(userText(paper.name), await resultHtml(texts, paper)))
   return [
     counted.some(lacksPaperTotals) &&
       panel(html`${texts.afterwards.result.paperMissing} ${taskLink(texts, 'totals', uuid)}`),
     resultsTableHtml(
-      members.map((member, i) => overviewPaper(member, changes, figures[i])),
+      members.map((member, i) => overviewPaper(member.record, changes, figures[i])),
       words,
     ),
     parts.length > 0 && details(texts.ending.figures, await Promise.all(parts)),
@@ -198,7 +199,7 @@ export async function drawRecount(
       await drawDownloads(request, election, query.opens),
       recounts.some(({ language }) => language !== texts.tag) && drawButton(t.inThisLanguage, 'secondary'),
     ]
-  if (declaredAt(counted) === 0)
+  if (declaredAt(recordsIn(counted)) === 0)
     return [paragraph(recounts.length > 0 ? t.recountAgain : t.recountStory), drawButton(t.recountNow)]
 
   const downloads = actions(

@@ -1,17 +1,17 @@
 /** Reads a voter's private credential for the voters' commands. */
 
+import type { Member } from '../../client/group/member.ts'
 import { parseLetterLink } from '../../client/voting/letter-link.ts'
 import { shell } from '../../core/base/shell.ts'
-import { seriesIdIn } from '../../core/ledger/record/series.ts'
-import type { ElectionDraft } from '../../core/ledger/types.ts'
 import { OfficeError } from '../office/base/error.ts'
 import { localTime } from '../office/base/format/local-time.ts'
+import { isLetterFor } from '../office/register/codes/shared-codes.ts'
 import type { CommandContext } from './context.ts'
 import { readSecret } from './passphrase.ts'
 
 /** Tells a voter how to check that the new credential in `file` is on the roll. */
 export function checkAdvice(
-  { uuid, opensAt }: ElectionDraft,
+  { uuid, opensAt }: Pick<Member, 'uuid' | 'opensAt'>,
   file: string,
   { given }: CommandContext,
 ): readonly string[] {
@@ -37,7 +37,7 @@ export async function readCredential(
   const link = parseLetterLink(text)
   if (!link.ok) throw new OfficeError('unknown-credential', link.error.detail)
   const { election, code } = link.value
-  if (election === uuid || election === seriesIdIn(uuid) || (await isCopyOf?.(election))) return code
+  if (isLetterFor(election, uuid) || (await isCopyOf?.(election))) return code
   throw new OfficeError(
     'unknown-credential',
     `this link is for election ${election}, not for ${uuid}; ` +

@@ -1,5 +1,6 @@
 /** Starts an enrolment server from its settings and its database. */
 
+import { setTimeout as wait } from 'node:timers/promises'
 import type { Entry } from '../../client/api/enrolment-messages.ts'
 import { present } from '../../core/base/present.ts'
 import { parseListenAddress } from '../../node/system/listen-address.ts'
@@ -10,7 +11,7 @@ import { EntryCheck, findNamedVoter } from './entries/entry.ts'
 import { EntryStore } from './entries/entry-store.ts'
 import { VoterIndex } from './entries/people.ts'
 import { buildTerms, type EnrolmentTerms, indexExchanges } from './entries/terms.ts'
-import { STATE_LENGTH_MAX } from './limits.ts'
+import { CANCELLATION_PAUSE_MS, STATE_LENGTH_MAX } from './limits.ts'
 import { startKeyCache } from './log-in/key-cache.ts'
 import { findImposture } from './log-in/kinds.ts'
 import { createLogInStates } from './log-in/log-in-state.ts'
@@ -19,7 +20,6 @@ import { createFailureLog } from './log-in/provider-failures.ts'
 import { logInTime, unverifiedParts } from './log-in/token.ts'
 import { type RunningServer, startServer } from './server.ts'
 import { type CastState, type SubmitterOptions, submitBallots } from './serving/ballot-submitter.ts'
-import { type CancellationOptions, watchForCancellation } from './serving/cancellation.ts'
 import { type AddresseeLookup, ConfirmationMailer } from './serving/confirmation-mailer.ts'
 import { startDayCount } from './serving/day-count.ts'
 import { EnrolmentServer, type EnrolmentSigner } from './serving/enrolment-server.ts'
@@ -247,4 +247,23 @@ async function serve(
  */
 export function voterIndexOf(people: VoterIndex, { token }: Pick<Entry, 'token'>): number | undefined {
   return findNamedVoter(people, token)?.place
+}
+
+export interface CancellationOptions {
+  /** Asks the network whether the election is cancelled. If it fails, voters can still enrol. */
+  readonly ask: () => Promise<boolean>
+  readonly pauseMs?: number
+}
+
+/** Asks at intervals until the election is cancelled, and then tells the server. `signal` ends the watch. */
+export async function watchForCancellation(
+  { ask, pauseMs = CANCELLATION_PAUSE_MS }: CancellationOptions,
+  enrolment: EnrolmentServer,
+  { logger, signal }: { readonly logger: Logger; readonly signal: AbortSignal },
+): Promise<void> {
+  while (await wait(pauseMs, true, { signal }).catch(() => false)) {
+    if (!(await ask().catch(() => false))) continue
+    logger.error('the election is cancelled or abandoned, so the server enrols no more voters; stop it')
+    return enrolment.cancel()
+  }
 }

@@ -14,12 +14,12 @@ import {
   parseCredential,
   publicCredential,
 } from '../../../core/election/voters/credentials.ts'
-import { eligibleOf } from '../../../core/ledger/record/course.ts'
 import { hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { localTime } from '../../office/base/format/local-time.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { mayNamePapers } from '../../office/network/queries/papers.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
@@ -44,9 +44,9 @@ export async function runCheck(
   await withVoterNetwork(options, context, async ({ client }) => {
     if (mayNamePapers(uuid))
       return checkPapers(client, { series: uuid, credential: credential.value }, complaint, context)
-    const { record } = await client.election(uuid)
-    if (hasEndedWithoutResult(record)) throw abandonedError(`election ${uuid}`, record.reason)
-    if (record.roll === undefined) throw await explainMissingRoll(client, uuid, enrolled, complaint)
+    const member = await fetchMember(client, uuid)
+    if (hasEndedWithoutResult(member)) throw abandonedError(`election ${uuid}`, member.reason)
+    if (member.roll === undefined) throw await explainMissingRoll(client, uuid, enrolled, complaint)
 
     const { whyInvalid } = await client.status(uuid, point)
     if (whyInvalid) throw new OfficeError('code-invalid', invalidText(whyInvalid))
@@ -54,8 +54,7 @@ export async function runCheck(
     if (!standing.isOnRoll)
       throw new OfficeError(
         'unknown-credential',
-        `this credential is not among the ${eligibleOf(record)!.voters} on the roll of election ${uuid}. ` +
-          complaint,
+        `this credential is not among the ${member.voters} on the roll of election ${uuid}. ` + complaint,
       )
 
     const { height, time, weight } = standing
@@ -139,11 +138,16 @@ async function explainMissingRoll(
   if (!enrolled.hidesWhoVotes) return notYet
 
   const tickets = await mapAsync(enrolled.entry.tickets, async ({ election, credential }) => {
-    const { record } = await client.election(election)
-    const isOnRoll =
-      record.roll !== undefined && (await client.voter(election, fromHex(credential)!)).isOnRoll
-    const isHeld = !hasEndedWithoutResult(record)
-    return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
+    const exchange = await fetchMember(client, election)
+    const { roll, closesAt, reason } = exchange
+    const isOnRoll = roll !== undefined && (await client.voter(election, fromHex(credential)!)).isOnRoll
+    return {
+      isOnRoll,
+      isHeld: !hasEndedWithoutResult(exchange),
+      hasRoll: roll !== undefined,
+      closesAt,
+      reason,
+    }
   })
 
   const held = tickets.filter(({ isHeld }) => isHeld)

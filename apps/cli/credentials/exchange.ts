@@ -9,6 +9,7 @@ import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts
 import { localTime } from '../../office/base/format/local-time.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { checkAdvice, readCredential } from '../credential.ts'
@@ -43,7 +44,7 @@ export async function runExchange(
       context.progress('reading the exchange, and making your credential on this machine')
       const prepared = await client.prepareExchange(uuid, code)
       const { election, credential, closesAt, wasExchanged } = prepared
-      const { draft } = (await client.election(election)).record
+      const member = await fetchMember(client, election)
       await printCustody(client, election, context)
       if (wasExchanged)
         context.warn(
@@ -64,10 +65,10 @@ export async function runExchange(
       context.say(
         `Your letter is exchanged (final at height ${height}). You no longer need it.`,
         '',
-        `${out}  ${context.stress('private')}: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
+        `${out}  ${context.stress('private')}: your credential for ${oneLine(member.title)}. You need it to vote. Keep it secret.`,
         '',
         `If you lose it, exchange the letter again until ${localTime(closesAt)}: the last exchange counts.`,
-        ...checkAdvice(draft, out, context),
+        ...checkAdvice(member, out, context),
       )
       context.end({ election, exchange: uuid, out, height, wasExchanged, closesAt })
     },

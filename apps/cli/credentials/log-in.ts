@@ -12,10 +12,9 @@ import { logInAddress } from '../../../client/enrolment/address.ts'
 import { type CompletedLogIn, completeLogIn, type LogInResult } from '../../../client/enrolment/log-in.ts'
 import { registrarsIn } from '../../../client/enrolment/receipts.ts'
 import { readDesk } from '../../../client/enrolment/requests.ts'
+import type { Member } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { reasonOf } from '../../../core/base/text.ts'
-import { companionOf } from '../../../core/ledger/record/companion.ts'
-import { firstUuidOf } from '../../../core/ledger/record/series.ts'
 import { printCustody } from '../../office/acts/draft/custody.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'
 import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
@@ -24,6 +23,7 @@ import { count, oneLine } from '../../office/base/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
+import { fetchFirstMember } from '../../office/register/codes/shared-codes.ts'
 import { unlessAborted } from '../abort.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withVoterNetwork } from '../connect.ts'
@@ -37,8 +37,11 @@ import {
   writeEnrolmentFile,
 } from './enrolment-file.ts'
 import {
+  AGAIN,
   enrolmentJson,
+  explainRejection,
   markAsSent,
+  OR_NEXT,
   otherLogInError,
   printEnrolledAs,
   printHandedIn,
@@ -48,7 +51,6 @@ import {
   unconfirmedError,
 } from './hand-in.ts'
 import { findLogInResult, OTHER_NONCE, openRedirectServer, type RedirectServer } from './redirect-server.ts'
-import { AGAIN, explainRejection, OR_NEXT } from './rejections.ts'
 
 export interface LogInCommandOptions extends ConnectionOptions {
   readonly election: string
@@ -91,7 +93,8 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
     if (resumed !== undefined)
       context.show(`${out} has your credential already, so this log-in goes on with it`)
 
-    await printCustody(client, firstUuidOf(uuid), context)
+    const first = await fetchFirstMember(client, uuid)
+    await printCustody(client, first.uuid, context)
     const { handedIn, isSure } = await enrolAtServer(client, file, server, options, context)
 
     const { receipts, refusals, hasMajority } = handedIn
@@ -105,7 +108,7 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
     for (const { desk: address, message } of refusals)
       context.warn(`server ${address} has not stored your entry: ${message}. ${advice}`)
     printEnrolledAs(handedIn, context)
-    await printNextSteps(client, enrolled, isSure, out, context)
+    printNextSteps(first, enrolled, isSure, out, context)
     context.end({ ...enrolmentJson(out, enrolled), refusals, enrolledAs: handedIn.enrolledAs })
   })
 }
@@ -258,30 +261,24 @@ browser ends at a page that it cannot show, because that page is
 on this machine: copy the page's whole address, which begins with http://127.0.0.1, and paste it here (it \
 stays hidden): `
 
-async function printNextSteps(
-  client: Client,
+function printNextSteps(
+  { title, series, registrars, opensAt }: Member,
   { election, hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
   isSure: boolean,
   out: string,
   context: CommandContext,
-): Promise<void> {
-  const { record } = await client.election(firstUuidOf(election))
-  const draft = {
-    ...record.draft,
-    uuid: election,
-    name: companionOf(record).series?.name ?? record.draft.name,
-  }
+): void {
   const servers = registrarsIn(receipts)
-  if (2 * servers <= draft.registrars.length)
+  if (2 * servers <= registrars.length)
     context.warn(
-      `the election has ${draft.registrars.length} registrars. If more of them have published a server, ` +
+      `the election has ${registrars.length} registrars. If more of them have published a server, ` +
         'enrol again with another --out and all servers after --log-in: one server can conceal the others',
     )
 
   const state = isSure ? 'You have enrolled' : 'A server has refused your entry, so you may not be enrolled'
   const serversHave = servers === 1 ? 'One server has' : `${servers} servers have`
   context.say(
-    `${state} for ${oneLine(draft.name)}. ${serversHave} stored your entry.`,
+    `${state} for ${oneLine(series?.name ?? title)}. ${serversHave} stored your entry.`,
     '',
     `${out}  ${context.stress('private')}: your credential. You need it to vote. ` +
       `Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
@@ -294,6 +291,6 @@ async function printNextSteps(
     '',
     `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. ` +
       'The newest entry that most servers have counts.',
-    ...checkAdvice(draft, out, context),
+    ...checkAdvice({ uuid: election, opensAt }, out, context),
   )
 }

@@ -9,7 +9,7 @@ import { votesText } from '../../../client/format/votes.ts'
 import { sumOf } from '../../../core/base/collections.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { planReturnKeys } from '../../office/acts/roll/return-key.ts'
+import { planReturnKeys, selectKeyed } from '../../office/acts/roll/return-key.ts'
 import { testTrustees } from '../../office/acts/roll/trustees-test.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'
 import { count, indent, pairs, table } from '../../office/base/format/text.ts'
@@ -274,8 +274,7 @@ async function compareSheets(
 
   await withNetwork(options, context, async ({ client, trust }) => {
     const reads = await verifySheets({ client, networkId: trust.networkId }, sheets, directory)
-    const keyed = reads.filter(({ record }) => record.returnKey !== undefined)
-    await testTrustees({ client, trust }, keyed, options.page ?? [], context)
+    await testTrustees({ client, trust }, selectKeyed(reads), options.page ?? [], context)
   })
 }
 

@@ -3,22 +3,19 @@
 import type { Client } from '../../../client/connection/client.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { filesOf } from '../../../core/election/rules/appearance.ts'
-import { companionOf } from '../../../core/ledger/record/companion.ts'
-import { openingOf, provisionsOf } from '../../../core/ledger/record/course.ts'
 import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { custodyText } from '../../office/acts/draft/custody.ts'
 import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { needsReturnKey } from '../../office/acts/roll/checks.ts'
 import { planSettledRolls, ROLL, type SettledRollPlan } from '../../office/acts/roll/earlier-paper.ts'
-import { awaitsReturnKey } from '../../office/acts/roll/return-key.ts'
 import {
   type CheckedRoll,
   checkRoll,
   planRolls,
   type RollInput,
   type RollPlan,
+  type RollStanding,
 } from '../../office/acts/roll/roll-signing.ts'
-import { rollStatusOf } from '../../office/acts/roll/roll-transactions.ts'
 import { subjectOf, viewSubject } from '../../office/acts/roll/view.ts'
 import { englishLines } from '../../office/acts/view-lines.ts'
 import { problemLine } from '../../office/base/diagnostics/problem.ts'
@@ -27,7 +24,7 @@ import { count } from '../../office/base/format/text.ts'
 import { FOR_PERSON } from '../../office/base/format/wording.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { namesOf } from '../../office/network/party-names.ts'
-import { fetchCodeGroup, isPaperGroup, mayNamePapers } from '../../office/network/queries/papers.ts'
+import { fetchCodeGroup, mayNamePapers, requirePapers } from '../../office/network/queries/papers.ts'
 import { readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
 import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
@@ -68,21 +65,25 @@ export async function runCheck(
     const { parts, details } = viewSubject(subjectOf(plan), { genesis })
     context.show(...adviseFiles(plan, context), ...englishLines([parts, details]))
     warnOfProblems(context, plan)
-    if (isPaperGroup(plan.group)) return reportPapers(election, plan, context)
+    if (plan.series) return reportPapers(election, plan, context)
 
-    const { record, roll, isExchanged } = plan.rolls[0]!
-    const status = rollStatusOf(record, roll)
-    const signers = namesOf(genesis, 'registrar', status?.signers ?? [])
-    const { registrarThreshold } = record.draft
+    const {
+      member: { registrarThreshold },
+      roll,
+      isExchanged,
+      isPublished,
+      isAccepted,
+    } = plan.rolls[0]!
+    const signers = namesOf(genesis, 'registrar', plan.rolls[0]!.signers)
     const sound = printSoundRoll(file, plan.rolls[0]!, context)
 
     if (isExchanged)
       context.say(`It follows from the exchanges of election ${election}: their archives were verified here.`)
-    const state = status?.accepted
+    const state = isAccepted
       ? `Election ${election} has accepted it`
       : `It is published for election ${election}`
     context.say(
-      status === undefined
+      !isPublished
         ? `Nobody has published it for election ${election} yet.`
         : `${state}. Signed by ${signers.join(', ') || 'nobody yet'}; ${registrarThreshold} must sign.`,
       roll.fingerprint && signers.length > 0 && 'Their signatures cover exactly this register.',
@@ -90,8 +91,8 @@ export async function runCheck(
     )
     context.end({
       ...sound,
-      isPublished: status !== undefined,
-      accepted: status?.accepted === true,
+      isPublished,
+      accepted: isAccepted,
       signers,
       registrarThreshold,
       custody: plan.custody,
@@ -102,7 +103,7 @@ export async function runCheck(
 /** Prints what the check of a file has found, and returns the same for `--json`. */
 function printSoundRoll(
   file: string,
-  checked: Omit<CheckedRoll, 'record' | 'member' | 'terms'>,
+  checked: Omit<CheckedRoll, keyof RollStanding | 'terms'>,
   context: CommandContext,
 ): object {
   const { roll, weights, compared, isExchanged } = checked
@@ -140,7 +141,7 @@ export async function runSign(
     )
     if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!)
 
-    const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
+    const isAccepted = plan.rolls.every(({ member }) => member.roll !== undefined)
     const sign: typeof ROLL.sign = async (approved) => {
       await confirmProblems(plan, isAccepted, context)
       return ROLL.sign(approved, session)
@@ -156,7 +157,7 @@ export async function runSign(
     if (strikes) context.say('', ...strikes)
     else adviseCarry(plan, options, context)
 
-    if (isPaperGroup(plan.group)) reportPapers(id, { ...plan, rolls }, context)
+    if (plan.series) reportPapers(id, { ...plan, rolls }, context)
     else reportRoll(rolls[0]!, context)
   })
 }
@@ -181,8 +182,8 @@ function adviseCarry(
 }
 
 /** Fails if a person signs a reserve without its register. A script may keep it elsewhere, and is warned. */
-async function requireReservesRegister(client: Client, { record, compared }: CheckedRoll): Promise<void> {
-  if (compared === 'people' || !(await isReserveWithPaper(client, record))) return
+async function requireReservesRegister(client: Client, { member, compared }: CheckedRoll): Promise<void> {
+  if (compared === 'people' || !(await isReserveWithPaper(client, member))) return
   throw usageError(
     "without this reserve's register, you cannot strike off its paper voters, who could then count twice. " +
       'Get it from the maker of the roll, and add --voters FILE --register FILE',
@@ -190,15 +191,13 @@ async function requireReservesRegister(client: Client, { record, compared }: Che
 }
 
 function reportRoll(checked: CheckedRoll, context: CommandContext): void {
-  const { record, weights, compared, isExchanged } = checked
-  const { uuid: election, registrarThreshold } = record.draft
+  const { member, weights, compared, isExchanged } = checked
+  const { uuid: election, registrarThreshold } = member
   const { voters, hash, accepted, signatures } = rollJson(checked)
-  const awaitsKey = awaitsReturnKey(record) || undefined
+  const awaitsKey = needsReturnKey(member) || undefined
   const lists = isExchanged ? [] : ['--voters', 'LIST', '--register', 'REGISTER']
   const more = count(registrarThreshold - signatures, 'more registrar')
-  const opening = provisionsOf(record).opensByHand
-    ? ''
-    : ` Voting opens: ${FOR_PERSON.time(openingOf(record))}.`
+  const opening = member.terms.opensByHand ? '' : ` Voting opens: ${FOR_PERSON.time(member.opensAt)}.`
   const done = context.isForPerson
     ? `The roll of ${count(voters, 'voter')} is accepted.${opening}`
     : `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
@@ -211,7 +210,7 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
     !context.ask && comparisonText(checked, [checked]),
     awaitsKey && returnKeyAdvice(context),
   )
-  if (accepted) sayMeetingStep(record, context)
+  if (accepted) sayMeetingStep(member, context)
   context.end({
     election,
     voters,
@@ -253,7 +252,7 @@ async function planFile<P extends RollPlan>(
   makePlan: (input: RollInput) => Promise<P>,
 ): Promise<P> {
   const group = await fetchCodeGroup(client, id)
-  const series = isPaperGroup(group) ? group.series : undefined
+  const series = group.only ? undefined : requirePapers(group).series
   const list = await confirmListInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
   const plan = await makePlan({ ...options, list, notesPath: true })
@@ -262,11 +261,11 @@ async function planFile<P extends RollPlan>(
 
 function adviseFiles({ rolls }: RollPlan, { given }: CommandContext): readonly string[] {
   return rolls
-    .filter(({ record }) => filesOf(companionOf(record).appearance).length > 0)
+    .filter(({ member }) => member.hasFiles)
     .map(
-      ({ record }) =>
+      ({ member }) =>
         'A terminal cannot show pictures and documents, which can mislead voters. ' +
-        shell`Look at them: psephos election files ${record.draft.uuid} --out DIRECTORY ${given.network}`,
+        shell`Look at them: psephos election files ${member.uuid} --out DIRECTORY ${given.network}`,
     )
 }
 

@@ -3,9 +3,8 @@
 import { toHex } from '../../../core/base/bytes.ts'
 import { minOf } from '../../../core/base/collections.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { awaitsReturnKey } from '../../office/acts/roll/return-key.ts'
+import { needsReturnKey } from '../../office/acts/roll/checks.ts'
 import type { CheckedRoll, RollPlan } from '../../office/acts/roll/roll-signing.ts'
-import { rollStatusOf } from '../../office/acts/roll/roll-transactions.ts'
 import { describeRoll, viewComparison } from '../../office/acts/roll/view.ts'
 import { englishLines } from '../../office/acts/view-lines.ts'
 import { say } from '../../office/base/diagnostics/message.ts'
@@ -53,12 +52,12 @@ export async function runGeneratePapers(
 
 export function reportPapers(id: string, { all, rolls: papers }: RollPlan, context: CommandContext): void {
   const views = papers.map((paper) => {
-    const { uuid: election, name } = paper.record.draft
+    const { uuid: election, title: name } = paper.member
     return { election, name, ...rollJson(paper) }
   })
 
   const accepted = views.every((paper) => paper.accepted)
-  const { registrarThreshold } = papers[0]!.record.draft
+  const { registrarThreshold } = papers[0]!.member
   context.say(
     table([
       ['ballot paper', 'voters', 'signatures'],
@@ -70,7 +69,7 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
       : `${registrarThreshold} registrars must sign: ` +
           shell`psephos roll sign ${id} FILE --voters LIST ${context.given.registrar}`,
     !context.ask && comparisonText(all, papers),
-    papers.some(({ record }) => awaitsReturnKey(record)) && returnKeyAdvice(context),
+    papers.some(({ member }) => needsReturnKey(member)) && returnKeyAdvice(context),
   )
 
   const { voters, totalWeight } = rollOfPeople(all.roll)
@@ -88,8 +87,7 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
 }
 
 /** Returns the size and hash of a roll, and how far it is signed. */
-export function rollJson({ record, roll }: CheckedRoll) {
-  const { accepted = false, signers = [] } = rollStatusOf(record, roll) ?? {}
+export function rollJson({ roll, isAccepted: accepted, signers }: CheckedRoll) {
   return { voters: rollOfPeople(roll).voters, hash: toHex(roll.hash), accepted, signatures: signers.length }
 }
 

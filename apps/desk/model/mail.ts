@@ -20,7 +20,6 @@ import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, server
 import { type Desk, presentSettings } from './desk.ts'
 import { unlessFailed } from './failures.ts'
 import type { DeskElection } from './load-election.ts'
-import { recordsOf } from './members.ts'
 import { loadChangedRegister } from './spares.ts'
 import { findTask } from './tasks/index.ts'
 import { cast } from './tasks/mail.ts'
@@ -38,7 +37,7 @@ export interface ElectionMail {
   readonly obstacle?: TaskObstacle | 'others' | undefined
   /** The voters, in the order of the register. Their e-mail addresses include the clerk's corrections. */
   readonly recipients: readonly MailRecipient[]
-  readonly record: MailRecord
+  readonly log: MailRecord
   readonly settings: DeskMailSettings
   readonly server: ServerSettings
   /**
@@ -52,14 +51,14 @@ export interface ElectionMail {
 
 export async function loadMail(desk: Desk, election: DeskElection): Promise<ElectionMail> {
   const { folder, progress, snapshot } = election
-  const record = await mailLogOf(folder).read()
+  const log = await mailLogOf(folder).read()
   const server = await serverFile(desk.folder).read()
-  const common = { election, record, server, settings: await mailFile(folder).read() }
+  const common = { election, log, server, settings: await mailFile(folder).read() }
 
   if (checksMaker(election)) {
     // The kept register has the names and addresses of this desk's own list.
     const { added } = (await loadChangedRegister(election)) ?? {}
-    const recipients = await loadRecipients(findStoredRegister(election) ?? '', record.addresses, added)
+    const recipients = await loadRecipients(findStoredRegister(election) ?? '', log.addresses, added)
     return { ...common, recipients, page: '', contact: server.replyTo || server.from }
   }
 
@@ -67,12 +66,12 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
   const task = findTask(snapshot, 'letters')
   const { page, contact } = await presentSettings(desk)
   const changed = indexChanged(await loadChangedRegister(election))
-  const { telephone } = splitTelephone(election.slowest?.record.draft.description ?? '')
+  const { telephone } = splitTelephone(election.slowest?.description ?? '')
   return {
     ...common,
     obstacle: task === undefined ? 'others' : task.obstacle,
     // E-mails contain a voter's first code, or refer to it. This list is empty if the register is deleted.
-    recipients: (await readRecipients(folder.credentials, record.addresses)).filter(
+    recipients: (await readRecipients(folder.credentials, log.addresses)).filter(
       ({ voter, letter }) => !changed.has(voter) && letter === undefined,
     ),
     page: progress.letters?.page || (page[0] ?? ''),
@@ -127,12 +126,12 @@ export function mailingOf(election: DeskElection, name: string): Mailing | undef
 
 /** Whether voting has not opened yet. */
 export function isEarly({ election }: ElectionMail): boolean {
-  return isUpcoming(election.slowest?.record)
+  return isUpcoming(election.slowest)
 }
 
 /** Whether a mailing may be sent now. */
 export function isInTime({ election }: ElectionMail, mailing: Mailing): boolean {
-  return isMailingInTime(mailing, election.slowest?.record, recordsOf(election))
+  return isMailingInTime(mailing, election.slowest, election.members)
 }
 
 /** Whether a mailing's recipients depend on who has voted, which the desk looks up only when it sends. */

@@ -13,13 +13,13 @@ import { toHex, utf8 } from '../../../core/base/bytes.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import { isObject } from '../../../core/base/unknown.ts'
 import { sign } from '../../../core/crypto/signatures.ts'
-import { isSeriesId } from '../../../core/ledger/record/series.ts'
 import { hexSchema } from '../../../node/system/files/json-files.ts'
 import { say } from '../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { isFailure } from '../../office/base/error.ts'
 import { listOf, recordOf } from '../../office/base/files/list-schemas.ts'
 import { unreadable, writeNewFileOf } from '../../office/base/files/read-write.ts'
+import { mayNamePapers } from '../../office/network/queries/papers.ts'
 import { readEntry } from '../entries/entry.ts'
 import type { EntryStore, StoredEntry } from '../entries/entry-store.ts'
 import { type EnrolmentTerms, parseExchange, SERIES } from '../entries/terms.ts'
@@ -183,7 +183,7 @@ export function parseHead(path: string, text: string): EvidenceHead {
   if (terms.exchanges.some((json) => parseExchange(json) === undefined))
     throw invalidFileError(path, 'has an exchange that cannot be read')
 
-  if (terms.series !== undefined && (terms.exchanges.length > 0 || !isSeriesId(terms.election)))
+  if (terms.series !== undefined && (terms.exchanges.length > 0 || !mayNamePapers(terms.election)))
     throw invalidFileError(path, 'has ballot papers that do not fit its election')
 
   return parsed.data

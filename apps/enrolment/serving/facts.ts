@@ -7,12 +7,12 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/connection/client.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import { fromJson, toHex } from '../../../core/base/bytes.ts'
 import { present } from '../../../core/base/present.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { cancellationOf, provisionsOf } from '../../../core/ledger/record/course.ts'
 import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
-import { seriesIdIn } from '../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
 import { fetchEnrolled } from '../../office/acts/roll/enrolled-papers.ts'
 import { OfficeError } from '../../office/base/error.ts'
@@ -61,18 +61,15 @@ export async function readFacts(
       'election-abandoned',
       `election ${uuid} ${statusOf(record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,
     )
-  const { series } = companionOf(record)
-  if (provisionsOf(record).spares !== undefined || series?.kind === 'meeting')
+  const { series, codesId, membership } = memberFor(record)
+  if (provisionsOf(record).spares !== undefined || (series && codesId !== membership?.id))
     throw new OfficeError(
       'draft-invalid',
       `election ${uuid} has spare codes or belongs to a meeting, so a registrar must make its codes. ` +
         'For log-ins, draft an election with "logIn: true"',
     )
   if (series !== undefined && papers.length === 0)
-    throw new OfficeError(
-      'draft-invalid',
-      `${uuid} is one ballot paper; give the id of all, ${seriesIdIn(uuid)}`,
-    )
+    throw new OfficeError('draft-invalid', `${uuid} is one ballot paper; give the id of all, ${codesId}`)
   for (const paper of [record, ...live]) requireEligible(paper)
 
   const genesis = await client.genesis()

@@ -6,12 +6,10 @@
 
 import { join } from 'node:path'
 import type { Client } from '../../../client/connection/client.ts'
-import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { countWhere } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
-import { isUpcoming, takesBallots } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/named-voter.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
@@ -23,7 +21,7 @@ import { headingsOf } from '../importing/voters/addresses/address.ts'
 import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../importing/voters/directory.ts'
 import type { VoterList } from '../importing/voters/voter-list.ts'
-import { fetchCodeGroup, isPaperGroup } from '../network/queries/papers.ts'
+import { fetchCodeGroup } from '../network/queries/papers.ts'
 import { finderOf } from '../register/codes/compare.ts'
 import { registerIn } from '../register/codes/credentials-file.ts'
 import { findOwnSpare, loadVoterRegister } from '../register/codes/voter-register.ts'
@@ -57,9 +55,7 @@ export interface MissedVoter extends Omit<ListedPerson, 'earlier'> {
 }
 
 export interface Audience {
-  readonly group: ElectionGroup
-  /** The election, or the ballot paper that is furthest behind. */
-  readonly record: ElectionRecord
+  readonly group: GroupModel
   readonly recipients: readonly MailRecipient[]
   /** The voters to whom no mailing writes. */
   readonly skipped: readonly MissedVoter[]
@@ -90,10 +86,8 @@ export async function fetchAudience(
   reporter: Reporter,
 ): Promise<Audience> {
   const { mailing, directory, otherRegisters = [], voter, address, addresses } = checkOptions(options)
-  const group = await fetchVoterGroup(client, id)
-  const records = currentRecords(group)
-  const record = records.find(isUpcoming) ?? records.find(takesBallots) ?? records[0]!
-  const file = isPaperGroup(group) ? join(directory, REGISTERS_FILE) : await registerIn(directory)
+  const group = modelOf(await fetchVoterGroup(client, id))
+  const file = group.only ? await registerIn(directory) : join(directory, REGISTERS_FILE)
   const register = await withRegistersOf(client, group, [file, ...otherRegisters], loadVoterRegister)
   // A voter with a new code is told of a ballot like any other.
   const changed = indexChanged(addresses ? undefined : register)
@@ -131,7 +125,6 @@ export async function fetchAudience(
   const people = select && (await readParticipation(client, id, file, reporter, otherRegisters))
   return {
     group,
-    record,
     recipients: people ? select(reachable, people, reporter) : reachable,
     skipped,
     specimen,
@@ -188,7 +181,7 @@ export async function writeCastList(
 ): Promise<{ readonly counted: number; readonly withoutAddress: number }> {
   tableFormatOf(out)
   await requireFree(out)
-  if (!areBallotsFinal(currentRecords(await fetchCodeGroup(client, uuid))))
+  if (!areBallotsFinal((await fetchCodeGroup(client, uuid)).members))
     throw new OfficeError(
       'wrong-phase',
       `the count of ${uuid} has not begun, so the list could lack ballots. Repeat the command when it has`,

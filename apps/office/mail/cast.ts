@@ -4,37 +4,41 @@
  * addresses of its own list: an address from the maker's register could lead to the maker.
  */
 
+import type { Member } from '../../../client/group/member.ts'
 import { anyRegistrarSeatOf, registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
 import {
   hasCountBegun,
   hasEndedWithoutResult,
   isUpcoming,
   takesBallots,
+  type WithStatus,
 } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { someOf, warn } from '../base/diagnostics/message.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { labelOf } from '../register/codes/compare.ts'
+import { type Held, recordHeld } from '../register/codes/validity.ts'
 import type { Participant } from '../register/turnout/participation.ts'
 import type { MailRecipient } from './recipients.ts'
 import { isInvitation, type Mailing } from './text.ts'
 
 /** Whether a registrar has a seat in these elections, and not the one from which their roll was published. */
 export function isOtherThanMaker(
-  records: readonly ElectionRecord[],
+  members: readonly Held[],
   registrar: Uint8Array,
   publisher: Uint8Array,
 ): boolean {
-  return records.every(
-    (record) => ![-1, anyRegistrarSeatOf(record, publisher)].includes(registrarSeatOf(record, registrar)),
-  )
+  return members
+    .map(recordHeld)
+    .every(
+      (record) => ![-1, anyRegistrarSeatOf(record, publisher)].includes(registrarSeatOf(record, registrar)),
+    )
 }
 
 /** Whether no reopening, strike or new code can change any more which ballots of these elections count. */
-export function areBallotsFinal(records: readonly ElectionRecord[]): boolean {
+export function areBallotsFinal(members: readonly WithStatus[]): boolean {
   return (
-    records.some(hasCountBegun) &&
-    records.every((record) => hasCountBegun(record) || hasEndedWithoutResult(record))
+    members.some(hasCountBegun) &&
+    members.every((member) => hasCountBegun(member) || hasEndedWithoutResult(member))
   )
 }
 
@@ -59,9 +63,9 @@ export function selectCounted(
 /** Whether a mailing may be sent now. Reminders need an open election, and `cast` must wait for the count. */
 export function isMailingInTime(
   mailing: Mailing,
-  slowest: ElectionRecord | undefined,
-  records: readonly ElectionRecord[],
+  slowest: Member | undefined,
+  members: readonly Member[],
 ): boolean {
-  if (mailing === 'cast') return areBallotsFinal(records)
+  if (mailing === 'cast') return areBallotsFinal(members)
   return takesBallots(slowest) || (isUpcoming(slowest) && isInvitation(mailing))
 }

@@ -1,12 +1,10 @@
 /** Words the e-mails of a mailing, and fills them in for each voter. */
 
+import type { Member } from '../../../client/group/member.ts'
 import { writeLink } from '../../../client/links.ts'
 import { compact } from '../../../core/base/lists.ts'
-import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { applies } from '../../../core/ledger/protocol-version.ts'
-import { closingOf, openingOf, provisionsOf } from '../../../core/ledger/record/course.ts'
-import { countsEveryBallot, isDistrict } from '../../../core/ledger/record/secrecy.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { isDistrict } from '../../../core/ledger/record/secrecy.ts'
 import { parsePageAddress } from '../../../network/page-addresses.ts'
 import { createReadCache } from '../base/files/read-cache.ts'
 import { announcedEnd } from '../base/format/local-time.ts'
@@ -37,7 +35,7 @@ export interface MailContent {
   readonly id: string
   readonly name: string
   /** The election, or the ballot paper that is furthest behind. */
-  readonly record: ElectionRecord | undefined
+  readonly member: Member | undefined
   /** Undefined for a plain election. */
   readonly papers: readonly NamedPaper[] | undefined
   /** Whether the ballots of a budget become public, on any ballot paper. */
@@ -72,9 +70,10 @@ export async function loadMailText(content: MailContent): Promise<MailText> {
   return { subject, text: [text, ...notices].join('\n\n') }
 }
 
-async function isEveryBallotCounted({ record, directory, papers = [] }: MailContent): Promise<boolean> {
-  if (record && exchangeIn(record.draft.questions)) return false
-  if (record && countsEveryBallot(record)) return true
+async function isEveryBallotCounted({ member, directory, papers = [] }: MailContent): Promise<boolean> {
+  const record = member?.record
+  if (member?.isExchange) return false
+  if (member?.countsEveryBallot) return true
   // The ledger has the registrars' decision, and the roll need not be read.
   if (record?.roll && applies('secrecy', record)) return false
 
@@ -85,7 +84,7 @@ async function isEveryBallotCounted({ record, directory, papers = [] }: MailCont
 
 function writeDefaultText({
   mailing,
-  record,
+  member,
   timeZone,
   language,
   page,
@@ -94,11 +93,11 @@ function writeDefaultText({
 }: MailContent): MailText {
   const { mail, phrases } = textsIn(language)
   const time = createTimeWriter({ tag: language }, timeZone)
-  const provisions = record && provisionsOf(record)
-  const closes = time(record ? announcedEnd(closingOf(record), timeZone) : 0)
+  const provisions = member?.terms
+  const closes = time(member ? announcedEnd(member.closesAt, timeZone) : 0)
   const facts = {
     election: quotedName(content.name),
-    opens: time(record ? openingOf(record) : 0),
+    opens: time(member?.opensAt ?? 0),
     closes: provisions?.closing && !provisions.opensByHand ? phrases.movable({ time: closes }) : closes,
     hasCode: mailing === 'codes',
     isAbsent: mailing === 'absent',
@@ -111,7 +110,7 @@ function writeDefaultText({
 
   const { subject, text } = mail.ready[mailing === 'absent' ? 'reminder' : mailing]
   // Braces would be taken for fields.
-  const about = shortenDescription(record?.draft.description ?? '')
+  const about = shortenDescription(member?.description ?? '')
     .replaceAll('{', '(')
     .replaceAll('}', ')')
   const parts = [text(facts), ...(isInvitation(mailing) ? [content.papers && mail.papers, about] : [])]

@@ -5,11 +5,11 @@
  * Microsoft's client certificates and national clouds are not supported. To create a service account's key,
  * a Google organisation set up since May 2024 must lift the policy `iam.disableServiceAccountKeyCreation`.
  */
+import { isIP } from 'node:net'
 import { importPKCS8, SignJWT } from 'jose'
 import * as z from 'zod'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
-import { isThisMachine } from './loopback.ts'
 
 /** A request for a token. */
 export interface OAuthGrant {
@@ -93,4 +93,9 @@ async function buildGoogleGrant(user: string, json: string): Promise<OAuthGrant>
     .setExpirationTime('30m')
     .sign(await importPKCS8(file.private_key, 'RS256'))
   return { url, fields: { grant_type: 'urn:ietf:params:oauth:grant-type:jwt-bearer', assertion } }
+}
+
+/** Whether a server runs on this machine, so that the connection cannot be tapped. */
+export function isThisMachine(host: string): boolean {
+  return host.toLowerCase() === 'localhost' || (isIP(host) === 4 && host.startsWith('127.')) || host === '::1'
 }

@@ -7,13 +7,13 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
-import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
+import { currentRecords } from '../../../client/queries/group.ts'
 import { splitTelephone } from '../../../client/queries/telephone.ts'
 import { setOf } from '../../../core/base/collections.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
-import { companionOf, publishesBallots } from '../../../core/ledger/record/companion.ts'
-import { isUpcoming, statusOf } from '../../../core/ledger/record/status.ts'
+import { isUpcoming } from '../../../core/ledger/record/status.ts'
 import { electionName } from '../acts/requests/faults.ts'
 import { type WordedView, wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS } from '../acts/view-lines.ts'
@@ -23,8 +23,8 @@ import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts
 import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
 import { readLanguage } from '../documents/letters/language.ts'
+import { listNamedPapers } from '../documents/letters/voters-papers.ts'
 import type { NetworkConnection } from '../network/connection.ts'
-import { isPaperGroup } from '../network/queries/papers.ts'
 import { labelOf } from '../register/codes/compare.ts'
 import { registerIn } from '../register/codes/credentials-file.ts'
 import { readRegisterFile } from '../register/codes/register.ts'
@@ -118,7 +118,7 @@ export async function planMailing(
   const hasSpare = audience.recipients.some(({ first }) => first !== undefined)
   const codes =
     count > 0 && mailing === 'codes' ? await RecipientCodes.open(id, directory, hasSpare) : undefined
-  const isUrgent = (): boolean => mailing === 'codes' && isMailingInTime(mailing, audience.record, [])
+  const isUrgent = (): boolean => mailing === 'codes' && isMailingInTime(mailing, audience.group.slowest, [])
 
   const send = async (password: string): Promise<MailingOutcome> => {
     let sent = 0
@@ -270,16 +270,16 @@ function findMiss(record: MailRecord, mailing: Mailing, recipient: MailRecipient
   return [toMissed(recipient, what as MissedVoter['state'], reason)]
 }
 
-function requireInTime(mailing: Mailing, { record, group }: Audience): void {
-  if (isMailingInTime(mailing, record, currentRecords(group))) return
+function requireInTime(mailing: Mailing, { group: { slowest, members } }: Audience): void {
+  if (isMailingInTime(mailing, slowest, members)) return
   throw new OfficeError(
     'wrong-phase',
-    `${electionName(record)} is ${statusOf(record)}, so this e-mail is not sent now`,
+    `${electionName(slowest.record)} is ${slowest.status}, so this e-mail is not sent now`,
   )
 }
 
 /** Fails unless the directory has the accepted roll, and an unchanged register. Only then are its codes the valid ones. */
-async function requireAcceptedCodes(id: string, directory: string, group: ElectionGroup): Promise<void> {
+async function requireAcceptedCodes(id: string, directory: string, group: GroupModel): Promise<void> {
   const records = currentRecords(group)
   if (records.some((record) => !record.roll && isUpcoming(record)))
     throw new OfficeError(
@@ -299,14 +299,14 @@ async function requireAcceptedCodes(id: string, directory: string, group: Electi
 }
 
 /** Fails if the e-mails would lack the code or the place to vote, or be in another language than was asked. */
-function readContent({ group, record }: Audience, input: MailingInput): Omit<MailContent, 'isPractice'> {
+function readContent({ group }: Audience, input: MailingInput): Omit<MailContent, 'isPractice'> {
   const { mailing, directory, server, subject, text, page, language = 'en' } = input
   if (text === undefined && page === undefined && mailing !== 'cast')
     throw usageError("give the address of the voters' page, or your own text that says where to vote")
   if (readLanguage(language).text === undefined && (text === undefined || subject === undefined))
     throw usageError(`psephos has no e-mails in "${language}"; give your own subject and text`)
 
-  const name = group.series?.name ?? record.draft.name
+  const { id, name, members, slowest } = group
   const faults = listMailFaults(
     mailing,
     { subject: subject ?? '-', text: text ?? (mailing === 'codes' ? '{code}' : '-') },
@@ -314,20 +314,15 @@ function readContent({ group, record }: Audience, input: MailingInput): Omit<Mai
   )
   for (const [part, fault] of faults) throw usageError(`correct the ${part}: ${textOf(fault)}`)
 
-  const papers = currentRecords(group).map((one) => ({
-    election: one.draft.uuid,
-    name: one.draft.name,
-    status: statusOf(one),
-  }))
   return {
-    hasPublicBallots: currentRecords(group).some(publishesBallots),
     mailing,
-    id: group.id,
+    id,
     name,
-    record,
-    papers: isPaperGroup(group) ? papers : undefined,
+    member: slowest,
+    papers: group.only ? undefined : listNamedPapers(members),
+    hasPublicBallots: members.some((member) => member.hasPublicBallots),
     directory,
-    timeZone: companionOf(record).timeZone ?? machineTimeZone(),
+    timeZone: slowest.timeZone ?? machineTimeZone(),
     language,
     page: page === undefined ? '' : readPages([page]).link,
     // Complaints about a ballot must not go to the maker of the codes.
@@ -335,7 +330,7 @@ function readContent({ group, record }: Audience, input: MailingInput): Omit<Mai
       input.contact ??
       (mailing === 'cast'
         ? server.replyTo || server.from
-        : (splitTelephone(record.draft.description).telephone ?? '')),
+        : (splitTelephone(slowest.description).telephone ?? '')),
     own: present({ subject, text }),
   }
 }

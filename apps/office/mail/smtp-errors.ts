@@ -3,6 +3,7 @@
  * often the same for a wrong address and a blocked sender, so the status code (RFC 3463) decides. Words count
  * only if a service uses one status code for different causes.
  */
+import { tabulate } from '../../../core/base/lists.ts'
 import { REASON_LENGTH_MAX } from './limits.ts'
 
 export interface SmtpFailure {
@@ -87,4 +88,23 @@ export function isSignInOff(answer: string): boolean {
 /** Whether a refused log-in would also fail with the account's correct password. */
 export function isPasswordOff(answer: string): boolean {
   return /^504\b|^5\d\d[ -]5\.7\.(?:9|30|139\b.*\bdisabled)\b/.test(answer)
+}
+
+/** How many characters of a secret identify it. A server can cut or wrap the text that it repeats. */
+const PIECE_LENGTH = 8
+
+/** Returns the beginning of `text` in one line, and hides each word that contains a piece of a secret. */
+export function redact(text: string, secrets: readonly string[]): string {
+  const pieces = secrets.flatMap(splitPieces)
+  return text
+    .split(/[\s\p{C}]+/u, REASON_LENGTH_MAX)
+    .map((word) => (pieces.some((piece) => word.includes(piece)) ? '[hidden]' : word))
+    .join(' ')
+    .slice(0, REASON_LENGTH_MAX)
+}
+
+/** A shorter secret has no pieces, because it would match ordinary words. */
+function splitPieces(secret: string): readonly string[] {
+  const length = secret.length - PIECE_LENGTH + 1
+  return tabulate(length, (start) => secret.slice(start, start + PIECE_LENGTH))
 }

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { loadMailText, type MailContent } from '../../../apps/office/mail/compose.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import { toApiElection } from '../../../client/queries/api-election.ts'
 import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import { countsEveryBallot } from '../../../core/ledger/record/secrecy.ts'
@@ -129,7 +130,7 @@ describe('a roll that makes a disclosure likely', () => {
           }
           const { text } = await loadMailText({
             ...mailing,
-            record: scene.record(),
+            member: memberFor(scene.record()),
             directory: out,
           } as MailContent)
           assert.equal(TOLD.test(text), exitCode === 1)

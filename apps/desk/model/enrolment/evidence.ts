@@ -10,7 +10,6 @@ import { basename, join } from 'node:path'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { mapAsync, sortBy, sortByText } from '../../../../core/base/lists.ts'
 import { calendarTime, reasonOf } from '../../../../core/base/text.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { moveDurably } from '../../../../node/system/files/create-files.ts'
 import { selectAgreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
@@ -25,7 +24,7 @@ import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
 import { isFailure } from '../../../office/base/error.ts'
 import { LockedError } from '../../../office/base/files/encryption.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/base/files/read-write.ts'
-import { rescaleList, statedScale } from '../../../office/importing/voters/scale.ts'
+import { rescaleList } from '../../../office/importing/voters/scale.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
@@ -41,7 +40,7 @@ import { versionOf } from '../../store/json-file.ts'
 import { inFoldersTurn } from '../../store/turns.ts'
 import { unlessFailed } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
-import { liveAmong, recordsIn, uuidsOf } from '../members.ts'
+import { liveAmong, uuidsOf } from '../members.ts'
 import { awaitsRoll, enrolledIn, namerOf } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 import { loadVoters } from '../voters/list.ts'
@@ -377,9 +376,11 @@ async function saveCount(folder: ElectionFolder, counted: CountedEvidence): Prom
 
 /** Returns the inputs for counting the evidence now. */
 export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredList): EvidenceInputs {
-  const registrars = registrarsOf(slowest!.record).map(toHex)
+  const registrars = slowest!.registrars.map(toHex)
 
-  const isPublished = enrolledIn(snapshot).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
+  const isPublished = enrolledIn(snapshot).some(
+    ({ roll, pendingRolls }) => roll !== undefined || pendingRolls.length > 0,
+  )
   // Include exchanges without voters, because the next file can add voters to them.
   const open = uuidsOf(
     enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } }).filter(
@@ -387,19 +388,19 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
     ),
   )
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
-  const living = liveAmong(recordsIn(snapshot.exchanges))
+  const living = liveAmong(snapshot.exchanges ?? [])
 
   const accepted = new Map<string, string>()
   const signed: string[] = []
-  for (const { draft, roll } of new Set([...enrolledIn(snapshot), ...living])) {
-    if (roll === undefined) continue
-    accepted.set(draft.uuid, toHex(roll.hash))
-    if (hasOwnKey(snapshot, roll.signers)) signed.push(draft.uuid)
+  for (const { uuid, roll } of [...enrolledIn(snapshot), ...living]) {
+    if (roll === undefined || accepted.has(uuid)) continue
+    accepted.set(uuid, toHex(roll.hash))
+    if (hasOwnKey(snapshot, roll.signers)) signed.push(uuid)
   }
 
   return {
     voters,
-    weightScale: statedScale(slowest!.record),
+    weightScale: slowest!.weightScale,
     registrars,
     registrarName: namerOf(snapshot),
     open,

@@ -5,12 +5,12 @@
  */
 
 import { existsSync } from 'node:fs'
+import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { unique } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { takesRoll } from '../../../office/acts/roll/checks.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { storedRegisterPath } from '../../store/election.ts'
@@ -22,7 +22,7 @@ import {
 } from '../../store/enrolment.ts'
 import { listNames } from '../../store/lists.ts'
 import type { DeskElection } from '../load-election.ts'
-import { hasUuid, liveAmong, recordsIn } from '../members.ts'
+import { liveAmong } from '../members.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 
 /** The result of comparing a roll with the rolls of other groups. */
@@ -38,13 +38,13 @@ export interface RollOverlap {
  * includes groups whose voters have a different weight, because a correction to the list of voters can change
  * a person's weight.
  */
-export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonly ElectionRecord[] {
-  const records = recordsIn(snapshot.exchanges)
-  const exchange = records.find(hasUuid(roll.election))
-  const stated = exchange && exchangeIn(exchange.draft.questions)
-  if (stated === undefined || exchange?.roll !== undefined || hasEndedWithoutResult(exchange)) return []
-  return records.filter(({ draft }) => {
-    const terms = exchangeIn(draft.questions)
+export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonly Member[] {
+  const { exchanges = [] } = snapshot
+  const exchange = exchanges.find(({ uuid }) => uuid === roll.election)
+  const stated = exchange && takesRoll(exchange) && exchangeIn(exchange.questions)
+  if (!stated) return []
+  return exchanges.filter(({ questions }) => {
+    const terms = exchangeIn(questions)
     return terms?.weight !== stated.weight || terms.group !== stated.group
   })
 }
@@ -58,7 +58,7 @@ export async function findOverlap(
   election: DeskElection,
   counted: CountedEvidence,
   roll: MadeRoll,
-  others: readonly ElectionRecord[],
+  others: readonly Member[],
 ): Promise<RollOverlap> {
   const { folder, snapshot } = election
   const countedOn = async (uuid: string): Promise<readonly RegisterEntry[]> => {
@@ -68,19 +68,21 @@ export async function findOverlap(
 
   const elsewhere = new Set<string>()
   let isUnknown = false
-  for (const { draft, roll: accepted, rolls } of liveAmong(others)) {
-    const signed = accepted ? [accepted] : rolls.filter((pending) => hasOwnKey(snapshot, pending.signers))
+  for (const { uuid, roll: accepted, pendingRolls } of liveAmong(others)) {
+    const signed = accepted
+      ? [accepted]
+      : pendingRolls.filter((pending) => hasOwnKey(snapshot, pending.signers))
     for (const { hash } of signed) {
       const path = storedRegisterPath(folder, hash)
       if (existsSync(path)) {
         // Skip the entries that are still in the other group according to the latest count of the evidence. A
         // count puts each person in only one group. So if such an entry matches a name on `roll`, it belongs
         // to a different person with the same name.
-        const unchanged = setOf(await countedOn(draft.uuid), entryText)
-        for (const entry of await readRegister(draft.uuid, path))
+        const unchanged = setOf(await countedOn(uuid), entryText)
+        for (const entry of await readRegister(uuid, path))
           if (!unchanged.has(entryText(entry))) elsewhere.add(nameKey(entry.name))
       } else {
-        const hashes = new Map([[draft.uuid, toHex(hash)]])
+        const hashes = new Map([[uuid, toHex(hash)]])
         isUnknown ||= (await findMatchingRolls(folder, counted, hashes)).length === 0
       }
     }

@@ -2,22 +2,16 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../../core/base/bytes.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
-import { type ApprovedSession, coveredBy } from '../../../office/acts/plan.ts'
-import { planRollRetraction, ROLL_RETRACTION, signedRollOf } from '../../../office/acts/requests/retract.ts'
-import { fetchEnrolled } from '../../../office/acts/roll/enrolled-papers.ts'
 import { findExchangeGaps } from '../../../office/acts/roll/exchange-problems.ts'
-import { rollStatusOf } from '../../../office/acts/roll/roll-transactions.ts'
-import { say, warn } from '../../../office/base/diagnostics/message.ts'
+import { type MakingSession, retractOutdated, signIfOpen } from '../../../office/acts/roll/source-acts.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Problem } from '../../../office/base/diagnostics/problem.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { isFailure } from '../../../office/base/error.ts'
-import { readRoll } from '../../../office/register/codes/roll.ts'
-import type { ListedPeople } from '../../../office/register/rolls/exchange/lost.ts'
+import { fetchMember } from '../../../office/network/queries/members.ts'
 import { writeExchangedRoll } from '../../../office/register/rolls/exchange/roll.ts'
 import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
 import {
@@ -28,13 +22,10 @@ import {
   rollPath,
 } from '../../store/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
-import type { Desk } from '../desk.ts'
 import { valueIn } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
-import { recordsIn } from '../members.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
 import { loadVoters, viewList } from '../voters/list.ts'
-import { signOwnRolls } from '../voters/rolls.ts'
 import { findOverlap, otherGroups } from './other-groups.ts'
 import { isRegisterStored, storeEnrolmentRegister } from './registers.ts'
 
@@ -55,28 +46,27 @@ interface Answers {
  * each pass that signs a roll.
  */
 export async function signAll(
-  desk: Desk,
   election: DeskElection,
   counted: CountedEvidence,
   { isComplete, allowsTwice }: Answers,
-  session: ApprovedSession,
+  session: MakingSession,
 ): Promise<void> {
-  if (election.papers) return signPapers(desk, election, counted, session)
-  const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
-    (await session.client.election(draft.uuid)).record
+  if (election.papers) return signPapers(election, counted, session)
 
   /**
    * Signs one roll. Returns false if the roll is skipped because it overlaps, or might overlap, another
    * group's roll.
    */
   const sign = async (roll: MadeRoll): Promise<boolean> => {
-    const others = await mapAsync(otherGroups(election, roll), readAgain)
+    const others = await mapAsync(otherGroups(election, roll), ({ uuid }) =>
+      fetchMember(session.client, uuid),
+    )
     const { twice, isUnknown } = await findOverlap(election, counted, roll, others)
     if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
 
     if (!(await isRegisterStored(election.folder, counted, roll)))
       await storeEnrolmentRegister(election.folder, counted, roll)
-    await signIfOpen(desk, session, roll.election, rollPath(election.folder, counted, roll))
+    await signIfOpen(session, roll.election, rollPath(election.folder, counted, roll))
     return true
   }
 
@@ -101,31 +91,23 @@ export async function signAll(
 
 /** Signs the rolls of all ballot papers, after the same checks as the command's. */
 async function signPapers(
-  desk: Desk,
   { uuid, folder, progress }: DeskElection,
   counted: CountedEvidence,
-  session: ApprovedSession,
+  session: MakingSession,
 ): Promise<void> {
-  const hashes = await loadRollHashes(folder, counted)
-  const records = await fetchEnrolled(session.client, uuid)
-  // The new signatures replace the old ones. No moment must have both, because the others could complete a mixture.
-  const outdated = records.filter((record) => {
-    const signed = signedRollOf(record, session.key)
-    return signed !== undefined && toHex(signed) !== hashes.get(record.draft.uuid)
-  })
-  if (outdated.length > 0)
-    await ROLL_RETRACTION.sign(
-      coveredBy(session.approved, planRollRetraction(outdated, session.key)),
-      session,
-    )
+  const hasAccepted = await retractOutdated(session, uuid, await loadRollHashes(folder, counted))
   const store = (): Promise<void> => storeEnrolmentRegister(folder, counted, counted.rolls[0]!)
-  if (records.every(({ roll }) => roll === undefined)) await store()
+  if (!hasAccepted) await store()
 
   const list = await loadVoters(folder, progress.voters!)
   const file = join(evidenceFolder(folder), counted.lists, REGISTERS_FILE)
   // The clerk has seen who has not enrolled, and this desk has made the registers itself.
-  const known = ['omitted', 'unsealed']
-  await signOwnRolls(desk, session, uuid, file, { publishes: true, list, missing: 'omit' }, undefined, known)
+  await session.signFile(uuid, file, {
+    publishes: true,
+    list,
+    missing: 'omit',
+    seen: ['omitted', 'unsealed'],
+  })
   await store()
 }
 
@@ -136,20 +118,19 @@ async function signPapers(
  */
 function isSpare({ uuid, snapshot }: DeskElection, roll: MadeRoll): boolean {
   if (roll.election === uuid) return false
-  const isOfRoll = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
+  const isOfRoll = (member: Member): boolean => member.uuid === roll.election
   const exchange = snapshot.exchanges?.find(isOfRoll)
   // Do not sign while the exchanges are unknown. Both this check and the check for overlaps between groups
   // need them.
   if (exchange === undefined) throw new Refusal('no-peer', say.exchanges.unknown)
-  const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
+  const isReserve = exchangeIn(exchange.questions)?.isReserve === true
   return isReserve && !heldExchanges(snapshot).some(isOfRoll)
 }
 
 /** Computes the election's roll from its exchanges, and signs it. The clerk has agreed to skip abandoned ones. */
 export async function signExchanged(
-  desk: Desk,
   { uuid, folder, progress }: DeskElection,
-  session: ApprovedSession,
+  session: MakingSession,
 ): Promise<void> {
   const out = fileIn(folder.path, 'exchanged')
   await rm(out, { recursive: true, force: true })
@@ -160,28 +141,7 @@ export async function signExchanged(
     withoutAbandoned: true,
   }
   const { file } = await writeExchangedRoll(session.client, uuid, options, session.reporter)
-  await signIfOpen(desk, session, uuid, file, options.list?.voters)
-}
-
-/** Signs a roll that every registrar makes alike, unless a roll is accepted or the exchange was abandoned. */
-async function signIfOpen(
-  desk: Desk,
-  session: ApprovedSession,
-  uuid: string,
-  file: string,
-  listed?: ListedPeople,
-): Promise<void> {
-  const { record } = await session.client.election(uuid)
-  const publishes = rollStatusOf(record, await readRoll(file)) === undefined
-  if (record.roll !== undefined && publishes)
-    warn(session.reporter, (t) => t.otherListAccepted({ election: uuid }))
-  if (record.roll !== undefined || hasEndedWithoutResult(record)) return
-
-  await signOwnRolls(desk, session, uuid, file, {
-    publishes,
-    listed,
-    withoutAbandoned: true,
-  })
+  await signIfOpen(session, uuid, file, options.list?.voters)
 }
 
 /** Compares the election's exchanges with this desk's list. `rolls` are those that the clerk is about to sign. */
@@ -191,10 +151,5 @@ export async function loadExchangeGaps(
 ): Promise<readonly Problem[]> {
   if (!snapshot.exchanges?.length) return []
   const list = progress.voters && (await viewList(folder, progress.voters)).list
-  return findExchangeGaps(
-    members[0]!.record,
-    recordsIn(snapshot.exchanges),
-    valueIn(list)?.voters ?? [],
-    rolls,
-  )
+  return findExchangeGaps(members[0]!, snapshot.exchanges, valueIn(list)?.voters ?? [], rolls)
 }

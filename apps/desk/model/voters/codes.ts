@@ -2,21 +2,20 @@
 
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { allRecords } from '../../../../client/queries/group.ts'
+import { originalsOf } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { itemsAt } from '../../../../core/base/lists.ts'
 import { sha256Hex } from '../../../../core/crypto/hash.ts'
 import { weightGroups } from '../../../../core/election/voters/secrecy.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { createDirectoryAtomically } from '../../../../node/system/files/durable-folders.ts'
-import type { ActPlan, ApprovedSession } from '../../../office/acts/plan.ts'
+import type { ActPlan } from '../../../office/acts/plan.ts'
 import type { RollPeople } from '../../../office/acts/roll/disclosure.ts'
+import type { MakingSession } from '../../../office/acts/roll/source-acts.ts'
 import { warn } from '../../../office/base/diagnostics/message.ts'
 import { personKey } from '../../../office/importing/voters/directory.ts'
-import { requiredScale, rescaleList, scaleOf } from '../../../office/importing/voters/scale.ts'
+import { scaleOf } from '../../../office/importing/voters/scale.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
-import { findMember, isFirstPaper, papersPlan } from '../../../office/network/queries/papers.ts'
+import { papersPlan } from '../../../office/network/queries/papers.ts'
 import type { SigningSession } from '../../../office/network/session.ts'
 import { copyCodes, correctList, loadOriginalRegister } from '../../../office/register/codes/changes/copy.ts'
 import type { VoterAnswers } from '../../../office/register/codes/changes/identity.ts'
@@ -25,7 +24,7 @@ import { registerIn } from '../../../office/register/codes/credentials-file.ts'
 import { motionsText } from '../../../office/register/codes/motion-rolls.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
 import { wantedSpares } from '../../../office/register/codes/wanted-spares.ts'
-import { weightsOf } from '../../../office/register/codes/weight-report.ts'
+import { fitList, weightsOf } from '../../../office/register/codes/weight-report.ts'
 import { withProblems } from '../../../office/register/rolls/problem-collector.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { generatePapers } from '../../../office/register/rolls/series/codes.ts'
@@ -38,12 +37,11 @@ import { inLongTurn } from '../../store/turns.ts'
 import { type Desk, folderOf, presentSettings } from '../desk.ts'
 import { valueIn } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
-import { noteRolls, originalsIn, ownRecord } from '../members.ts'
-import { areSeriesCodes, codesHomeOf, findOldFiles } from '../spares.ts'
+import { noteRolls } from '../members.ts'
+import { areSeriesCodes, findOldFiles } from '../spares.ts'
 import { storeCodes, useCodes } from './code-sets.ts'
 import { loadVoters, viewList } from './list.ts'
 import { inheritAddresses } from './newer-addresses.ts'
-import { signOwnRolls } from './rolls.ts'
 
 /** Whether the codes in use were made from this list. */
 export function hasCodesFor({ progress, snapshot: { files } }: DeskElection, voters: StoredList): boolean {
@@ -84,7 +82,7 @@ export function planCodes(
     const said = hasCodesFor(election, voters)
       ? { register: await registerIn(election.folder.credentials) }
       : { answers }
-    const former = await loadOriginalRegister(client, ownRecord(election)!, { ...old, ...said })
+    const former = await loadOriginalRegister(client, election.single!, { ...old, ...said })
     const list = correctList(listed.voters, former, findings.under('corrected-list'))
     const people = sha256Hex(JSON.stringify(list.map((voter) => [personKey(voter), `${voter.weight}`])))
     const onRolls = weighRolls(election, { ...listed, voters: list })
@@ -95,17 +93,17 @@ export function planCodes(
 function weighRolls({ members, papers }: DeskElection, list: VoterList): CodesPlan['onRolls'] {
   const places = papers && allot(papers.series, list).places
   return new Map(
-    members.map(({ record }) => {
-      const own = places?.[findMember(papers!, record)!.number]
+    members.map(({ uuid }, i) => {
+      const own = places?.[papers!.members[i]!.number]
       const groups = weightGroups(weightsOf(own ? itemsAt(list.voters, own) : list.voters))
-      return [record.draft.uuid, { groups, scale: scaleOf(list.voters) }]
+      return [uuid, { groups, scale: scaleOf(list.voters) }]
     }),
   )
 }
 
 /** Returns the hashes of the rolls that the clerk's page knows. */
 export function publishedRolls({ members }: DeskElection): readonly Uint8Array[] {
-  return members.flatMap(({ record }) => record.rolls.map(({ hash }) => hash))
+  return members.flatMap(({ pendingRolls }) => pendingRolls.map(({ hash }) => hash))
 }
 
 /** Makes codes for `voters` unless an interrupted run has made them. Then publishes and signs their rolls. */
@@ -113,7 +111,7 @@ export function publishCodes(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
-  session: ApprovedSession,
+  session: MakingSession,
   answers: VoterAnswers = {},
 ): Promise<void> {
   return desk.keyring.holding(session.key, () =>
@@ -125,7 +123,7 @@ async function publish(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
-  session: ApprovedSession,
+  session: MakingSession,
   answers: VoterAnswers,
 ): Promise<void> {
   const { uuid, folder, papers } = election
@@ -149,19 +147,19 @@ async function publish(
 
   if (papers !== undefined) {
     const hashes = new Map<string, Uint8Array>()
-    for (const { draft } of allRecords(papers).filter(isFirstPaper))
-      hashes.set(draft.uuid, await hashIn(folder.credentials, draft.uuid))
+    for (const paper of papers.lineage.filter(({ codesId }) => codesId === uuid))
+      hashes.set(paper.uuid, await hashIn(folder.credentials, paper.uuid))
     await noteRolls(folder, await hashIn(folder.credentials), hashes)
   }
 
-  const { record } = election.members[0]!
+  const member = election.members[0]!
   // With this file, a meeting goes on while its codes are locked or deleted.
-  if (isRoster(record))
-    await saveMotions(folder, await motionsText(record, folder.credentials), await hashIn(folder.credentials))
+  if (!member.isVotedOn)
+    await saveMotions(folder, await motionsText(member, folder.credentials), await hashIn(folder.credentials))
 
   const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
   const input = { publishes: true, oldFiles: await findOldFiles(desk, election) }
-  await signOwnRolls(desk, session, uuid, file, input, publishedRolls(election))
+  await session.signFile(uuid, file, { ...input, known: publishedRolls(election) })
 }
 
 async function generate(
@@ -174,7 +172,7 @@ async function generate(
 ): Promise<unknown> {
   const { uuid, papers, members, folder } = election
   const { page } = await presentSettings(desk)
-  const list = rescaleList(await loadVoters(folder, voters), requiredScale(members[0]!.record))
+  const list = fitList(await loadVoters(folder, voters), members[0]!)
   const options = {
     voters: voters.file,
     election: uuid,
@@ -190,10 +188,9 @@ async function generate(
   if (papers !== undefined) return generatePapers(papersPlan(papers), tableOf(list), options, quiet)
 
   const old = await findOldFiles(desk, election)
-  const { record } = members[0]!
-  const { returnCodes = false, spares } = provisionsOf(record)
-  const originals = originalsIn(election, record)
-    .map((original) => folderOf(desk, codesHomeOf(election, original)))
+  const { returnCodes = false, spares } = members[0]!.terms
+  const originals = originalsOf(members[0]!, election.versions)
+    .map(({ codesId }) => folderOf(desk, codesId))
     .reverse()
   if (originals.length > 0) await folder.progress.set({ needsLetters: old?.oldCodes === undefined })
   if (old === undefined)

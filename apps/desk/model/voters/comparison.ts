@@ -1,15 +1,12 @@
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/bytes.ts'
-import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import type { HandoverFiles } from '../../../office/acts/handover.ts'
-import { type ActPlan, type ApprovedPlan, coveredBy } from '../../../office/acts/plan.ts'
-import { planRolls, type RollPlan, signRolls } from '../../../office/acts/roll/roll-signing.ts'
+import { planRolls, type RollPlan } from '../../../office/acts/roll/roll-signing.ts'
 import { warn } from '../../../office/base/diagnostics/message.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/base/limits.ts'
-import type { SigningKey, SigningSession } from '../../../office/network/session.ts'
+import type { SigningKey } from '../../../office/network/session.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
 import { MOTIONS_FILE, motionsText } from '../../../office/register/codes/motion-rolls.ts'
 import type { StoredList } from '../../store/election.ts'
@@ -34,9 +31,9 @@ export function readPart({ folder }: DeskElection, name: string): Promise<Uint8A
 export async function partsOf(desk: Desk, election: DeskElection): Promise<HandoverFiles> {
   const parts = { ...(await packRegisters(desk, election)) }
   if (election.snapshot.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
-  const { record } = election.members[0]!
-  if (isRoster(record) && !(MOTIONS_FILE in parts) && holdsCodes(election))
-    parts[MOTIONS_FILE] = utf8(await motionsText(record, election.folder.credentials))
+  const member = election.members[0]!
+  if (!member.isVotedOn && !(MOTIONS_FILE in parts) && holdsCodes(election))
+    parts[MOTIONS_FILE] = utf8(await motionsText(member, election.folder.credentials))
   return parts
 }
 
@@ -44,8 +41,7 @@ export async function partsOf(desk: Desk, election: DeskElection): Promise<Hando
 export async function comparingOf(election: DeskElection): Promise<'sign' | 'keep' | undefined> {
   const task = findTask(election.snapshot, 'compare')
   if (task?.state === 'todo') return 'sign'
-  if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!.record))
-    return undefined
+  if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!)) return undefined
   return findStoredRegister(election) === undefined ? 'keep' : undefined
 }
 
@@ -85,7 +81,7 @@ export async function compareParts(
   comparisons.delete(desk.work)
 
   // The registers of ballot papers and exchanges are noted beside the key, and that note is never replaced.
-  const isNoted = papers !== undefined || exchangeIn(members[0]!.record.draft.questions) !== undefined
+  const isNoted = papers !== undefined || members[0]!.isExchange
   await withOffered(election, parts, async (paths) => {
     const input = {
       ...(await findOldFiles(desk, election)),
@@ -99,7 +95,7 @@ export async function compareParts(
       planRolls(client, uuid, paths[0]!, input, reporter),
     )
 
-    const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
+    const isAccepted = plan.rolls.every(({ member }) => member.roll !== undefined)
     const replaces = unproven === 'refuse' && !isAccepted && !isNoted
     const compared = { uuid, list: progress.voters!, plan, replaces, parts }
     if (!isAccepted) return void comparisons.set(desk.work, compared)
@@ -108,18 +104,10 @@ export async function compareParts(
   })
 }
 
-/** Keeps the registers, and signs the rolls. The `approved` plan names the hash of the comparison's plan. */
-export async function signCompared(
-  { work }: Desk,
-  election: DeskElection,
-  compared: ComparedRolls,
-  approved: ApprovedPlan<ActPlan>,
-  session: SigningSession,
-): Promise<void> {
-  const plan = coveredBy(approved, compared.plan)
+/** Keeps the registers of the comparison that the clerk has approved, before its rolls are signed. */
+export function keepCompared({ work }: Desk, election: DeskElection, compared: ComparedRolls): Promise<void> {
   comparisons.delete(work)
-  await keepRegisters(election, compared)
-  await signRolls(plan, session)
+  return keepRegisters(election, compared)
 }
 
 async function keepRegisters(
@@ -128,11 +116,7 @@ async function keepRegisters(
 ): Promise<void> {
   const { folder, papers } = election
   if (papers)
-    await noteRolls(
-      folder,
-      all.roll.hash,
-      new Map(rolls.map(({ record, roll }) => [record.draft.uuid, roll.hash])),
-    )
+    await noteRolls(folder, all.roll.hash, new Map(rolls.map(({ member, roll }) => [member.uuid, roll.hash])))
   for (const { roll, lines } of new Set([...rolls, all]))
     await storeRegister(folder, roll.hash, lines, replaces)
   await noteComparedList(folder, all.roll.hash, list, replaces)

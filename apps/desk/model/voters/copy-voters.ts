@@ -2,17 +2,18 @@
 
 import { utf8 } from '../../../../core/base/bytes.ts'
 import { compact } from '../../../../core/base/lists.ts'
-import type { Membership } from '../../../../core/ledger/record/series.ts'
 import { ownVotes } from '../../../office/importing/voters/scale.ts'
 import { readVoterList, type VoterOptions } from '../../../office/importing/voters/voter-list.ts'
 import { tableOf } from '../../../office/register/codes/credentials.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
+import { asPaper, type PaperPlace } from '../../../office/register/codes/shared-codes.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
+import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { copyLetters } from '../../store/letters.ts'
 import { inCodesTurn } from '../../store/turns.ts'
+import { deleteUnsent } from '../../store/unsent.ts'
 import { differencesOf, hasList, loadListBytes, optionsInUse, storeList } from './list.ts'
-
-type PaperPlace = Pick<Membership, 'series' | 'number'>
 
 /** Returns an earlier election's list. A ballot paper's list is a part of its series' list. */
 export async function inheritedVoters(
@@ -47,12 +48,13 @@ export function copyVoters(
 type ListFile = StoredList & { readonly bytes: Uint8Array }
 
 /** Writes the voters of one ballot paper as CSV; undefined if that file would be read as other people. */
-function extractPaperList(whole: ListFile, { series, number }: PaperPlace): ListFile | undefined {
+function extractPaperList(whole: ListFile, place: PaperPlace): ListFile | undefined {
   const read = readVoterList(whole.bytes, optionsInUse(whole.bytes, whole.options))
-  if (!read.ok || series.kind !== 'papers') return undefined
+  const paper = asPaper(place)
+  if (!read.ok || paper === undefined) return undefined
 
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)
-  const allotted = allot(series, read.value).places[number]?.map((index) => voters[index]!) ?? []
+  const allotted = allot(paper.series, read.value).places[paper.number]?.map((index) => voters[index]!) ?? []
   const head = ['name', headings.id, headings.email, isWeighted ? 'weight' : undefined, ...otherColumns]
   const written = compact(head)
   const ownRoles = ['name', 'id', 'email', 'weight'].filter((_, i) => head[i] !== undefined)
@@ -80,4 +82,22 @@ function extractPaperList(whole: ListFile, { series, number }: PaperPlace): List
   const again = readVoterList(bytes, options)
   const isSame = again.ok && Object.values(differencesOf(allotted, again.value.voters)).flat().length === 0
   return isSame ? { file: 'voters.csv', options, voters: allotted.length, bytes } : undefined
+}
+
+/**
+ * Moves a draft's accepted list, unless `to` has one. Ballot papers get their folder only when they are published.
+ * No list may stay in the draft's folder, because no task would ever delete it.
+ */
+export async function moveVoters(from: ElectionFolder, to: ElectionFolder): Promise<void> {
+  await copyVoters(from, to)
+  await deleteLists(from)
+}
+
+/** Deletes the lists in a folder that has no voting codes. */
+export async function deleteLists(folder: ElectionFolder): Promise<void> {
+  await deleteUnsent(folder)
+  const paths = await FILE_GROUPS.lists.find(folder.path)
+  if (paths.length === 0 || folder.roll() !== undefined) return
+  await folder.progress.set({ voters: undefined, offered: undefined })
+  await deletePrivate(paths)
 }

@@ -25,11 +25,13 @@ import {
   type VoterOptions,
 } from '../../../office/importing/voters/voter-list.ts'
 import type { VotersFile } from '../../../office/importing/voters/voters-file.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 import { listNames } from '../../store/lists.ts'
 import { valueIn } from '../failures.ts'
+import type { DeskElection } from '../load-election.ts'
 
 export interface ListView {
   readonly list: Result<VoterList, VoterListRejection>
@@ -201,4 +203,15 @@ export async function loadAcceptedList(
   { voters }: ElectionProgress,
 ): Promise<VoterList | undefined> {
   return valueIn((await viewIfKept(folder, voters))?.list)
+}
+
+/** Replaces the offered list. Deletes the file of the rejected one, because it holds people's data. */
+export async function offerList(
+  { folder, progress }: Pick<DeskElection, 'folder' | 'progress'>,
+  offered: ElectionProgress['offered'],
+): Promise<undefined> {
+  const { voters } = await folder.progress.set({ offered })
+  const rejected = progress.offered?.file
+  if (rejected !== undefined && rejected !== offered?.file && rejected !== voters?.file)
+    await deletePrivate([join(folder.path, rejected)])
 }

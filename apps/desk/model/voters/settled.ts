@@ -3,16 +3,14 @@
  * corrected copy from its original. Reading derives both; before a form is handled, they are written down.
  */
 
+import { originalsOf } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { isDraft } from '../../../../core/ledger/record/status.ts'
-import { findMember, isFirstPaper } from '../../../office/network/queries/papers.ts'
 import type { ElectionFolder, ElectionProgress } from '../../store/election.ts'
 import { isSameKey } from '../../store/keys.ts'
 import { lettersForCopy } from '../../store/letters.ts'
 import { type Desk, folderOf } from '../desk.ts'
-import { originalsIn, ownRecord, type PublishedElection } from '../members.ts'
-import { codesHomeOf } from '../spares.ts'
+import type { PublishedElection } from '../members.ts'
 import { acceptedCodes, settleCodes } from './code-sets.ts'
 import { copyVoters, inheritedVoters } from './copy-voters.ts'
 
@@ -30,18 +28,15 @@ export async function settledFiles(
   election: PublishedElection,
   writes: boolean,
 ): Promise<Settled> {
-  const { folder: stored, acceptedRoll } = election
-  const record = ownRecord(election)
+  const { folder: stored, acceptedRoll, single, versions } = election
   const settled = await settleForRoll(stored, acceptedRoll, writes)
-  const [original] = record && isDraft(record) ? originalsIn(election, record) : []
+  const [original] = single && isDraft(single) ? originalsOf(single, versions) : []
   if (original === undefined) return settled
 
-  const originalMaker = registrarsOf(record!).find((key) => isSameKey(key, original.roll?.registrar))
-  const { group } = election
-  const member = group && isFirstPaper(original) ? findMember(group, original) : undefined
-  const paper = member && group?.series && { series: group.series, number: member.number }
+  const originalMaker = single!.registrars.find((key) => isSameKey(key, original.roll?.registrar))
+  const paper = original.codesId === original.uuid ? undefined : original.membership
   const earlier = await settleForRoll(
-    folderOf(desk, codesHomeOf(election, original)),
+    folderOf(desk, original.codesId),
     original.roll && toHex(original.roll.hash),
     writes,
   )

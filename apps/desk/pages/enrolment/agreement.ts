@@ -3,15 +3,15 @@
  * same evidence files.
  */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { intersect, unique } from '../../../../core/base/lists.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { takesRoll } from '../../../office/acts/roll/checks.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/base/limits.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { acceptedRolls, awaitsRoll, enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
+import { acceptedRolls, enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
 import {
   type CountedEvidence,
@@ -72,17 +72,17 @@ export async function compareRolls(
   counted: CountedEvidence,
 ): Promise<RollAgreement> {
   const hashes = await loadRollHashes(folder, counted)
-  const signersIn = ({ draft, roll, rolls }: ElectionRecord, isSame: boolean): readonly Uint8Array[] =>
-    (roll === undefined ? rolls : [roll])
-      .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
+  const signersIn = ({ uuid, roll, pendingRolls }: Member, isSame: boolean): readonly Uint8Array[] =>
+    (roll === undefined ? pendingRolls : [roll])
+      .filter(({ hash }) => (toHex(hash) === hashes.get(uuid)) === isSame)
       .flatMap(({ signers }) => signers)
 
-  const records = enrolledIn(snapshot)
-  const open = records.filter(awaitsRoll)
-  const lacking = records.filter((record) => !hasOwnKey(snapshot, signersIn(record, true)))
+  const members = enrolledIn(snapshot)
+  const open = members.filter(takesRoll)
+  const lacking = members.filter((member) => !hasOwnKey(snapshot, signersIn(member, true)))
   const unsigned = intersect(open, lacking)
   const otherSigners = open
-    .flatMap((record) => signersIn(record, false))
+    .flatMap((member) => signersIn(member, false))
     .filter((key) => !isOwnKey(snapshot, key))
   // If the list of voters has changed, the desk counts the evidence again before it signs, and might get
   // different rolls.
@@ -137,7 +137,7 @@ export function drawRemoval(
   { files }: CountedEvidence,
   errors: FieldErrors,
 ): Html {
-  const options = registrarsOf(slowest!.record)
+  const options = slowest!.registrars
     .map((key) => ({ value: toHex(key), text: userText(snapshot.nameOf(key)) }))
     .filter(({ value }) => files.some(({ registrar }) => registrar === value))
   const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }

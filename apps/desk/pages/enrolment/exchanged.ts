@@ -7,14 +7,14 @@ import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { weightGroups } from '../../../../core/election/voters/secrecy.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { findExchangeLosses } from '../../../office/acts/roll/exchange-problems.ts'
+import { madeRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
-import { statedScale } from '../../../office/importing/voters/scale.ts'
 import { loadExchangeGaps, signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsIn } from '../../model/members.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { loadCounted } from '../../store/enrolment.ts'
+import { keyPath } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { translate } from '../frame/message.ts'
@@ -40,19 +40,18 @@ async function show(
     }
   }
 
-  const records = recordsIn(livingExchanges(snapshot))
-  const sizes = records.map(({ draft, roll, voted }) => ({
-    uuid: draft.uuid,
-    weight: Number(exchangeIn(draft.questions)!.weight),
+  const sizes = livingExchanges(snapshot).map(({ uuid, questions, roll, voted }) => ({
+    uuid,
+    weight: Number(exchangeIn(questions)!.weight),
     tickets: roll?.voters ?? 0,
     ballots: voted,
   }))
   const weights = sizes.flatMap(({ weight, ballots }) => Array<number>(ballots).fill(weight))
-  const held = recordsIn(heldExchanges(snapshot))
-  const lacksGroup = held.some((record) => record.voted === 0 || hasEndedWithoutResult(record))
+  const held = heldExchanges(snapshot)
+  const lacksGroup = held.some((exchange) => exchange.voted === 0 || hasEndedWithoutResult(exchange))
   const losses = findExchangeLosses(
     held,
-    recordsIn(snapshot.exchanges),
+    snapshot.exchanges ?? [],
     (await loadCounted(election.folder))?.rolls,
   )
   return showRollSigning(
@@ -60,13 +59,11 @@ async function show(
     election,
     {
       source: { kind: 'exchanges', list: progress.voters, sizes, lacksGroup },
-      people: new Map([
-        [election.uuid, { groups: weightGroups(weights), scale: statedScale(members[0]!.record) }],
-      ]),
+      people: new Map([[election.uuid, { groups: weightGroups(weights), scale: members[0]!.weightScale }]]),
       problems: [...(await loadExchangeGaps(election)), ...losses],
-      signers: members[0]!.record.rolls[0]?.signers ?? [],
+      signers: members[0]!.pendingRolls[0]?.signers ?? [],
       path: 'exchanged',
-      sign: (_, session) => signExchanged(request, election, session),
+      act: madeRollsAct(keyPath(request.folder, 'registrar'), (session) => signExchanged(election, session)),
     },
     form,
   )

@@ -10,6 +10,7 @@ import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { peopleOn, type RollPeople } from '../../../office/acts/roll/disclosure.ts'
+import { madeRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { listProblems } from '../../../office/base/diagnostics/problem.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
@@ -40,6 +41,7 @@ import {
   missingPath,
   rollPath,
 } from '../../store/enrolment.ts'
+import { keyPath } from '../../store/keys.ts'
 import {
   electionPage,
   type FormAction,
@@ -154,7 +156,7 @@ async function drawEnrolment(
  * needs the roll's register to strike off people who vote on paper.
  */
 function takesFiles({ slowest }: DeskElection): boolean {
-  return isBeforeCount(slowest?.record)
+  return isBeforeCount(slowest)
 }
 
 /**
@@ -169,7 +171,7 @@ function drawTurnout(
   const t = texts.enrolment
   const { enrolled, eligible, desks, at, closesAt, faults, hasMissing } = counted
   if (counted.standing === 'few' && desks.length === 0) return html``
-  if (counted.standing === 'differing') return paragraph(texts.errors['terms-differ'])
+  if (counted.standing === 'differing') return paragraph(t.termsDiffer)
 
   const until = timeText(texts, closesAt)
   const isOpen = now < closesAt
@@ -338,6 +340,7 @@ async function sign(
   for (const roll of seen.isExchange ? [] : seen.rolls.filter(({ voters }) => voters > 0))
     people.set(roll.election, peopleOn(await readRoll(rollPath(folder, seen, roll))))
 
+  let counted = seen
   return showRollSigning(
     request,
     election,
@@ -354,17 +357,19 @@ async function sign(
       problems,
       people,
       signers: agreement.signers,
-      records: enrolledIn(election.snapshot),
+      takers: enrolledIn(election.snapshot),
       path: 'enrolment',
       fields: { does: form.does, complete: form.text('complete') },
-      sign: async (_, session) => {
-        const counted = isStale(seen, expected) ? await countAgain(folder, expected, session.reporter) : seen
+      onApproved: async (_, { reporter }) => {
+        if (isStale(seen, expected)) counted = await countAgain(folder, expected, reporter)
         const isSame = isSignable(counted, now) && (await summariseCount(folder, counted)) === approved
         if (!isSame || (counted.standing === 'doubtful' && !isComplete))
           throw new Refusal('plan-changed', say.evidence.countChanged)
-        await signAll(request, election, counted, { isComplete, allowsTwice }, session)
-        await confirmCount(folder)
       },
+      act: madeRollsAct(keyPath(request.folder, 'registrar'), (session) =>
+        signAll(election, counted, { isComplete, allowsTwice }, session),
+      ),
+      onSigned: () => confirmCount(folder),
     },
     form,
   )

@@ -1,15 +1,20 @@
 /** Prepares an election's letters from the clerk's settings. */
 
 import { join } from 'node:path'
-import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { parsePageAddress } from '../../../../network/page-addresses.ts'
 import { LANGUAGES } from '../../../locales/languages.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
-import type { LetterKind, ReadyLetters } from '../../../office/documents/letters/letters.ts'
+import { createReadCache } from '../../../office/base/files/read-cache.ts'
+import {
+  type LetterKind,
+  type LettersOptions,
+  type ReadyLetters,
+  readLetters,
+} from '../../../office/documents/letters/letters.ts'
+import { listNamedPapers } from '../../../office/documents/letters/voters-papers.ts'
+import { credentialsIn } from '../../../office/register/codes/credentials-file.ts'
 import { unlessFailed } from '../../model/failures.ts'
-import { cachedLetters, listPapers } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
@@ -24,11 +29,10 @@ export async function loadLetters(
   election: DeskElection,
   spares = false,
 ): Promise<ReadyLetters> {
-  const { folder, progress } = election
+  const { folder, progress, slowest, papers } = election
   const { letters } = progress
   if (letters === undefined) throw new Refusal('no-letters', say.letters.unmade)
 
-  const record = election.slowest?.record
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'
   const hasBack = hasDigits(election)
@@ -36,9 +40,9 @@ export async function loadLetters(
     draft: join(folder.path, ELECTION_FILE),
     language,
     timeZone: election.timeZone,
-    closesAt: record && provisionsOf(record).closing && closingOf(record),
-    papers: listPapers(election),
-    countsEveryBallot: record && countsEveryBallot(record),
+    closesAt: slowest?.terms.closing && slowest.closesAt,
+    papers: listNamedPapers(papers?.members ?? []),
+    countsEveryBallot: slowest?.countsEveryBallot,
     paperPlace: findPaperPlace(folder, progress, await folder.draft.read()),
     spares,
     isMappingSeen: progress.voters?.options.mapping !== undefined,
@@ -73,4 +77,18 @@ export function letterKind({ page }: LetterSettings): LetterKind {
 /** Returns the key of the clerk's own text. A text fits only its language and its kind of letter. */
 export function textKey(letters: LetterSettings): string {
   return `${letters.language} ${letterKind(letters)}`
+}
+
+/** How long the letters stay in memory after their last use. This is enough time to print one batch. */
+const KEPT_MS = 60_000
+
+const cache = createReadCache<ReadyLetters>()
+let leaving: NodeJS.Timeout | undefined
+
+/** Caches `readLetters` briefly, because a long list takes seconds to read, but the letters have all codes. */
+async function cachedLetters(directory: string, options: Omit<LettersOptions, 'out'>): Promise<ReadyLetters> {
+  const files = [await credentialsIn(directory), join(directory, 'roll.json'), options.draft]
+  clearTimeout(leaving)
+  leaving = setTimeout(cache.forget, KEPT_MS).unref()
+  return cache.read(files, () => readLetters(directory, options), options)
 }

@@ -1,5 +1,6 @@
 /** The form for the details that all letters share. */
 
+import { originalsOf } from '../../../../client/group/member.ts'
 import { splitTelephone } from '../../../../client/queries/telephone.ts'
 import { parsePageAddress } from '../../../../network/page-addresses.ts'
 import { LANGUAGES } from '../../../locales/languages.ts'
@@ -14,9 +15,7 @@ import { electionJson } from '../../../office/documents/text/election-text.ts'
 import { papersJson } from '../../../office/network/queries/papers.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { originalsIn, recordsOf } from '../../model/members.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
-import { codesHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -45,11 +44,11 @@ export async function proposeSettings(
 ): Promise<LetterSettings> {
   const { folder, progress, slowest } = election
   const draft = await folder.draft.read()
-  const [corrected] = slowest ? originalsIn(election, slowest.record) : []
-  const home = corrected && folderOf(request, codesHomeOf(election, corrected))
+  const [corrected] = slowest ? originalsOf(slowest, election.versions) : []
+  const home = corrected && folderOf(request, corrected.codesId)
   const original = home && (await loadSettings({ folder: home, progress: await home.progress.read() }))
 
-  const published = { ...draft, ...splitTelephone(slowest?.record.draft.description ?? '') }
+  const published = { ...draft, ...splitTelephone(slowest?.description ?? '') }
   return {
     language: request.texts.tag,
     ...progress.letters,
@@ -138,7 +137,7 @@ export async function takeSettings(
   if (slowest === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
   const client = await network!.client()
   const warnings: unknown[] = []
-  const organiser = await fetchOrganiserField(client, members[0]!.record, {
+  const organiser = await fetchOrganiserField(client, members[0]!, {
     warn: (text) => warnings.push(text),
   })
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
@@ -154,7 +153,7 @@ export async function takeSettings(
       name,
       roll: acceptedRoll && { hash: acceptedRoll },
     }),
-    ...sheetsField(network!.trust.networkId, recordsOf(election)),
+    ...sheetsField(network!.trust.networkId, members),
     ...organiser,
     votingOnPaper: election.snapshot.files.allowsPaper,
   })

@@ -55,10 +55,9 @@ import {
 import { namedField } from '../parts.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
-import { type MailingView, mailingForm, serverFirst } from './parts.ts'
+import { contentOf, type MailingView, mailingForm, notYetText, obstacleText, serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
 import { drawProgress, mailingUrl, pause, startSending, tryNow } from './sending.ts'
-import { contentOf, notYetText, obstacleText } from './view.ts'
 
 export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
@@ -113,11 +112,11 @@ async function drawMailing(
 async function drawNextStep(request: DeskPageRequest, view: MailingView): Promise<Html> {
   const { mails, mailing, form } = view
   const t = request.texts.mail
-  const { recipients, record, server, settings } = mails
+  const { recipients, log, server, settings } = mails
   // The e-mails of the voters that a mailing skips stay in the state `waiting`. Once the mailing is done, no
   // longer count these voters as waiting.
-  const isOver = isForSome(mailing) && record.isDone(mailing)
-  const waiting = isOver ? [] : waitingAmong(recipients, mailing, record)
+  const isOver = isForSome(mailing) && log.isDone(mailing)
+  const waiting = isOver ? [] : waitingAmong(recipients, mailing, log)
   const [first] = waiting
 
   const obstacle =
@@ -187,7 +186,7 @@ async function drawExample(
 ): Promise<Html> {
   const { texts } = request
   const { server } = mails
-  const specimen = { ...first, papers: mails.election.members.map(({ record }) => record.draft.name) }
+  const specimen = { ...first, papers: mails.election.members.map(({ title }) => title) }
   const content = contentOf(request, mails, mailing)
   const view = await viewMailing({ content, server, specimen, count, isCountExact: !isForSome(mailing) })
   const locale = await loadViewLocale(texts)

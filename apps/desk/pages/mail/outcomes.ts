@@ -38,17 +38,17 @@ function votersWith(
   mailing: Mailing,
   what: MailState['what'],
 ): readonly MailRecipient[] {
-  return mails.recipients.filter(({ voter }) => mails.record.stateOf(mailing, voter).what === what)
+  return mails.recipients.filter(({ voter }) => mails.log.stateOf(mailing, voter).what === what)
 }
 
 /** Shows what has happened to a mailing's e-mails. Returns undefined if sending has not begun. */
 export function drawOutcomes(request: DeskPageRequest, view: MailingView): Html | undefined {
   const { mails, mailing, errors, form } = view
   const t = request.texts.mail
-  const { record } = mails
+  const { log } = mails
   const count = (what: MailState['what']): number => votersWith(mails, mailing, what).length
   const unsure = votersWith(mails, mailing, 'sending')
-  if (record.progressOf(mailing).settled + unsure.length + listHeldUp(mails, mailing).length === 0)
+  if (log.progressOf(mailing).settled + unsure.length + listHeldUp(mails, mailing).length === 0)
     return undefined
 
   const shown = (['handed', 'refused', 'returned'] as const).filter((what) => count(what) > 0)
@@ -70,10 +70,10 @@ export function drawOutcomes(request: DeskPageRequest, view: MailingView): Html 
     remark(t.resultStory),
     drawHeldUp(request, mails, mailing),
     drawRefused(request, mails, mailing),
-    record.isDone(mailing) &&
+    log.isDone(mailing) &&
       (mailing === 'reminder' || mailing === 'absent') &&
       mailingForm(mails, mailing, [
-        hidden('round', String(record.roundOf(mailing) + 1)),
+        hidden('round', String(log.roundOf(mailing) + 1)),
         button(t.anew, 'anew', 'secondary'),
       ]),
     linkLine('all-voters', mails.election.uuid, t.one),
@@ -109,9 +109,9 @@ export function namesHtml(
 /** Lists the voters who need a letter, because their codes cannot be sent by e-mail. */
 export function drawLetterless(request: DeskPageRequest, mails: ElectionMail): Html | undefined {
   const t = request.texts.mail
-  const { recipients, record, election } = mails
+  const { recipients, log, election } = mails
   const voters = recipients.filter(({ voter, address }) => {
-    const { what } = record.stateOf('codes', voter)
+    const { what } = log.stateOf('codes', voter)
     return what === 'refused' || what === 'returned' || (address === undefined && what === 'waiting')
   })
   if (voters.length === 0) return undefined
@@ -122,8 +122,8 @@ export function drawLetterless(request: DeskPageRequest, mails: ElectionMail): H
 }
 
 /** Returns the mail server's reason if it has not taken a voter's e-mail, or has returned it. */
-function reasonFor({ record }: ElectionMail, mailing: Mailing, { voter }: MailRecipient): string | undefined {
-  return record.stateOf(mailing, voter).reason
+function reasonFor({ log }: ElectionMail, mailing: Mailing, { voter }: MailRecipient): string | undefined {
+  return log.stateOf(mailing, voter).reason
 }
 
 /** Returns the voters whose e-mails wait again after a failure that is not the fault of their addresses. */

@@ -28,9 +28,9 @@ import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '..
 import { listBelow } from '../parts.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
+import { notYetText, obstacleText } from './parts.ts'
 import { mailingUrl } from './sending.ts'
 import { serverForm } from './server.ts'
-import { notYetText, obstacleText } from './view.ts'
 
 export const mailPage: DeskPage = electionPage({
   path: 'mail',
@@ -40,7 +40,7 @@ export const mailPage: DeskPage = electionPage({
 
 function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
   const { texts, work } = request
-  const { election, recipients, record, server } = mails
+  const { election, recipients, log, server } = mails
   const t = texts.mail
   const title = texts.elections.tasks.mail
   const obstacle = obstacleText(request, mails)
@@ -49,10 +49,10 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
   const without = recipients.filter(({ address }) => address === undefined)
   if (without.length === recipients.length) return messageScreen(title, t.noAddresses)
   const describeState = (mailing: Mailing): string => {
-    const { settled, voters } = record.progressOf(mailing)
-    if (work.isRunningAt(mailingUrl(mails, mailing)) || (voters > 0 && !record.isDone(mailing)))
+    const { settled, voters } = log.progressOf(mailing)
+    if (work.isRunningAt(mailingUrl(mails, mailing)) || (voters > 0 && !log.isDone(mailing)))
       return t.handedOver({ settled, all: voters })
-    if (record.isDone(mailing)) return t.done
+    if (log.isDone(mailing)) return t.done
     return notYetText(request, mails, mailing) ?? t.states.waiting
   }
 
@@ -91,8 +91,8 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
         'tasks',
       ),
       !checksMaker(election) &&
-        election.kind !== 'meeting' &&
-        remark(t.cast.byOthers({ isAlone: election.slowest?.record.draft.registrars.length === 1 })),
+        election.slowest?.isVotedOn !== false &&
+        remark(t.cast.byOthers({ isAlone: election.slowest?.registrars.length === 1 })),
     ],
   }
 }
@@ -103,22 +103,19 @@ async function markReached(
   election: DeskElection,
   form: SubmittedForm,
 ): FormOutcome {
-  const { record } = await loadMail(request, election)
+  const { log } = await loadMail(request, election)
   const voter = form.text('voter')
-  if (record.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
+  if (log.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
   const { unreached } = await mailLogOf(election.folder).read()
   return unreached === 0 ? goToPage('election', election.uuid) : undefined
 }
 
 /** Lists the voters whose e-mail was refused or has bounced. */
-function drawUnreached(
-  { texts }: DeskPageRequest,
-  { election, recipients, record }: ElectionMail,
-): PageContent {
+function drawUnreached({ texts }: DeskPageRequest, { election, recipients, log }: ElectionMail): PageContent {
   const t = texts.mail
 
   const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {
-    const failure = record.failures.get(voter)
+    const failure = log.failures.get(voter)
     if (failure === undefined || failure.isReached) return []
     const { state, mailing } = failure
     const reason = state.reason === undefined ? undefined : html`: ${userText(state.reason)}`

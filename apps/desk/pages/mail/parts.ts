@@ -2,13 +2,16 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
+import { listNamedPapers } from '../../../office/documents/letters/voters-papers.ts'
+import type { MailContent } from '../../../office/mail/compose.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
-import type { ElectionMail } from '../../model/mail.ts'
+import { votersLanguage } from '../../languages.ts'
+import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
 import { buttonLine } from '../frame/patterns.ts'
-import type { FieldErrors } from '../page.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
 /** Draws a form for the page of a mailing. */
 export function mailingForm({ election }: ElectionMail, mailing: Mailing, content: PageContent): Html {
@@ -26,4 +29,40 @@ export interface MailingView {
   readonly mailing: Mailing
   readonly errors: FieldErrors
   readonly form?: SubmittedForm | undefined
+}
+
+/** Explains why nothing can be sent; undefined if sending is possible. */
+export function obstacleText({ texts }: DeskPageRequest, { obstacle }: ElectionMail): string | undefined {
+  return obstacle === 'others' ? texts.mail.ofOthers : obstacle && texts.elections.obstacles[obstacle]
+}
+
+/** Says what a mailing still waits for; undefined if its time has come or is over. */
+export function notYetText(
+  { texts }: DeskPageRequest,
+  mails: ElectionMail,
+  mailing: Mailing,
+): string | undefined {
+  if (isInTime(mails, mailing)) return undefined
+  if (mailing === 'cast') return texts.mail.cast.notYet
+  return isEarly(mails) ? texts.mail.notYet : undefined
+}
+
+/** Returns what the e-mails of a mailing say, in the voters' language. */
+export function contentOf(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): MailContent {
+  const { election, settings, page, contact } = mails
+  return {
+    mailing,
+    id: election.uuid,
+    name: election.name,
+    member: election.slowest,
+    papers: election.papers && listNamedPapers(election.members),
+    hasPublicBallots: election.members.some((member) => member.hasPublicBallots),
+    directory: election.folder.credentials,
+    timeZone: election.timeZone,
+    language: votersLanguage(request, election.progress.letters),
+    page,
+    contact,
+    isPractice: request.network?.isPractice === true,
+    own: settings.texts[mailing],
+  }
 }

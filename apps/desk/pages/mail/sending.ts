@@ -19,9 +19,8 @@ import { actions, block, linkButton, paragraph } from '../frame/components.ts'
 import { button } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import { mailingForm } from './parts.ts'
+import { contentOf, mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
-import { contentOf } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
 export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
@@ -141,7 +140,7 @@ export function drawProgress(
   if (!work.isRunningAt(pageUrl)) return undefined
 
   const t = texts.mail
-  const { settled, voters } = mails.record.progressOf(mailing)
+  const { settled, voters } = mails.log.progressOf(mailing)
   const isBusy = running(work).get(pageUrl)?.retry !== undefined
   return {
     title: t.sending,

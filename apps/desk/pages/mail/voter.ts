@@ -57,7 +57,7 @@ function drawForm(
 ): DeskScreen {
   const { texts } = request
   const t = texts.mail
-  const { record, server } = mails
+  const { log, server } = mails
   const { name, id, voter } = recipient
   const more = { inputmode: 'email', spellcheck: 'false', autocomplete: 'off' }
 
@@ -69,7 +69,7 @@ function drawForm(
       facts([
         [texts.voters.name, userText(name)],
         id !== undefined && [texts.voters.id, userText(id)],
-        [t.mailings[mailing], t.states[record.stateOf(mailing, voter).what]],
+        [t.mailings[mailing], t.states[log.stateOf(mailing, voter).what]],
       ]),
       !server.isTested
         ? serverFirst(texts, mails)

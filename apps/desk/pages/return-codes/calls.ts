@@ -6,15 +6,13 @@
  * an unwanted ballot removed. The count has no names and no times, because a complaint can reveal the vote.
  */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { minOf } from '../../../../core/base/collections.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
 import { isBeforeClosing } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { hasLettersLeft } from '../../../office/register/codes/validity.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { afterwardsFile, loadAfterwards } from '../../store/afterwards.ts'
@@ -46,8 +44,13 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
 
   const t = texts.digits.calls
   const { calls = 0 } = await loadAfterwards(folder)
-  const running = recordsOf(election).filter(isBeforeClosing)
-  const until = running.length > 0 && timeText(texts, minOf(running, closingOf))
+  const running = election.members.filter(isBeforeClosing)
+  const until =
+    running.length > 0 &&
+    timeText(
+      texts,
+      minOf(running, ({ closesAt }) => closesAt),
+    )
   const canTest = findTask(snapshot, 'return-key')?.state === 'done'
 
   return {
@@ -72,9 +75,9 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
   }
 }
 
-function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecord[]): Html {
+function counterHtml(texts: Texts, uuid: string, members: readonly Member[]): Html {
   const t = texts.digits.calls
-  const hasSpares = records.some(hasLettersLeft)
+  const hasSpares = members.some(hasLettersLeft)
 
   return stack([
     heading(t.counter),

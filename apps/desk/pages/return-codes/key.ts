@@ -3,8 +3,7 @@
  * unless the key was already due when the printer signed the roll.
  */
 
-import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import { planReturnKeys, returnKeyAct } from '../../../office/acts/roll/return-key.ts'
+import { planReturnKeys, returnKeyAct, selectKeyed } from '../../../office/acts/roll/return-key.ts'
 import { testTrustees } from '../../../office/acts/roll/trustees-test.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -84,9 +83,7 @@ function pagesOf({ progress: { letters } }: DeskElection): readonly string[] {
 async function test({ network, work }: DeskPageRequest, election: DeskElection): Promise<undefined> {
   if (findTask(election.snapshot, PATH)?.state !== 'done') return
 
-  const keyed = election.members.filter(
-    ({ record }) => record.returnKey !== undefined && !hasEndedWithoutResult(record),
-  )
+  const keyed = selectKeyed(election.members)
   await work.begin(linkTo(PATH, election.uuid), async (reporter) => {
     const client = await network!.client()
     await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), reporter)

@@ -3,15 +3,17 @@
  * file for the other registrars. The roll contains no names.
  */
 
+import * as z from 'zod'
+import { jsonOf } from '../../../../core/base/bytes.ts'
 import { hasFields } from '../../../../core/base/collections.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
-import type { ApprovedSession } from '../../../office/acts/plan.ts'
 import { replacementProblems } from '../../../office/acts/roll/maker.ts'
+import { madeRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { listProblems } from '../../../office/base/diagnostics/problem.ts'
 import { isFailure } from '../../../office/base/error.ts'
+import type { VoterAnswers } from '../../../office/register/codes/changes/identity.ts'
+import { MAX_NAME_QUESTIONS } from '../../limits.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
 import { findTask, hasCodesElsewhere, isToDo, mayMakeCodes, othersRolls } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
@@ -20,18 +22,27 @@ import { readPart } from '../../model/voters/comparison.ts'
 import { hashList } from '../../model/voters/list.ts'
 import { makerOf } from '../../model/voters/maker.ts'
 import type { StoredList } from '../../store/election.ts'
+import { keyPath } from '../../store/keys.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, type PageContent } from '../frame/components.ts'
+import { details, type PageContent, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { button, electionForm } from '../frame/fields.ts'
+import {
+  button,
+  checkbox,
+  electionForm,
+  hidden,
+  hiddenFields,
+  postForm,
+  selectField,
+} from '../frame/fields.ts'
 import { handoverForm } from '../frame/handover.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { redrawing } from '../refusals.ts'
 import { backupForm } from '../safekeeping/backup.ts'
 import { handOverRoll } from '../safekeeping/register.ts'
-import { askAboutNames, readAnswers, type UnclearNames } from './identities.ts'
 import { drawOutcome, showRollSigning } from './signing.ts'
 import { drawTableLinks } from './table.ts'
 
@@ -73,8 +84,7 @@ async function show(
   const obstacle = task?.obstacle ?? (hasCodesElsewhere(snapshot) ? 'other-desk' : undefined)
   const text = obstacle ? elections.obstacles[obstacle] : standing
   const todo = isOwn && [
-    members[0]!.record.draft.registrars.length > 1 &&
-      (await handoverForm(request, election, 'codes', errors)),
+    members[0]!.registrars.length > 1 && (await handoverForm(request, election, 'codes', errors)),
     backupForm(request, election),
   ]
 
@@ -137,8 +147,7 @@ export async function showCodesSigning(
     )
 
   const { problems: doubts, onRolls, ...codes } = planned
-  const record = ownRecord(election)
-  const needsLetters = !codes.keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
+  const needsLetters = !codes.keepsCodes && election.single?.corrects !== undefined
 
   const [rival] = othersRolls(snapshot)
   const isElsewhere = hasCodesElsewhere(snapshot)
@@ -155,7 +164,7 @@ export async function showCodesSigning(
     source: { kind: 'codes', ...codes, ...digests, replaces, isResumed, needsLetters } as const,
     problems: [
       ...problems,
-      ...(isResumed ? [] : replacementProblems(election.members.map(({ record }) => ({ record })))),
+      ...(isResumed ? [] : replacementProblems(election.members.map((member) => ({ member })))),
       ...doubts,
     ],
     people: onRolls,
@@ -163,12 +172,68 @@ export async function showCodesSigning(
     path,
     fields,
     next: linkTo('codes', uuid),
-    sign: async (_: unknown, session: ApprovedSession) => {
-      // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
-      if (offered) await useList(folder, offered)
-      await publishCodes(request, election, voters, session, answers)
-    },
+    // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
+    onApproved: async () => offered && useList(folder, offered),
+    act: madeRollsAct(keyPath(request.folder, 'registrar'), (session) =>
+      publishCodes(request, election, voters, session, answers),
+    ),
   }
 
   return showRollSigning(request, election, signing, form)
+}
+
+const ANSWERS = z.object({
+  same: z.record(z.string(), z.string()),
+  different: z.array(z.string()),
+  areOthersNew: z.boolean(),
+})
+
+/** The labels of the unclear names and of the former voters, as the refusal `voter-unclear` has them. */
+type UnclearNames = Readonly<Record<'names' | 'former', readonly string[]>>
+
+/** Returns the answers of a form, with the earlier ones in its field `answers`. */
+function readAnswers(form: SubmittedForm | undefined): VoterAnswers {
+  if (form === undefined) return {}
+  const earlier = ANSWERS.safeParse(jsonOf(form.text('answers'))).data
+  const same = Object.entries(earlier?.same ?? {})
+  const different = earlier?.different ?? []
+  for (let i = 0; form.text(`name-${i}`) !== ''; i++) {
+    const [name, who] = [form.text(`name-${i}`), form.text(`who-${i}`)]
+    if (who === 'new') different.push(name)
+    else if (who !== '') same.push([name, who.slice('='.length)])
+  }
+
+  const areOthersNew = earlier?.areOthersNew || form.isYes('others-new')
+  return same.length + different.length > 0 || areOthersNew
+    ? { same: Object.fromEntries(same), different, areOthersNew }
+    : {}
+}
+
+/** Draws one question for each name. No answer is proposed, because a wrong one gives a code to the wrong person. */
+function askAboutNames(
+  { texts }: DeskPageRequest,
+  { path, fields }: { readonly path: string; readonly fields: Readonly<Record<string, string>> },
+  { names, former }: UnclearNames,
+): PageResponse {
+  const t = texts.spares.identities
+  const options = [
+    { value: '', text: '' },
+    { value: 'new', text: t.isNew },
+    ...former.map((text) => ({ value: `=${text}`, text })),
+  ]
+  const questions = names
+    .slice(0, MAX_NAME_QUESTIONS)
+    .map((label, i) => [
+      hidden(`name-${i}`, label),
+      selectField({ name: `who-${i}`, label, chosen: '', options }),
+    ])
+
+  const body = postForm(path, [
+    hiddenFields(fields),
+    paragraph(t.story),
+    questions,
+    names.length > 1 && checkbox('others-new', t.othersNew, false),
+    submitRow(texts.continue),
+  ])
+  return { title: t.title, body }
 }

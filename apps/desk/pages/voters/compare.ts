@@ -3,9 +3,11 @@
  * register, and signs the roll.
  */
 
-import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
 import { hashOfPlan } from '../../../office/acts/plan.ts'
-import { rollStatusOf } from '../../../office/acts/roll/roll-transactions.ts'
+import { hasSignedBefore } from '../../../office/acts/roll/maker.ts'
+import { standingOf } from '../../../office/acts/roll/roll-signing.ts'
+import { comparedRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { COMPARISON_LIMITS, describeRoll } from '../../../office/acts/roll/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { listProblems } from '../../../office/base/diagnostics/problem.ts'
@@ -15,7 +17,7 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
 import { hasSignedOthersRoll, othersRolls } from '../../model/tasks/index.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
-import { comparedIn, compareParts, comparingOf, signCompared } from '../../model/voters/comparison.ts'
+import { comparedIn, compareParts, comparingOf, keepCompared } from '../../model/voters/comparison.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -23,6 +25,7 @@ import { countedLines, facts, paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
 import { choices, electionFileForm, fileField } from '../frame/fields.ts'
 import { handoverParts } from '../frame/handover.ts'
+import { translate } from '../frame/message.ts'
 import { buttonLine, submitRow, toOptions } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
@@ -63,11 +66,16 @@ async function show(
 
   const { all, rolls, problems, disclosure } = compared.plan
   const last = rolls.at(-1)!
-  const member = election.members.find(({ record }) => record.draft.uuid === last.record.draft.uuid)
-  const standing = member && rollStatusOf(member.record, last.roll)
+  const member = election.members.find(({ uuid }) => uuid === last.member.uuid)
+  const standing = member && standingOf(member, last.roll)
   // A named maker can have signed another register since the comparison.
-  if (standing === undefined || (namesMaker(snapshot) && standing.signers.length === 0))
-    return askForFile(request, election, { '': texts.errors['roll-unknown'] })
+  if (!standing?.isPublished || (namesMaker(snapshot) && standing.signers.length === 0))
+    return askForFile(request, election, {
+      '': translate(
+        say.roll.errors.unpublished({ hash: toHex(last.roll.hash), election: last.member.uuid }),
+        texts.tag,
+      ),
+    })
 
   const doubts = listProblems({
     'rival-roll': snapshot.files.roll !== undefined && say.roll.problems['own-codes'],
@@ -86,7 +94,8 @@ async function show(
       signers: standing.signers,
       path: 'compare',
       back: [linkTo('compare', election.uuid, { file: 'other' }), texts.voters.other],
-      sign: (approved, session) => signCompared(request, election, compared, approved, session),
+      onApproved: () => keepCompared(request, election, compared),
+      act: comparedRollsAct(compared.plan),
     },
     form,
   )
@@ -136,9 +145,7 @@ async function askForFile(
 
 /** Whether this clerk, who must sign a named maker's roll, has signed an earlier one at this desk. */
 function hasLapsed({ snapshot, progress, slowest }: DeskElection): boolean {
-  if (!namesMaker(snapshot) || progress.comparedLists === undefined) return false
-  const { record } = slowest!
-  return record.safeguards!.signatureSteps[registrarSeatOf(record, snapshot.registrar!)]! > 0
+  return progress.comparedLists !== undefined && hasSignedBefore(slowest!, snapshot.registrar!)
 }
 
 /**

@@ -4,7 +4,6 @@
  */
 
 import { addTo, setOf } from '../../../../core/base/collections.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
@@ -58,7 +57,7 @@ export async function drawOutdatedPeople(
     [t.sharedNames, shared],
   ])
 
-  const hasSpares = snapshot.slowest && provisionsOf(snapshot.slowest.record).spares !== undefined
+  const hasSpares = snapshot.slowest?.terms.spares !== undefined
   return largePanel([
     paragraph(t.outdatedList),
     facts(people),

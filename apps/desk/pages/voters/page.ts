@@ -12,19 +12,17 @@ import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { formatAddressLines, isPrinted } from '../../../office/importing/voters/addresses/address.ts'
 import { VOTER_MAPPING } from '../../../office/importing/voters/mapping.ts'
 import { openColumns } from '../../../office/importing/voters/open-columns.ts'
-import { findFinerScale, requiredScale, statedScale } from '../../../office/importing/voters/scale.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
 import { checkPostalAddresses, listWarnings } from '../../../office/importing/voters/warnings.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
-import { weightWarning } from '../../../office/register/codes/weight-report.ts'
+import { findTooFine, listWeightWarning } from '../../../office/register/codes/weight-report.ts'
 import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isCosigned, isToDo, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
-import { differencesOf, hasList, loadAcceptedList } from '../../model/voters/list.ts'
+import { differencesOf, hasList, loadAcceptedList, offerList } from '../../model/voters/list.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
-import { offerList } from '../../model/voters/offer.ts'
 import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
 import { listNames } from '../../store/lists.ts'
@@ -102,8 +100,8 @@ async function showVoters(
     const current = await loadImport(request, election, 'voters', offered)
     const { ready } = current
     if (ready === undefined) return showMapping(current, errors)
-    const scale = findLackingScale(election, ready)
-    if (scale !== undefined) return refuseFineVotes(current, scale)
+    const tooFine = election.slowest && findTooFine(ready, election.members[0]!)
+    if (tooFine) return refuseFineVotes(current, tooFine)
     return { title: t.isRight, errors, body: [await drawPreview(current, ready), drawWaysBack(current)] }
   }
 
@@ -117,7 +115,7 @@ async function showVoters(
 
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
-  const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!.record))
+  const areMade = isFixed(election) || (election.acceptedRoll && !mayFixRegister(election.slowest!))
   if (!areMade && (request.query.newer !== undefined || errors.list !== undefined))
     return { title: t.replace, back: [linkTo('voters', uuid), texts.back], errors, body: upload }
 
@@ -143,16 +141,12 @@ function isFixed({ snapshot }: DeskElection): boolean {
   return snapshot.files.roll !== undefined && !mayReplaceRoll(snapshot)
 }
 
-/** Returns the parts of one vote that a list needs, if the published election cannot count its votes. */
-function findLackingScale({ members: [first] }: DeskElection, { voters }: VoterList): bigint | undefined {
-  return first && findFinerScale(voters, requiredScale(first.record))
-}
-
-function refuseFineVotes(current: ListImport, scale: bigint): DeskScreen {
+function refuseFineVotes(
+  current: ListImport,
+  { index, scale }: { index: number; scale: bigint },
+): DeskScreen {
   const { columns: t, decision, plans, voters: words } = current.request.texts
   const { voters, lines } = current.ready!
-  const required = requiredScale(current.election.members[0]!.record)
-  const index = voters.findIndex((voter) => findFinerScale([voter], required) !== undefined)
   const { name, typedWeight } = voters[index]!
 
   return {
@@ -261,16 +255,13 @@ async function drawPreview(
 
 /** Returns the warnings about a list's people, addresses and votes. */
 function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: VoterList): readonly string[] {
-  const { voters, isWeighted, weightScale } = list
-  const weights = voters.map(({ weight }) => weight)
-  const warning = isWeighted && weightWarning(weights, { scale: weightScale, election: slowest?.record })
   const doubts = translateAll(
     texts,
-    compact([...listWarnings(list), ...checkPostalAddresses(list, true), warning]),
+    compact([...listWarnings(list), ...checkPostalAddresses(list, true), listWeightWarning(list, slowest)]),
   )
 
-  const exchanges = collect(snapshot.exchanges ?? [], ({ record }) => exchangeIn(record.draft.questions))
-  const unexchanged = votesWithoutExchange(exchanges, voters, slowest && statedScale(slowest.record))
+  const exchanges = collect(snapshot.exchanges ?? [], ({ questions }) => exchangeIn(questions))
+  const unexchanged = votesWithoutExchange(exchanges, list.voters, slowest?.weightScale)
   if (unexchanged.length > 0) doubts.push(texts.enrolment.noExchange({ votes: unexchanged.join(', ') }))
   return doubts
 }
@@ -338,7 +329,7 @@ async function acceptList(
 
   const { ready: list, digest } = await loadImport(request, election, 'voters', offered)
   if (list === undefined || form.text('seen') !== digest) return undefined
-  if (findLackingScale(election, list) !== undefined) return undefined
+  if (election.slowest && findTooFine(list, election.members[0]!)) return undefined
   if (papers && allot(papers.series, list).faults.length > 0) return undefined
 
   // Lists are compared as JSON, so the fields need the order in which the progress file returns them.

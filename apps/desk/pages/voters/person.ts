@@ -80,8 +80,7 @@ function drawAction(
 /** Whether the codes are valid, and the voting has not closed. */
 export function takesCalls(election: DeskElection): boolean {
   return (
-    !isSinglePaper(election) &&
-    recordsOf(election).some((record) => !isDraft(record) && isBeforeClosing(record))
+    !isSinglePaper(election) && election.members.some((member) => !isDraft(member) && isBeforeClosing(member))
   )
 }
 
@@ -118,7 +117,7 @@ function drawReprint(
 ): PageContent {
   const { progress, acceptedRoll, snapshot } = election
   const { roll, safekeeping } = snapshot.files
-  if (person.revoked || progress.letters === undefined || !recordsOf(election).some(isBeforeClosing))
+  if (person.revoked || progress.letters === undefined || !election.members.some(isBeforeClosing))
     return false
   if (acceptedRoll !== roll || safekeeping?.codes === 'deleted') return false
 

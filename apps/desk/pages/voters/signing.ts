@@ -1,17 +1,9 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 
-import { collect } from '../../../../core/base/lists.ts'
 import { earlierPaperVoters } from '../../../office/acts/release/release.ts'
-import { planRollSecrecy, type RollPeople } from '../../../office/acts/roll/disclosure.ts'
-import {
-  planSource,
-  type RollSource,
-  type SourcePlan,
-  viewRoll,
-  viewSource,
-} from '../../../office/acts/roll/view.ts'
+import { planSourceRolls, type SourceFacts } from '../../../office/acts/roll/source-acts.ts'
+import { type RollSource, type SourcePlan, viewSource } from '../../../office/acts/roll/view.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { ownRecord, singleMember } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/earlier-paper.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { rulesLink } from '../elections/rules.ts'
@@ -24,13 +16,13 @@ import { type ActSigning, signAct } from '../frame/signing.ts'
 import type { DeskPageRequest, PageResponse } from '../page.ts'
 import { askAboutEarlierPaper } from './earlier-paper.ts'
 
-type RollSigning = Pick<ActSigning<SourcePlan>, 'path' | 'next' | 'back' | 'more'> &
-  Pick<SourcePlan, 'signers' | 'records' | 'problems' | 'disclosure'> & {
+type RollSigning = Pick<
+  ActSigning<SourcePlan>,
+  'path' | 'next' | 'back' | 'more' | 'act' | 'onApproved' | 'onSigned'
+> &
+  Omit<SourceFacts, 'isCarried'> & {
     readonly source: RollSource & Readonly<Record<string, unknown>>
-    /** The people on each election's roll, by uuid. A roll that exists has its own `disclosure` instead. */
-    readonly people?: ReadonlyMap<string, RollPeople>
     readonly fields?: ActSigning<SourcePlan>['fields']
-    readonly sign: ActSigning<SourcePlan>['act']['sign']
   }
 
 /**
@@ -40,54 +32,40 @@ type RollSigning = Pick<ActSigning<SourcePlan>, 'path' | 'next' | 'back' | 'more
 export async function showRollSigning(
   request: DeskPageRequest,
   election: DeskElection,
-  { source, problems, signers, records, disclosure, people, sign, ...place }: RollSigning,
+  { source, problems, signers, takers, disclosure, people, onSigned, ...place }: RollSigning,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { uuid, members, snapshot, progress, lineage } = election
+  const { uuid, members, snapshot, progress, single: copy, versions } = election
   const { files, exchanges = [] } = snapshot
   const title = translate(viewSource(source).title, request.texts.tag)
   const subject = await fetchSubject(request, election)
   if (!subject.isShownWhole) return { title, body: await drawSubject(request, election) }
 
-  const copy = ownRecord(election)
   const onPaper =
-    copy && (exchanges.length === 0 || source.kind === 'exchanges') ? earlierPaperVoters(copy, lineage) : 0
+    copy && (exchanges.length === 0 || source.kind === 'exchanges') ? earlierPaperVoters(copy, versions) : 0
   const carry = form?.text('carry') ?? ''
   const fields = { election: uuid, ...place.fields }
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no')
     return askAboutEarlierPaper(request, { ...place, title, fields }, onPaper, exchanges.length > 0)
 
-  const rolls = [...members, ...exchanges].flatMap((member) => singleMember(member).rolls)
+  const rolls = [...members, ...exchanges].flatMap(
+    ({ roll, pendingRolls }): readonly { readonly signers: readonly Uint8Array[] }[] =>
+      roll ? [roll] : pendingRolls,
+  )
   const hasSeen =
     (files.hasDraft && progress.publisher !== undefined) ||
     rolls.some((roll) => hasOwnKey(snapshot, roll.signers))
   const isCarried = onPaper > 0 ? carry === 'yes' : undefined
-  const secrecy = planRollSecrecy(
-    collect(subject.terms, (terms) => {
-      const own = people?.get(terms.election.draft.uuid)
-      return own && { ...terms, ...own, signers }
-    }),
-  )
-  const plan: SourcePlan = {
-    ...planSource({ ...subject, seen: hasSeen ? 'terms' : subject.seen }, source, [
-      ...secrecy.problems,
-      ...problems,
-    ]),
-    disclosure: disclosure ?? secrecy.disclosure,
-    signers,
-    records,
-    isCarried,
-  }
-  const signAll: typeof sign = async (approved, session) => {
-    await sign(approved, session)
-    if (isCarried !== undefined) await settleEarlierPaper(request, uuid, isCarried, session)
-  }
+  const facts = { problems, signers, takers, disclosure, people, isCarried }
   return signAct(
     request,
     {
       ...place,
-      act: { view: viewRoll, sign: signAll },
-      plan,
+      plan: planSourceRolls({ ...subject, seen: hasSeen ? 'terms' : subject.seen }, source, facts),
+      onSigned: async (outcome, session) => {
+        await onSigned?.(outcome, session)
+        if (isCarried !== undefined) await settleEarlierPaper(request, uuid, isCarried, session)
+      },
       fields: onPaper > 0 ? { ...fields, carry } : fields,
       more: [rulesLink(request.texts, uuid), place.more],
     },

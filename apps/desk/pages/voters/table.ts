@@ -6,13 +6,20 @@
 
 import { intersect } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { hasCountBegun } from '../../../../core/ledger/record/status.ts'
+import {
+  hasCountBegun,
+  hasEndedWithoutResult,
+  isBeforeClosing,
+  isDraft,
+} from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
 import { type Html, type HtmlPart, listed, userText } from '../../../office/base/format/html.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
+import { publicText, votersTexts } from '../../languages.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
+import { presentSettings } from '../../model/desk.ts'
 import { valueIn } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -32,17 +39,18 @@ import {
   strong,
   table,
 } from '../frame/components.ts'
-import { button, electionForm, hidden, hiddenFields, selectField } from '../frame/fields.ts'
+import { button, electionForm, hidden, hiddenFields, readyText, selectField } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { textLanguageForm } from '../frame/language.ts'
 import { answerButtons, linkLine } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { buttonParagraph, linkParagraph, listIfAny } from '../parts.ts'
 import { drawUnlistedAdvice } from '../polling/look-up.ts'
 import { drawNameButton, drawSearchField } from '../polling/search.ts'
+import { formatTurnout } from '../polling/turnout.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { attendanceLinks } from '../series/parts.ts'
-import { drawNews } from './news.ts'
 import { drawOutdatedList } from './outdated-list.ts'
 import { drawPerson, takesCalls } from './person.ts'
 import { countMarks, listRows, loadRows, marksOf, type VoterMark, type VoterRow } from './table-rows.ts'
@@ -195,7 +203,7 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
     isRegistrar(snapshot) && records.some((record) => takesVoterChanges(record) && givesCodes(record))
   const hasOwnRegister = isRegistrar(snapshot) && acceptedRoll !== undefined && acceptedRoll === files.roll
   const mayList =
-    hasOwnRegister && files.safekeeping?.register !== 'deleted' && hasCountBegun(snapshot.slowest?.record)
+    hasOwnRegister && files.safekeeping?.register !== 'deleted' && hasCountBegun(snapshot.slowest)
 
   return [
     canAdd && linkParagraph(`${linkTo('spares', uuid)}#person`, texts.spares.add),
@@ -260,4 +268,34 @@ export function drawColumns<Row>(
     columns: shown.map(([name]) => name),
     rows: rows.map((row) => (row === 'gap' ? 'gap' : shown.map(([, drawCell]) => drawCell(row)))),
   })
+}
+
+/** The text has one part for each ballot paper. */
+async function drawNews(
+  request: DeskPageRequest,
+  { uuid, progress, members }: DeskElection,
+): Promise<PageContent> {
+  const { texts } = request
+  const publicTexts = await votersTexts(request, progress.letters)
+  const format = formatOf(publicTexts)
+  const [page = ''] = (await presentSettings(request)).page
+
+  const parts = members.flatMap((member) => {
+    if (isDraft(member) || hasEndedWithoutResult(member) || !member.isVotedOn) return []
+    const news = { election: member.title, until: format.time(member.closesAt), page, hasPage: page !== '' }
+    if (member.status === 'frozen')
+      return publicTexts.voting.newsBefore({ ...news, from: format.time(member.opensAt) })
+    const share = formatTurnout(publicTexts, member.turnout)
+    return isBeforeClosing(member)
+      ? publicTexts.voting.news({ ...news, share, time: format.time(member.time) })
+      : publicTexts.voting.newsAfter({ ...news, share })
+  })
+
+  return (
+    parts.length > 0 &&
+    details(texts.voting.newsLabel, [
+      readyText(texts, 'news', texts.voting.newsLabel, publicText(request, publicTexts, parts.join('\n\n'))),
+      textLanguageForm(texts, publicTexts, { page: 'all-voters', id: 'news', query: { election: uuid } }),
+    ])
+  )
 }

@@ -6,7 +6,6 @@
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { personKey } from '../../importing/voters/directory.ts'
@@ -18,6 +17,7 @@ import {
 } from '../../register/codes/register.ts'
 import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
 import { compareSpares, isAsMakerSigned } from '../../register/codes/signed-roll.ts'
+import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import { hasOneLineEach, withFingerprint } from './maker.ts'
 
@@ -29,10 +29,8 @@ export interface AcceptedRegister {
 }
 
 /** Fails unless the files have the election's accepted roll, and one line for each of its credentials. */
-export async function checkAcceptedRegister(
-  record: ElectionRecord,
-  files: RollPaths,
-): Promise<AcceptedRegister> {
+export async function checkAcceptedRegister(held: Held, files: RollPaths): Promise<AcceptedRegister> {
+  const record = recordHeld(held)
   const { uuid } = record.draft
   const roll = asAccepted(await readRoll(files.roll), record)
   if (!equalBytes(roll.hash, record.roll!.hash)) throw unsignedRefusal(uuid)

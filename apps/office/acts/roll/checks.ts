@@ -1,6 +1,6 @@
 /** Says whether a registrar can publish a roll, sign one, or send a return key. The checks need no files. */
 
-import type { CertifiedMember, Member } from '../../../../client/group/member.ts'
+import { type CertifiedMember, isRegistrarOf, type Member } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { MAKER_SEAT } from '../../../../core/ledger/record/maker.ts'
@@ -8,7 +8,6 @@ import { lacksReturnKey } from '../../../../core/ledger/record/preconditions.ts'
 import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { includesBytes } from '../../base/lists.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
@@ -49,8 +48,8 @@ export function checkRollPublication(group: Named, asker: RollAsker): Scope {
 /** Returns the elections that have a published roll which the asker can sign. */
 export function checkRollSignature(group: Named, asker: RollAsker): Scope {
   const open = selectOpen(group, asker, 'refused')
-  const members = open.filter(({ record }) =>
-    record.rolls.some(({ received, chunks }) => received === chunks),
+  const members = open.filter(({ pendingRolls }) =>
+    pendingRolls.some(({ received, chunks }) => received === chunks),
   )
   if (members.length === 0)
     throw new Refusal('roll-unknown', say.roll.errors.none({ election: open[0]!.uuid }))
@@ -89,7 +88,7 @@ function selectOpen({ selected }: Named, { registrar }: RollAsker, endedCode: st
     throw new Refusal(endedCode, say.roll.errors.abandoned({ name: member.title, reason }))
   }
 
-  const own = open.filter(({ registrars }) => registrar && includesBytes(registrars, registrar))
+  const own = open.filter((member) => isRegistrarOf(member, registrar))
   if (own.length === 0) throw new Refusal('unknown-registrar', say.request.notYours)
   return own
 }

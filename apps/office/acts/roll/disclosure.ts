@@ -4,6 +4,7 @@
  * Any other roll may be signed so. The ledger stores the acceptance from protocol version 7 on.
  */
 
+import { memberFor } from '../../../../client/group/member.ts'
 import { collect } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { type WeightGroup, weightGroups } from '../../../../core/election/voters/secrecy.ts'
@@ -11,7 +12,6 @@ import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import { isDistrict } from '../../../../core/ledger/record/secrecy.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
@@ -97,5 +97,7 @@ function findExposure(roll: WeighedRoll, isNamed: boolean): Problem | undefined 
 
 /** Before protocol version 7, only a release or the closing of a motion can carry an acceptance. */
 function canAccept(election: ElectionRecord): boolean {
-  return applies('secrecy', election) || provisionsOf(election).release === true || isRoster(election)
+  return (
+    applies('secrecy', election) || provisionsOf(election).release === true || !memberFor(election).isVotedOn
+  )
 }

@@ -8,13 +8,12 @@
  */
 
 import { readOriginals } from '../../../../client/queries/group.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { ignoring, usageError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
-import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
+import { fetchCodeGroup } from '../../network/queries/papers.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { registerIn } from '../../register/codes/credentials-file.ts'
@@ -43,7 +42,6 @@ import {
   type RollPlan,
   signRolls,
 } from './roll-signing.ts'
-import { rollStatusOf } from './roll-transactions.ts'
 import { describeRoll, planSource, subjectOf, viewRoll } from './view.ts'
 
 type Answer = 'count' | 'void'
@@ -73,11 +71,11 @@ export async function planSettledRolls(
 ): Promise<SettledRollPlan> {
   const { client, reporter } = session
   const group = await fetchCodeGroup(client, id)
-  const copy = group.members[0]!.read.record
-  if (isPaperGroup(group) || !isCorrectedElectionCopy(copy))
+  const copy = group.members[0]!.record
+  const originals = group.only ? recordsIn(await readOriginals(client, copy)) : []
+  if (originals.length === 0)
     return { ...(await planRolls(client, id, file, input, reporter)), earlier: undefined }
 
-  const originals = recordsIn(await readOriginals(client, copy))
   const roll = input.content ?? (await readRoll(file))
   const isExchanged = (await fetchRollExchanges(client, copy, roll.voters)).length > 0
   const hasOldTickets = (await fetchRollExchanges(client, originals.at(-1)!)).length > 0
@@ -175,7 +173,7 @@ export async function fetchSettledRolls(
   const rolls = await fetchSignedRolls(plan, session)
   if (rolls === undefined || earlier === undefined) return rolls
 
-  const { record } = rolls[0]!
+  const { record } = rolls[0]!.member
   await noteCarried(session, record.draft.uuid, earlier)
   if (earlier === 'void' || !canStrikeVotersOff(record)) return rolls
   return (await fetchUncarried(session.client, record, earlier.voters)).length > 0 ? undefined : rolls
@@ -183,10 +181,9 @@ export async function fetchSettledRolls(
 
 export const ROLL: Act<SettledRollPlan, SettledRolls, { readonly isAccepted: boolean }> = {
   view(plan, viewer) {
-    const { record, roll } = plan.rolls.at(-1)!
     const source = planSource(subjectOf(plan), { kind: 'file', ...describeRoll(plan.all, plan.rolls) }, [])
     const { earlier } = plan
-    const signers = rollStatusOf(record, roll)?.signers
+    const { signers } = plan.rolls.at(-1)!
     const view = viewRoll({ ...source, signers, isCarried: earlier && earlier !== 'void' }, viewer)
     if (typeof earlier !== 'object' || earlier.voters.length === 0) return view
 
@@ -199,5 +196,5 @@ export const ROLL: Act<SettledRollPlan, SettledRolls, { readonly isAccepted: boo
 }
 
 export function describeSigned(signed: readonly CheckedRoll[]): { readonly isAccepted: boolean } {
-  return { isAccepted: signed.every(({ record, roll }) => rollStatusOf(record, roll)?.accepted) }
+  return { isAccepted: signed.every(({ isAccepted }) => isAccepted) }
 }

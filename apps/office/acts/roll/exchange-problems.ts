@@ -1,11 +1,10 @@
 /** Finds what a registrar must know of an election's exchanges before signing a roll that is made at the signature. */
 
 import { votesText } from '../../../../client/format/votes.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { sortNumbers, unique } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { listProblems, type Problem } from '../../base/diagnostics/problem.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
@@ -19,25 +18,25 @@ import { groupsWithoutExchange, votesWithoutExchange } from '../../register/roll
 /** The sizes of rolls that are made, but perhaps not accepted. */
 type MadeRolls = readonly { readonly election: string; readonly voters: number }[]
 
-function listExchanges(records: readonly ElectionRecord[], rolls: MadeRolls) {
-  return records.flatMap(({ draft, roll }) => {
-    const stated = exchangeIn(draft.questions)
-    const voters = roll?.voters ?? rolls.find((made) => made.election === draft.uuid)?.voters
+function listExchanges(exchanges: readonly Member[], rolls: MadeRolls) {
+  return exchanges.flatMap(({ uuid, questions, roll }) => {
+    const stated = exchangeIn(questions)
+    const voters = roll?.voters ?? rolls.find((made) => made.election === uuid)?.voters
     return stated === undefined ? [] : [{ ...stated, voters }]
   })
 }
 
 /** Warns if some voters belong to no exchange, or if an exchange has too few voters to hide who votes. */
 export function findExchangeGaps(
-  election: ElectionRecord,
-  records: readonly ElectionRecord[],
+  election: Member,
+  all: readonly Member[],
   list: VoterList['voters'],
   rolls: MadeRolls = [],
 ): readonly Problem[] {
-  const exchanges = listExchanges(records, rolls)
+  const exchanges = listExchanges(all, rolls)
   if (exchanges.length === 0) return []
 
-  const scale = statedScale(election)
+  const scale = statedScale(election.record)
   const weights = [
     ...votesWithoutExchange(exchanges, list, scale),
     ...groupsWithoutExchange(exchanges).map(({ weight }) => votesText(weight, scale)),
@@ -54,27 +53,27 @@ export function findExchangeGaps(
   })
 }
 
-/** Warns of the `held` exchanges that were short, lack ballots, or were abandoned. `records` includes their reserves. */
+/** Warns of the `held` exchanges that were short, lack ballots, or were abandoned. `all` includes their reserves. */
 export function findExchangeLosses(
-  held: readonly ElectionRecord[],
-  records: readonly ElectionRecord[],
+  held: readonly Member[],
+  all: readonly Member[],
   rolls: MadeRolls = [],
 ): readonly Problem[] {
   const t = say.roll.problems
   const living = held.filter(canHaveResult)
-  const short = living.filter(isShortExchange).map((record) => {
-    const { draft } = record
-    const zone = companionOf(record).timeZone ?? machineTimeZone()
-    return {
-      code: 'short-exchange',
-      message: t['short-exchange']({
-        from: briefTime(draft.opensAt, zone),
-        to: briefTime(draft.closesAt, zone),
-      }),
-    }
-  })
+  const short = living
+    .filter(({ record }) => isShortExchange(record))
+    .map(({ planned, timeZone: zone = machineTimeZone() }) => {
+      return {
+        code: 'short-exchange',
+        message: t['short-exchange']({
+          from: briefTime(planned.opensAt, zone),
+          to: briefTime(planned.closesAt, zone),
+        }),
+      }
+    })
   const lost = listExchanges(held.filter(hasEndedWithoutResult), rolls).map(({ weight, group }): Problem => {
-    const sizes = listExchanges(records, rolls).flatMap((other) =>
+    const sizes = listExchanges(all, rolls).flatMap((other) =>
       other.weight === weight && other.group === group ? (other.voters ?? []) : [],
     )
     const enrolled = sizes.length > 0 ? [t.hadEnrolled({ enrolled: Math.max(...sizes) })] : []

@@ -5,18 +5,14 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import { memberOf } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { rollEntries } from '../../../../core/election/voters/roll.ts'
 import { rollDigest } from '../../../../core/election/voters/seal.ts'
 import { MAX_ROLL_REPLACEMENTS } from '../../../../core/ledger/limits.ts'
-import {
-  findNamedCodeMaker,
-  isNamedCodeMaker,
-  lacksMakerSignature,
-  MAKER_SEAT,
-} from '../../../../core/ledger/record/maker.ts'
+import { isNamedCodeMaker, lacksMakerSignature, MAKER_SEAT } from '../../../../core/ledger/record/maker.ts'
+import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -33,6 +29,7 @@ import {
 import type { RollFile } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
+import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import { otherMakerRefusal } from './checks.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 
@@ -80,7 +77,7 @@ export function requireMakerFirst(
   // A new roll drops signatures. Papers that are signed one by one could end up with different codes.
   if (series !== undefined && id !== series)
     throw new Refusal('usage', say.roll.errors.papersTogether({ id: series }))
-  if (publishes && isNewRoll(record, roll) && rollsLeft(record) === 0)
+  if (publishes && isNewRoll(record, roll) && rollsLeft(memberFor(record)) === 0)
     throw new Refusal('refused', say.roll.errors.rollsUsed({ count: MAX_ROLL_REPLACEMENTS }))
 }
 
@@ -120,7 +117,7 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
     : record
 
   if (lacksMakerSignature(now))
-    throw otherMakerRefusal(memberOf(election), { genesis: await client.genesis() })
+    throw otherMakerRefusal(memberFor(record), { genesis: await client.genesis() })
   if (isAsMakerSigned(now, roll)) return
   throw new Refusal('register-differs', say.roll.errors.otherRegister)
 }
@@ -131,24 +128,25 @@ function isNewRoll({ roll, rolls }: ElectionRecord, { hash }: Pick<RollFile, 'ha
 }
 
 /** Counts the rolls that the maker's seat can still begin. */
-export function rollsLeft({ safeguards }: ElectionRecord): number {
-  return 1 + MAX_ROLL_REPLACEMENTS - safeguards!.rollSteps[MAKER_SEAT]!
+export function rollsLeft(held: Held): number {
+  const record = recordHeld(held)
+  return 1 + MAX_ROLL_REPLACEMENTS - record.safeguards!.rollSteps[MAKER_SEAT]!
 }
 
 /** Returns what a maker must know before it signs these rolls. Without a `roll`, it makes new codes. */
 export function replacementProblems(
-  rolls: readonly { readonly record: ElectionRecord; readonly roll?: RollFile }[],
+  rolls: readonly { readonly member: Member; readonly roll?: RollFile }[],
 ): readonly Problem[] {
-  const open = rolls.filter(
-    ({ record }) => findNamedCodeMaker(record) !== undefined && record.roll === undefined,
+  const open = rolls.filter(({ member }) => member.terms.maker && member.roll === undefined)
+  const replaced = open.filter(
+    ({ member, roll }) => !roll || !rollStatusOf(member.record, roll)?.signers.length,
   )
-  const replaced = open.filter(({ record, roll }) => !roll || !rollStatusOf(record, roll)?.signers.length)
 
-  const dropsSignatures = replaced.some(({ record }) =>
-    record.rolls.some(({ signers }) => signers.length > 1),
+  const dropsSignatures = replaced.some(({ member }) =>
+    member.pendingRolls.some(({ signers }) => signers.length > 1),
   )
   const isLast = open.some(
-    ({ record, roll }) => rollsLeft(record) === 1 && (!roll || isNewRoll(record, roll)),
+    ({ member, roll }) => rollsLeft(member) === 1 && (!roll || isNewRoll(member.record, roll)),
   )
   return listProblems({
     'signatures-lapse': dropsSignatures && say.maker.lapses,
@@ -159,4 +157,9 @@ export function replacementProblems(
 /** Whether a seal names exactly this roll, in this form. */
 export function isSealedRoll(sealed: Partial<SealedFor>, roll: RollFile): boolean {
   return sealed.isWeighted === roll.isWeighted && sealed.roll === rollDigest(rollEntries(roll))
+}
+
+/** Whether a registrar has signed an earlier roll of a named maker, and must sign the new one. */
+export function hasSignedBefore({ record, terms }: Member, registrar: Uint8Array): boolean {
+  return terms.maker === true && record.safeguards!.signatureSteps[registrarSeatOf(record, registrar)]! > 0
 }

@@ -5,8 +5,7 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import { memberOf } from '../../../../client/group/member.ts'
-import type { CertifiedElection } from '../../../../client/types.ts'
+import { type CertifiedMember, type Member, memberFor } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { returnKeyBody } from '../../../../core/ledger/drafts/return-key.ts'
@@ -21,6 +20,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { returnCodesError } from '../../importing/drafts/return-codes.ts'
+import { fetchMember } from '../../network/queries/members.ts'
 import { recordsRead } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { type SigningSession, signAs } from '../../network/session.ts'
@@ -36,7 +36,7 @@ import {
 import type { RollFile } from '../../register/codes/roll.ts'
 import { type ActPlan, type ApprovedPlan, type ApprovedSession, coveredBy } from '../plan.ts'
 import type { UnreportedAct } from '../view.ts'
-import { checkReturnKey, otherMakerRefusal } from './checks.ts'
+import { checkReturnKey, isFixedMaker, needsReturnKey, otherMakerRefusal } from './checks.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 import { testTrustees } from './trustees-test.ts'
 
@@ -49,7 +49,7 @@ export interface ReturnKeyStatus {
 
 /** The content has the state of each secret in a directory. Signing sends the keys that are `due`. */
 export interface ReturnKeyPlan extends ActPlan<readonly (ReturnKeyStatus['state'] | 'due')[]> {
-  readonly secrets: readonly (ReturnSecret & { readonly read: CertifiedElection })[]
+  readonly secrets: readonly (ReturnSecret & { readonly read: CertifiedMember })[]
 }
 
 /** Signing also tests the trustees through the voters' `pages`. */
@@ -100,14 +100,14 @@ export async function requireFitForReturnCodes(client: Client, record: ElectionR
  */
 export async function requirePrintersRoll(
   client: Client,
-  record: ElectionRecord,
+  member: Member,
   { roll, directory }: { readonly roll: RollFile; readonly directory: string },
   publicKey: Uint8Array,
 ): Promise<void> {
-  if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
+  const { record, uuid } = member
+  if (!member.terms.returnCodes || member.roll !== undefined) return
 
-  const { uuid } = record.draft
-  if (isPrinter(record, publicKey)) {
+  if (isFixedMaker(member, publicKey)) {
     const returnSecret = (await loadReturnSecrets(directory)).find(({ election }) => election === uuid)
     if (returnSecret && (await belongsTo(returnSecret, roll.hash)))
       return requireOwner(returnSecret, publicKey)
@@ -119,10 +119,10 @@ export async function requirePrintersRoll(
   }
 
   const hasSigned = (now: ElectionRecord): boolean =>
-    rollStatusOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
+    rollStatusOf(now, roll)?.signers.some((signer) => isFixedMaker(memberFor(now), signer)) === true
   // The printer's signature follows its roll, and may not have reached these peers yet.
   if (rollStatusOf(record, roll) && hasSigned(await pollRecord(client, uuid, hasSigned))) return
-  throw otherMakerRefusal(memberOf({ record }), { genesis: await client.genesis() })
+  throw otherMakerRefusal(member, { genesis: await client.genesis() })
 }
 
 /** Finds the return keys that are due for the codes in a directory. */
@@ -132,7 +132,7 @@ export async function planReturnKeys(client: Client, directory: string): Promise
 
   const secrets = await mapAsync(stored, async (returnSecret) => ({
     ...returnSecret,
-    read: await client.election(returnSecret.election),
+    read: await fetchMember(client, returnSecret.election),
   }))
   requireCurrent(recordsRead(secrets))
   const content = await mapAsync(secrets, (returnSecret) => fetchKeyState(returnSecret.read, returnSecret))
@@ -148,7 +148,7 @@ async function signReturnKeys(
 ): Promise<readonly ReturnKeyStatus[]> {
   const standings: ReturnKeyStatus[] = []
   for (const [i, returnSecret] of secrets.entries()) {
-    const { uuid: election, name } = returnSecret.read.record.draft
+    const { uuid: election, title: name } = returnSecret.read
     const state = content[i]!
     if (state === 'due') await sendKey(returnSecret.read, returnSecret, session)
     standings.push({ election, name, state: state === 'due' ? 'sent' : state })
@@ -159,47 +159,58 @@ async function signReturnKeys(
   return standings
 }
 
-/** Sends the keys that the printer's own signatures have made due. Returns the records after that. */
+/** Sends the keys that the printer's own signatures have made due. Returns the elections after that. */
 export async function sendDueReturnKeys(
-  signed: readonly ElectionRecord[],
+  signed: readonly Member[],
   directory: string,
   session: ApprovedSession,
-): Promise<readonly ElectionRecord[]> {
+): Promise<readonly Member[]> {
   const { client, key } = session
   const isDue = signed.some(
-    (record) => record.roll && awaitsReturnKey(record) && isPrinter(record, key.publicKey),
+    (member) => member.roll && needsReturnKey(member) && isFixedMaker(member, key.publicKey),
   )
   if (!isDue || (await loadReturnSecrets(directory)).length === 0) return signed
 
   // The approval of a roll covers its return key, without which the election cannot open.
   const plan = await planReturnKeys(client, directory)
   await signReturnKeys(coveredBy(session.approved, plan), session)
-  return mapAsync(signed, async ({ draft }) => (await client.election(draft.uuid)).record)
+  return mapAsync(signed, ({ uuid }) => fetchMember(client, uuid))
 }
 
 async function fetchKeyState(
-  { record, ceremony }: CertifiedElection,
+  member: CertifiedMember,
   returnSecret: ReturnSecret,
 ): Promise<ReturnKeyStatus['state'] | 'due'> {
-  const { returnKey, roll } = record
-  if (returnKey && !hasEndedWithoutResult(record) && isSharedBy(returnSecret, returnKey)) return 'sent'
-  if (!awaitsReturnKey(record)) return 'unneeded'
+  const { returnKey, roll } = member.record
+  if (returnKey && !hasEndedWithoutResult(member) && isSharedBy(returnSecret, returnKey)) return 'sent'
+  if (!needsReturnKey(member)) return 'unneeded'
   if (roll === undefined) return 'awaits-roll'
   if (!(await belongsTo(returnSecret, roll.hash))) return 'unneeded'
-  return ceremony.step === 'done' ? 'due' : 'awaits-ceremony'
+  return member.ceremony.step === 'done' ? 'due' : 'awaits-ceremony'
 }
 
 async function sendKey(
-  read: CertifiedElection,
+  read: CertifiedMember,
   returnSecret: ReturnSecret,
   session: SigningSession,
 ): Promise<void> {
-  const { uuid, name } = read.record.draft
+  const { uuid, title: name } = read
   session.reporter.progress(`sending the return key of "${oneLine(name)}"`)
-  checkReturnKey({ selected: [memberOf(read)] }, { registrar: session.key.publicKey })
+  checkReturnKey({ selected: [read] }, { registrar: session.key.publicKey })
 
   const secret = secretOf(returnSecret, session.key)
   const key = signAs(session, returnKeyBody(session.trust.networkId, read, secret, systemRandom))
-  const { record } = await sendAndWait(session, uuid, [key], (now) => !awaitsReturnKey(now), session.timeoutS)
+  const { record } = await sendAndWait(
+    session,
+    uuid,
+    [key],
+    (now) => !needsReturnKey(memberFor(now)),
+    session.timeoutS,
+  )
   if (lacksReturnKey(record)) throw new Refusal('refused', say.returnKey.late({ election: uuid }))
+}
+
+/** Returns the elections that have their return key, and can still use it. */
+export function selectKeyed<M extends Member>(members: readonly M[]): readonly M[] {
+  return members.filter((member) => member.record.returnKey !== undefined && !hasEndedWithoutResult(member))
 }

@@ -1,6 +1,7 @@
 /** Compares a roll with a registrar's own list of voters and with the roll's registers. */
 
 import type { Client } from '../../../../client/connection/client.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { countWhere } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
@@ -219,7 +220,7 @@ async function fetchExpectedVoters(
     throw new Refusal('usage', say.roll.errors.needsList({ about: 'original' }), 'add-voters')
 
   const { client, record } = target
-  const book = await loadOriginalRegister(client, record, { ...options, oldRegister })
+  const book = await loadOriginalRegister(client, memberFor(record), { ...options, oldRegister })
   const { draft, roll } = book.elections[0]!.record
   if (roll === undefined)
     throw new Refusal('usage', say.roll.errors.noOldRegister({ election: draft.uuid }), 'omit-old-register')

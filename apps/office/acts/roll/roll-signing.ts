@@ -6,10 +6,11 @@
 import { dirname, resolve } from 'node:path'
 import type { Custody } from '../../../../client/api/custody.ts'
 import type { Client } from '../../../../client/connection/client.ts'
-import { type Member, memberOf } from '../../../../client/group/member.ts'
-import { allRecords, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
+import { allRecords, currentRecords } from '../../../../client/queries/group.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
@@ -24,6 +25,7 @@ import { includesBytes } from '../../base/lists.ts'
 import { requiredScale, requireScale, rescale, scaleOf } from '../../importing/voters/scale.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
 import { listWarnings } from '../../importing/voters/warnings.ts'
+import { fetchMember } from '../../network/queries/members.ts'
 import {
   fetchCodeGroup,
   fetchPapersAround,
@@ -33,7 +35,6 @@ import {
   requireSameTerms,
 } from '../../network/queries/papers.ts'
 import { warnOfDescriptions } from '../../network/queries/polls.ts'
-import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { pollRecord } from '../../network/transactions.ts'
@@ -65,17 +66,18 @@ import { custodyProblems } from '../draft/custody.ts'
 import { fetchTerms, type PublishedTerms } from '../draft/terms.ts'
 import { type ActPlan, type ApprovedPlan, toProblems } from '../plan.ts'
 import { saveNote } from '../release/carried-notes.ts'
-import { acceptedRefusal, checkRollPublication, checkRollSignature, takesRoll } from './checks.ts'
-import { acceptsDisclosure, peopleOn, planRollSecrecy, type WeighedRoll } from './disclosure.ts'
+import {
+  acceptedRefusal,
+  checkRollPublication,
+  checkRollSignature,
+  isFixedMaker,
+  needsReturnKey,
+  takesRoll,
+} from './checks.ts'
+import { acceptsDisclosure, peopleOn, planRollSecrecy } from './disclosure.ts'
 import { requireUnchosen } from './enrolled-papers.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
-import {
-  awaitsReturnKey,
-  isPrinter,
-  requireFitForReturnCodes,
-  requirePrintersRoll,
-  sendDueReturnKeys,
-} from './return-key.ts'
+import { requireFitForReturnCodes, requirePrintersRoll, sendDueReturnKeys } from './return-key.ts'
 import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
 import { despiteCopies, publishRoll, rollStatusOf, signRoll } from './roll-transactions.ts'
 import { comparePapers, ofPaper } from './series-rolls.ts'
@@ -96,10 +98,21 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly notesPath?: boolean
 }
 
-/** A roll that has passed the checks for its election. */
-export interface CheckedRoll extends RollComparison {
-  readonly record: ElectionRecord
+/** An election, and how far a roll has come in it. */
+export interface RollStanding {
   readonly member: Member
+  readonly isPublished: boolean
+  readonly isAccepted: boolean
+  readonly signers: readonly Uint8Array[]
+}
+
+export function standingOf(member: Member, roll: RollFile): RollStanding {
+  const { accepted, signers = [] } = rollStatusOf(member.record, roll) ?? {}
+  return { member, isPublished: accepted !== undefined, isAccepted: accepted === true, signers }
+}
+
+/** A roll that has passed the checks for its election. */
+export interface CheckedRoll extends RollComparison, RollStanding {
   readonly terms: PublishedTerms
   readonly weights: WeightReport
   /** True if the roll was compared with the result of the election's exchanges and matched it. */
@@ -113,8 +126,9 @@ export interface RollPlan
       readonly fingerprint: Uint8Array | undefined
     })[]
   }> {
-  /** The ballot papers, or the one election. */
-  readonly group: ElectionGroup
+  /** The id under which the codes were made, and the series if they are those of ballot papers. */
+  readonly id: string
+  readonly series: PaperSeries | undefined
   /** The entries behind the content's hashes. Abandoned and corrected ballot papers are left out. */
   readonly rolls: readonly CheckedRoll[]
   /** The roll of all voters. For ballot papers, it is never published. */
@@ -164,9 +178,15 @@ export async function planRolls(
   })
 
   const { all, rolls, register } = plan
-  const { record, compared, terms } = rolls[0]!
+  const {
+    member: { record },
+    compared,
+    terms,
+  } = rolls[0]!
   const { custody } = terms
-  const secrecy = planRollSecrecy(rolls.map(weighRoll))
+  const secrecy = planRollSecrecy(
+    rolls.map(({ terms, roll, signers }) => ({ ...terms, ...peopleOn(roll), signers })),
+  )
   const problems = [
     ...secrecy.problems,
     ...plan.problems,
@@ -183,14 +203,15 @@ export async function planRolls(
   return {
     act: 'roll',
     office: 'registrar',
-    elections: uuidsOf(recordsIn(rolls)),
+    elections: rolls.map(({ member }) => member.uuid),
     content: {
       publishes,
       rolls: rolls.map(({ roll: { hash, spares = [], fingerprint } }) => ({ hash, spares, fingerprint })),
     },
     problems,
     disclosure: secrecy.disclosure,
-    group,
+    id,
+    series: papers?.series,
     rolls,
     all,
     custody,
@@ -198,10 +219,6 @@ export async function planRolls(
     notes: input.signer?.key,
     pathNote: isNoted ? [id, resolve(register)] : undefined,
   }
-}
-
-function weighRoll({ terms, record, roll }: CheckedRoll): WeighedRoll {
-  return { ...terms, ...peopleOn(roll), signers: rollStatusOf(record, roll)?.signers }
 }
 
 /** Returns the doubts about the lines of a list, and about the values that decide who gets which paper. */
@@ -282,7 +299,7 @@ async function checkMemberRoll(
   )
 
   const accepted = { ...offered, ...asAccepted(offered, record) }
-  const member = memberOf({ record })
+  const member = memberFor(record)
   await requireTakes(client, member, accepted, input)
   const roll = await withScale(client, record, accepted, input)
 
@@ -294,7 +311,7 @@ async function checkMemberRoll(
   await requireFitForReturnCodes(client, record)
 
   if (registrar) {
-    await requirePrintersRoll(client, record, { roll, directory }, registrar)
+    await requirePrintersRoll(client, member, { roll, directory }, registrar)
     if (id === uuid && papers) requireSameTerms(requirePapers(papers))
     await warnOfDescriptions(client, uuid, collector.under('descriptions'))
     await requireReserveNeeded(client, record)
@@ -314,7 +331,14 @@ async function checkMemberRoll(
   }
 
   const weights = weightReport(rollOfPeople(roll).weights)
-  return { ...comparison, roll: fingerprinted, record, member, terms, weights, isExchanged }
+  return {
+    ...comparison,
+    ...standingOf(member, fingerprinted),
+    roll: fingerprinted,
+    terms,
+    weights,
+    isExchanged,
+  }
 }
 
 /** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */
@@ -403,9 +427,9 @@ async function checkExchanges(
 async function noteRegisters({ rolls, notes, pathNote }: RollPlan, session: SigningSession): Promise<void> {
   const { key, reporter } = session
   if (notes === undefined) return
-  for (const { record, roll, registers, groups } of rolls) {
+  for (const { member, roll, registers, groups } of rolls) {
     const fingerprints = registers.map((register) => fingerprintOf(register, key))
-    await fixRegisters(notes, record, roll.hash, fingerprints, reporter)
+    await fixRegisters(notes, member.record, roll.hash, fingerprints, reporter)
     if (groups) await noteHolders({ key: notes, signingKey: key }, groups.holders, groups.comparedRolls)
   }
   if (pathNote) await saveNote(session, 'paths', pathNote)
@@ -419,19 +443,18 @@ export async function fetchSignedRolls(
   const { client, key } = session
   const rolls: CheckedRoll[] = []
   for (const checked of plan.rolls) {
-    const { record } = await client.election(checked.record.draft.uuid)
-    const { accepted, signers = [] } = rollStatusOf(record, checked.roll) ?? {}
-    const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
-    const isSigned = includesBytes(signers, key.publicKey)
-    if (!isSigned || isKeyDue || hasEndedWithoutResult(record)) return undefined
-    rolls.push({ ...checked, record, member: memberOf({ record }) })
+    const standing = standingOf(await fetchMember(client, checked.member.uuid), checked.roll)
+    const { member, isAccepted, signers } = standing
+    const isKeyDue = isAccepted && needsReturnKey(member) && isFixedMaker(member, key.publicKey)
+    if (!includesBytes(signers, key.publicKey) || isKeyDue || hasEndedWithoutResult(member)) return undefined
+    rolls.push({ ...checked, ...standing })
   }
 
   await noteRegisters(plan, session)
   return rolls
 }
 
-/** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
+/** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with their new standings. */
 export async function signRolls(
   plan: ApprovedPlan<RollPlan>,
   session: SigningSession,
@@ -441,8 +464,11 @@ export async function signRolls(
   await noteRegisters(plan, session)
 
   const signed: ElectionRecord[] = []
-  for (const { record, roll, terms } of rolls) {
-    const { uuid } = record.draft
+  for (const {
+    member: { record, uuid },
+    roll,
+    terms,
+  } of rolls) {
     if (rolls.length > 1) reporter.progress(`signing the roll of ${uuid}`, signed.length / rolls.length)
     const signing = despiteCopies(session, uuid, async () => {
       if (plan.content.publishes && record.roll === undefined)
@@ -455,6 +481,6 @@ export async function signRolls(
     acceptsDisclosure(plan, rolls[i]!.terms) && record.roll !== undefined && !countsEveryBallot(record)
   if (signed.some(isOverruled)) warn(reporter, say.weights.notAll)
 
-  const now = await sendDueReturnKeys(signed, plan.directory, { ...session, approved: plan })
-  return rolls.map((checked, i) => ({ ...checked, record: now[i]!, member: memberOf({ record: now[i]! }) }))
+  const now = await sendDueReturnKeys(signed.map(memberFor), plan.directory, { ...session, approved: plan })
+  return rolls.map((checked, i) => ({ ...checked, ...standingOf(now[i]!, checked.roll) }))
 }

@@ -1,5 +1,6 @@
 /** Compares the rolls of several ballot papers with each other, and with the list of voters. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { itemsAt } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
@@ -22,7 +23,7 @@ import type { PublishedTerms } from '../draft/terms.ts'
 import { findPaperVoters, mayEnrol } from './enrolled-papers.ts'
 import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
 
-type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: PublishedTerms }
+type PaperRoll = RollComparison & { readonly member: Member; readonly terms: PublishedTerms }
 
 /** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
 export async function comparePapers<Roll extends PaperRoll>(
@@ -76,7 +77,7 @@ export async function comparePapers<Roll extends PaperRoll>(
       const part = list && { ...list, voters: voters![number]! }
       const paper = await check(record.draft.uuid, paths, inputOf(paths, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
-      requireSameSpares(all.lines, paper.lines, paper.record)
+      requireSameSpares(all.lines, paper.lines, record)
       rolls.push({
         ...paper,
         terms: { ...paper.terms, paper: number, voters: rollOfPeople(paper.roll).voters },
@@ -125,6 +126,6 @@ function requireSameLines(allLines: ReturnType<typeof mapLines>, paper: PaperRol
   if (odd === undefined) return
   throw new Refusal(
     'register-unfit',
-    say.roll.errors.otherSpelling({ paper: paper.record.draft.name, name: labelOf(odd) }),
+    say.roll.errors.otherSpelling({ paper: paper.member.title, name: labelOf(odd) }),
   )
 }

@@ -4,15 +4,14 @@
  */
 
 import { votesText } from '../../../../client/format/votes.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import { isDraft } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { nameOf } from '../../network/party-names.ts'
-import { isPaperGroup } from '../../network/queries/papers.ts'
-import { uuidsOf } from '../../network/queries/records.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { requestDeadline } from '../../network/queries/requests.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import { letterCounts, rollOfPeople } from '../../register/codes/roll.ts'
@@ -61,7 +60,7 @@ export interface SourcePlan
   /** The registrars who have signed the same rolls. */
   readonly signers?: readonly Uint8Array[] | undefined
   /** The exchanges that take the rolls. Default: the elections. */
-  readonly records?: readonly ElectionRecord[] | undefined
+  readonly takers?: readonly Member[] | undefined
   /** Whether earlier paper ballots count, if there are any. */
   readonly isCarried?: boolean | undefined
 }
@@ -87,14 +86,8 @@ export function planSource(
   }
 }
 
-export function subjectOf({ group, rolls }: RollPlan): RollSubject {
-  const papers = isPaperGroup(group) ? group : undefined
-  return {
-    id: papers?.id ?? rolls[0]!.record.draft.uuid,
-    series: papers?.series,
-    isOfPoll: group.kind === 'poll',
-    terms: rolls.map(({ terms }) => terms),
-  }
+export function subjectOf({ id, series, rolls }: RollPlan): RollSubject {
+  return { id, series, isOfPoll: false, terms: rolls.map(({ terms }) => terms) }
 }
 
 export interface RollFigures extends Pick<RollComparison, 'unlisted'> {
@@ -123,7 +116,8 @@ export function describeRoll(
 }
 
 export function viewRoll(plan: SourcePlan, viewer: Viewer): View {
-  const { content, terms, isCarried, signers = [], records = terms.map(({ election }) => election) } = plan
+  const { content, terms, isCarried, signers = [], takers } = plan
+  const records = takers ? recordsIn(takers) : terms.map(({ election }) => election)
   const { election } = terms[0]!
   const own = viewSource(content.source)
   const shown = viewSubject(plan, viewer, own.details)

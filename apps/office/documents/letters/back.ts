@@ -28,7 +28,7 @@ export interface LetterBack {
   /** The election, or all papers of a series. */
   readonly papers: readonly BackPaper[]
   /** Whether the election corrects another one, whose letters are void. */
-  readonly isCopy?: boolean
+  readonly voidsLetters?: boolean
 }
 
 /** For each paper, the check number of each line; undefined if the voter does not get that paper. */
@@ -88,7 +88,7 @@ export function drawPagedLetter(
 
 function drawRules({ back, language, contact = '', isSpare }: BackContent): readonly UnbreakableBlock[] {
   const t = backTextsIn(language.tag)
-  const isSeries = back.papers.length > 1
+  const hasSeveral = back.papers.length > 1
   const sentence = (text: string, draw = paragraph): UnbreakableBlock => ({
     html: draw(text),
     mm: estimateHeight([text], SENTENCE_WIDTH_MAX),
@@ -96,9 +96,9 @@ function drawRules({ back, language, contact = '', isSpare }: BackContent): read
 
   return compact([
     { html: html`<h2>${t.title}</h2>`, mm: 10 },
-    back.isCopy && sentence(t.copy, boldParagraph),
+    back.voidsLetters && sentence(t.copy, boldParagraph),
     isSpare && sentence(t.spare, boldParagraph),
-    sentence(compact([t.compare, isSeries && t.papers, isSeries && isSpare && t.ticked]).join(' ')),
+    sentence(compact([t.compare, hasSeveral && t.papers, hasSeveral && isSpare && t.ticked]).join(' ')),
     sentence(t.wrong, boldParagraph),
     { html: boldParagraph(userText(contact)), mm: estimateHeight([contact]) },
     sentence(t.early),

@@ -7,13 +7,13 @@ import { decodePicture, pictureUrl } from '../../../../core/election/files/pictu
 import type { Picture } from '../../../../core/election/files/types.ts'
 import { MAX_LABEL_LENGTH } from '../../../../core/election/rules/limits.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { orFail } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../../importing/drafts/appearance/limits.ts'
+import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
 
 /** The field `organiser` of a draft file, or of `election show --json`. */
@@ -34,9 +34,10 @@ export type WrittenOrganiser = z.infer<typeof ORGANISER>
 /** Returns the JSON field `organiser` with the certified logo. Warns if the logo cannot be fetched. */
 export async function fetchOrganiserField(
   client: Client,
-  record: ElectionRecord,
+  held: Held,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<{ readonly organiser?: WrittenOrganiser }> {
+  const record = recordHeld(held)
   const { organiser } = companionOf(record).appearance ?? {}
   if (organiser === undefined) return {}
   const logo = await asResult(client.logo(record))

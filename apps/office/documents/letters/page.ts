@@ -199,11 +199,9 @@ function fieldHtml(
       return pagesHtml(content)
     case 'where':
       return content.where === '' ? pagesHtml(content) : userText(content.where)
-    case 'papers':
-      return listHtml(content, 'conjunction', content.papers ?? [], (name) => bold(userText(name)))
-    case 'election':
-    case 'description':
-    case 'contact':
+    default:
+      if (field === 'papers')
+        return listHtml(content, 'conjunction', content.papers ?? [], (name) => bold(userText(name)))
       return userText(content[field] ?? '')
   }
 }

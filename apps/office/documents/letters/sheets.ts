@@ -13,13 +13,13 @@ import { placeOnRoll } from '../../../../core/election/voters/roll.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { DESCRIBED } from '../../importing/drafts/translations.ts'
 import type { SigningKey } from '../../network/session.ts'
 import { loadReturnSecrets, type ReturnSecret, secretOf } from '../../register/codes/return-secret.ts'
 import { type RollFile, readRoll } from '../../register/codes/roll.ts'
+import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import type { BackPaper, LetterBack, LetterCheckNumbers } from './back.ts'
 
 /** The field `sheets` of `election show --json`. */
@@ -53,8 +53,9 @@ export const SHEETS: z.ZodType<ReturnCodeSheets> = z.object({
 })
 
 /** Returns the JSON field `sheets` for an election, or for all papers of a series. It needs return codes. */
-export function sheetsField(networkId: Uint8Array, records: readonly ElectionRecord[]): { sheets?: object } {
-  const papers = records
+export function sheetsField(networkId: Uint8Array, members: readonly Held[]): { sheets?: object } {
+  const papers = members
+    .map(recordHeld)
     .filter((record) => provisionsOf(record).returnCodes && !hasEndedWithoutResult(record))
     .map((record) => {
       const { uuid: election, name, questions } = record.draft
@@ -103,7 +104,7 @@ export async function loadBack(
   return {
     back: {
       papers: papers.map(({ name, questions, translations }) => ({ name, questions, translations })),
-      isCopy: papers.some(({ corrects }) => corrects !== undefined),
+      voidsLetters: papers.some(({ corrects }) => corrects !== undefined),
     },
     digitsFor: (code, key) =>
       papers.map(({ election: uuid, name, questions, own, roll }) => {

@@ -1,8 +1,10 @@
 /** Finds the ballot papers of each voter, in the registers that were made with the codes of a series. */
 import { join } from 'node:path'
+import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { memberUuid } from '../../../../core/ledger/record/series.ts'
 import { pathExists } from '../../../../node/home/home.ts'
+import { beginsCorrection } from '../../acts/requests/announcement.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import { registerIn } from '../../register/codes/credentials-file.ts'
 import { readRegister } from '../../register/codes/register.ts'
@@ -42,4 +44,10 @@ export async function readVotersPapers(
   }
 
   return new Map(people.map((person) => [toHex(person.credentialOf()), names.get(personKey(person)) ?? []]))
+}
+
+/** Lists ballot papers as they are now. Lists none while a paper awaits its copy. */
+export function listNamedPapers(papers: readonly Member[]): readonly NamedPaper[] {
+  if (papers.flatMap(({ changes }) => changes).some(({ request }) => beginsCorrection(request))) return []
+  return papers.map(({ uuid, title, status }) => ({ election: uuid, name: title, status }))
 }

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Client } from '../../../../client/connection/client.ts'
-import type { CertifiedElection } from '../../../../client/types.ts'
+import type { CertifiedMember } from '../../../../client/group/member.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { memberUuids } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
@@ -14,8 +14,8 @@ import { OfficeError } from '../../base/error.ts'
 import { readText, requireFree, writeStacks } from '../../base/files/read-write.ts'
 import * as limits from '../../base/limits.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
+import { fetchMember } from '../../network/queries/members.ts'
 import { loadPapers } from '../../network/queries/papers.ts'
-import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningKey } from '../../network/session.ts'
 import {
   belongsTo,
@@ -38,14 +38,13 @@ export async function verifySheets(
   { client, networkId }: { readonly client: Client; readonly networkId: Uint8Array },
   sheets: ReturnCodeSheets,
   directory: string,
-): Promise<readonly CertifiedElection[]> {
+): Promise<readonly CertifiedMember[]> {
   const secrets = await loadReturnSecrets(directory)
-  const reads: CertifiedElection[] = []
+  const reads: CertifiedMember[] = []
   for (const uuid of setOf([...sheets.papers, ...secrets], ({ election }) => election))
-    reads.push(await client.election(uuid))
+    reads.push(await fetchMember(client, uuid))
 
-  const records = recordsIn(reads)
-  if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets))
+  if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, reads).sheets).data, sheets))
     throw new OfficeError(
       'election-invalid',
       'the network has other questions or answers than the draft, or the election has ended',

@@ -5,11 +5,10 @@
  * the credential.
  */
 
-import { basename, dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { isCredential } from '../../../../core/election/voters/credentials.ts'
-import { seriesIdIn } from '../../../../core/ledger/record/series.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
@@ -19,6 +18,7 @@ import type { TableRow, TableSheet } from '../../importing/tables/table.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { cleanName, voterNameError } from '../../importing/voters/names.ts'
 import { withPlainNumbers } from '../../importing/voters/whole-numbers.ts'
+import { findSeriesFolder } from './shared-codes.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
 import { credentialsOf, proofsOf, type ReadEntry, unreadLineError, unreadText } from './unread.ts'
 
@@ -182,9 +182,9 @@ async function tableIn(directory: string, name: string): Promise<string> {
 
 /** Returns the private codes of the voters and the spares in a directory, or else in that of its series. */
 export async function loadAllCodes(folder: string): Promise<readonly string[]> {
-  const isShared =
-    seriesIdIn(basename(folder)) !== undefined && !(await pathExists(await credentialsIn(folder)))
-  const directory = isShared ? dirname(folder) : folder
+  const directory = (await pathExists(await credentialsIn(folder)))
+    ? folder
+    : (findSeriesFolder(folder) ?? folder)
   const spares = join(directory, SPARE_CODES_FILE)
   const paths = [await credentialsIn(directory), ...((await pathExists(spares)) ? [spares] : [])]
   const lists = await mapAsync(paths, (path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials))

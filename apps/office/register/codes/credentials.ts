@@ -24,7 +24,6 @@ import type { RollEntry } from '../../../../core/election/types.ts'
 import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
 import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
 import { rollDigest } from '../../../../core/election/voters/seal.ts'
-import { seriesIdIn } from '../../../../core/ledger/record/series.ts'
 import { collectAfterLargeCount } from '../../../../node/system/process/garbage-collection.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -46,6 +45,7 @@ import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
+import { findMeetingOf } from './shared-codes.ts'
 import { countUsualSpares, isPerson, newSpares, SPARE_CODES_FILE } from './spare-lines.ts'
 import { readPages } from './voters-page.ts'
 import type { WantedSpares } from './wanted-spares.ts'
@@ -163,9 +163,10 @@ export function sparesFor(
   reporter: Reporter,
 ): readonly ListedVoter[] {
   if (!voters.every(isPerson)) throw new Refusal('usage', say.register.hasSpareLines)
-  // Only a meeting gets codes for one member of a series.
-  const isMeeting = seriesIdIn(election) !== undefined
-  const spares = newSpares(voters, wanted === 'usual' ? countUsualSpares(voters, isMeeting) : wanted)
+  const spares = newSpares(
+    voters,
+    wanted === 'usual' ? countUsualSpares(voters, findMeetingOf(election) !== undefined) : wanted,
+  )
 
   const weights = new Set(weightsOf(spares))
   const count = spares.length === 0 ? 0 : countWhere(voters, ({ weight }) => !weights.has(weight))

@@ -33,8 +33,8 @@ import type { RegisterEntry } from './register.ts'
  * voter has already been struck off. If the first strike-off were the deadline, one registrar could strike
  * off a voter early and so prevent all the other registrars from saving their fingerprints.
  */
-export function mayFixRegister(record: ElectionRecord): boolean {
-  return isUpcoming(record)
+export function mayFixRegister(election: WithStatus): boolean {
+  return isUpcoming(election)
 }
 
 /**

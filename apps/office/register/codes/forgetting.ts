@@ -6,14 +6,14 @@
 import { readFile, rmdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Client } from '../../../../client/connection/client.ts'
-import { allRecords, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { allRecords, currentRecords } from '../../../../client/queries/group.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { compact, flatMapAsync, includesAny, mapAsync, without } from '../../../../core/base/lists.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
-import { isRoster, memberUuid, seriesIdIn } from '../../../../core/ledger/record/series.ts'
 import { hasEnded, statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { pathExists } from '../../../../node/home/home.ts'
@@ -26,6 +26,7 @@ import { tableFormatOf } from '../../base/files/table-format.ts'
 import { indent } from '../../base/format/text.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { joinLines } from '../../base/lists.ts'
+import { fetchWholeModel } from '../../network/queries/members.ts'
 import { versionsOf } from '../../network/queries/papers.ts'
 import { recordsRead } from '../../network/queries/records.ts'
 import { labelOf, quotedNames } from './compare.ts'
@@ -40,6 +41,7 @@ import { codeDirectories, deletePrivate, findPrivateFiles, registersIn } from '.
 import { MOTIONS_FILE } from './motion-rolls.ts'
 import { readRegisterFile, readSpareCodes } from './register.ts'
 import { asAccepted, readRoll } from './roll.ts'
+import { findMeetingOf } from './shared-codes.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
 
 /** Fails with `codes-needed` if the directory has a meeting's codes, and lacks the file that is made from them. */
@@ -51,8 +53,8 @@ export async function requireMotionsFile(directory: string): Promise<void> {
 
   // The first ballot paper of a series has the same number as a roster, but its register lies in a subdirectory.
   const { claimedUuid = '' } = await readRegisterFile('', register)
-  const meeting = seriesIdIn(claimedUuid)
-  if (meeting === undefined || claimedUuid !== memberUuid(meeting, 0)) return
+  const meeting = findMeetingOf(claimedUuid)
+  if (meeting === undefined) return
   throw new OfficeError(
     'codes-needed',
     `nothing was deleted, because no motion can be signed without ${MOTIONS_FILE}, which is made from these codes`,
@@ -69,10 +71,10 @@ export async function requireRegisterUnneeded(
   directory: string,
   withoutCorrection = false,
 ): Promise<void> {
-  const named = await client.wholeGroup(id)
+  const named = await fetchWholeModel(client, id)
   // The register of an exchange serves the election that follows it.
   const served = exchangeIn(currentRecords(named)[0]?.draft.questions ?? [])?.election
-  const group = served === undefined ? named : await client.wholeGroup(served)
+  const group = served === undefined ? named : await fetchWholeModel(client, served)
 
   const running = currentRecords(group).find((record) => !hasEnded(record))
   if (running)
@@ -97,15 +99,12 @@ export async function requireRegisterUnneeded(
 
 async function requireNoCorrection(
   client: Client,
-  group: ElectionGroup,
+  group: GroupModel,
   withoutCorrection: boolean,
 ): Promise<void> {
   const records = currentRecords(group)
   // A meeting words a motion again without its register. No electorate of a declared poll can vote again.
-  if (
-    records.some((record) => isRoster(record) || (group.kind === 'poll' && statusOf(record) === 'declared'))
-  )
-    return
+  if (group.roster || (group.addsUp && group.members.some(({ status }) => status === 'declared'))) return
 
   for (const record of records) {
     const refuse = (advice: string, remedy?: Remedy) =>

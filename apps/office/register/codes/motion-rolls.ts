@@ -9,6 +9,7 @@
 import { join } from 'node:path'
 import { setImmediate as pause } from 'node:timers/promises'
 import * as z from 'zod'
+import { memberFor } from '../../../../client/group/member.ts'
 import {
   concatAll,
   equalBytes,
@@ -18,11 +19,11 @@ import {
   toBase64,
   toHex,
 } from '../../../../core/base/bytes.ts'
-import { collect, tabulate } from '../../../../core/base/lists.ts'
+import { collect } from '../../../../core/base/lists.ts'
 import type { RollEntry } from '../../../../core/election/types.ts'
 import { flatRoll, hashedRoll, rollEntries } from '../../../../core/election/voters/roll.ts'
 import type { SealedLine } from '../../../../core/election/voters/seal.ts'
-import { membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
+import { memberUuids } from '../../../../core/ledger/record/series.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -32,7 +33,7 @@ import { loadAllCodes } from './credentials-file.ts'
 import { codesByCredential, POINT_BYTES, pointAt, pointsFor } from './issue.ts'
 import { asAccepted, type RollFile, readRoll } from './roll.ts'
 import { openSeal, sealCell } from './seal.ts'
-import { isValidCode } from './validity.ts'
+import { type Held, isValidCode, recordHeld } from './validity.ts'
 
 export const MOTIONS_FILE = 'motions.json'
 
@@ -45,7 +46,8 @@ const FILE = z.strictObject({
 })
 
 /** Returns the text of `motions.json`. `directory` has the roster's roll and voting codes. */
-export async function motionsText(record: ElectionRecord, directory: string): Promise<string> {
+export async function motionsText(held: Held, directory: string): Promise<string> {
+  const record = recordHeld(held)
   const roll = asAccepted(await readRoll(join(directory, 'roll.json')), record)
   const codes = await loadAllCodes(directory)
   const uuids = motionUuids(record)
@@ -85,10 +87,11 @@ export function requireRoom(codes: number, motions: number): void {
 /** Checks `motions.json`. Fails unless it has `roll` (default: the accepted one), sealed with its codes. */
 export function motionRollsIn(
   text: string,
-  record: ElectionRecord,
+  held: Held,
   path: string = MOTIONS_FILE,
   roll?: RollFile,
 ): MotionRolls {
+  const record = recordHeld(held)
   const { hash, isWeighted } = roll ?? acceptedRoll(record)
   const uuids = motionUuids(record)
   const unfit = (fault: 'kind' | 'roll' | 'seal'): Refusal =>
@@ -113,7 +116,8 @@ export function motionRollsIn(
 }
 
 /** Returns the roll of a motion: the codes that are valid on the roster now. */
-export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: number): RollFile {
+export function motionRoll(rolls: MotionRolls, held: Held, number: number): RollFile {
+  const roster = recordHeld(held)
   const entries = rolls
     .filter(({ credential }, index) => isValidCode(roster, credential, index))
     .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
@@ -121,14 +125,15 @@ export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: n
 }
 
 /** Returns the roster's roll. Fails if registrars have not accepted one yet. */
-export function acceptedRoll({ roll, draft }: ElectionRecord): NonNullable<ElectionRecord['roll']> {
+export function acceptedRoll(held: Held): NonNullable<ElectionRecord['roll']> {
+  const { roll, draft } = recordHeld(held)
   if (roll !== undefined) return roll
   throw new Refusal('roll-unknown', say.register.meetingWithoutRoll({ election: draft.uuid }))
 }
 
 function motionUuids(roster: ElectionRecord): readonly string[] {
-  const { id, series } = membershipOf(roster)!
-  return tabulate(series.kind === 'meeting' ? series.motions : 0, (i) => memberUuid(id, i + 1))
+  const { id, series } = memberFor(roster).membership!
+  return memberUuids(id, series).slice(1)
 }
 
 function buildRoll(entries: readonly RollEntry[], isWeighted: boolean): RollFile {

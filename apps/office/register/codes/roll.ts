@@ -1,6 +1,7 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
 import { join } from 'node:path'
+import { memberFor } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
 import { present } from '../../../../core/base/present.ts'
@@ -11,7 +12,6 @@ import { type HashedRoll, hashedRoll, parseRoll } from '../../../../core/electio
 import type { FlatRoll } from '../../../../core/election/voters/roll-stream.ts'
 import { type WeightGroup, weightGroups } from '../../../../core/election/voters/secrecy.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -135,7 +135,7 @@ export async function hasOtherRoll(
 ): Promise<boolean> {
   for (const record of records) {
     const { uuid } = record.draft
-    if (record.roll === undefined || (uuid !== id && isCorrectedElectionCopy(record))) continue
+    if (record.roll === undefined || memberFor(record).codesId !== id) continue
     const roll = await readRoll(join(out, uuid === id ? '' : uuid, 'roll.json'))
     if (!equalBytes(asAccepted(roll, record).hash, record.roll.hash)) return true
   }

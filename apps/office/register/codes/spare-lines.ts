@@ -68,8 +68,11 @@ export function fittingSpares<T extends Pick<ListedVoter, 'weight'>>(
 }
 
 /** Counts the usual spares of a list: one for 20 voters, and one of each weight, so that any code can be replaced. */
-export function countUsualSpares(voters: readonly Pick<ListedVoter, 'weight'>[], isMeeting: boolean): number {
-  const least = isMeeting ? MEETING_SPARES_MIN : SPARES_MIN
+export function countUsualSpares(
+  voters: readonly Pick<ListedVoter, 'weight'>[],
+  hasProxies: boolean,
+): number {
+  const least = hasProxies ? MEETING_SPARES_MIN : SPARES_MIN
   const weights = new Set(weightsOf(voters)).size
   return Math.min(Math.max(least, Math.ceil(voters.length / VOTERS_PER_SPARE), weights), MAX_SPARES)
 }

@@ -14,10 +14,8 @@ import {
   firstCredential,
   issueOf,
   madeChanges,
-  provisionsOf,
   revocationOf,
 } from '../../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { isBeforeCount, statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, VoterChange } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -35,6 +33,7 @@ import {
 } from './changes/added.ts'
 import { isSamePerson, labelOf, tracerOf } from './compare.ts'
 import { type RegisterEntry, readRegisterFile, readSpares, type SpareLine } from './register.ts'
+import { isLogInCopy } from './shared-codes.ts'
 
 /** The codes of one election or ballot paper. */
 export interface ElectionCodes {
@@ -218,11 +217,6 @@ export async function loadLatecomers({ all, papers }: SharedRegisters): Promise<
     latecomers = withAdded(latecomers, newcomers.map(withOwnKey))
   }
   return latecomers
-}
-
-/** Whether voters may have logged in for a corrected paper. Such a paper has no spare letters. */
-function isLogInCopy({ read: { record } }: PaperRegister): boolean {
-  return isCorrectedElectionCopy(record) && !provisionsOf(record).spares
 }
 
 /** Keeps the array if no voter was added, so that its index stays valid. */

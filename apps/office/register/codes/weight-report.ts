@@ -4,6 +4,7 @@
  */
 
 import { votesText } from '../../../../client/format/votes.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { groupBy, sumOf } from '../../../../core/base/collections.ts'
 import { sortDescending } from '../../../../core/base/lists.ts'
 import {
@@ -16,6 +17,8 @@ import type { WithCompanion } from '../../../../core/ledger/record/companion.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { findFinerScale, requiredScale, rescaleList } from '../../importing/voters/scale.ts'
+import type { VoterList } from '../../importing/voters/voter-list.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */
 const CHANGES_NAMED = 100
@@ -152,4 +155,30 @@ export function weightWarning(
 
 export function weightsOf(voters: readonly { readonly weight: bigint }[]): bigint[] {
   return voters.map(({ weight }) => weight)
+}
+
+/** Like {@link weightWarning}, for a list of voters and the election that it is for, if that is published. */
+export function listWeightWarning(
+  { voters, isWeighted, weightScale }: VoterList,
+  member?: Member,
+): TranslatableMessage | undefined {
+  return isWeighted
+    ? weightWarning(weightsOf(voters), { scale: weightScale, election: member?.record })
+    : undefined
+}
+
+/** Returns a list in the scale that its election needs. */
+export function fitList<L extends VoterList>(list: L, { record }: Member): L {
+  return rescaleList(list, requiredScale(record))
+}
+
+/** Finds the first voter whose votes the election cannot count, and the parts of one vote that the list needs. */
+export function findTooFine(
+  { voters }: VoterList,
+  { record }: Member,
+): { readonly index: number; readonly scale: bigint } | undefined {
+  const required = requiredScale(record)
+  const scale = findFinerScale(voters, required)
+  if (scale === undefined) return undefined
+  return { scale, index: voters.findIndex((voter) => findFinerScale([voter], required) !== undefined) }
 }

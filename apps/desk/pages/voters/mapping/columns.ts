@@ -1,13 +1,16 @@
 /** The form in which a clerk says what each column of a list means, and which lines are no voters. */
+
 import { isDeepStrictEqual } from 'node:util'
 import { setOf } from '../../../../../core/base/collections.ts'
-import { collect, includesAll, without } from '../../../../../core/base/lists.ts'
+import { collect, includesAll, intersect, unique, without } from '../../../../../core/base/lists.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../../office/base/format/html.ts'
-import { takeEndRows } from '../../../../office/importing/tables/mapping.ts'
+import { type RoleColumns, takeEndRows } from '../../../../office/importing/tables/mapping.ts'
 import { wholeNumberIn } from '../../../../office/importing/tables/numbers.ts'
 import { columnLetter } from '../../../../office/importing/tables/table.ts'
+import { ADDRESS_PARTS } from '../../../../office/importing/voters/addresses/address-roles.ts'
 import type { VoterListLayout } from '../../../../office/importing/voters/layout.ts'
+import type { VoterRole } from '../../../../office/importing/voters/mapping.ts'
 import { columnsText, rowText } from '../../../../office/importing/voters/proposal/mapping-warning.ts'
 import type { VoterOptions } from '../../../../office/importing/voters/voter-list.ts'
 import { CELL_LENGTH_MAX, HEADING_ROWS_MAX, TABLE_ROWS_MAX } from '../../../limits.ts'
@@ -27,7 +30,6 @@ import {
 } from '../../frame/components.ts'
 import { button, errorAt, field, select, selectField } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
-import { assignRoles, findClash, meaningOptions, meaningsOf } from './meanings.ts'
 import { drawLineFields, formatWarnings, isHeadingOpen, linesToConfirm, takeLines } from './warnings.ts'
 
 /** Cuts a long cell off. */
@@ -243,4 +245,107 @@ export function takeColumns(
     options: withRoles(options, { ...roles, weight }),
     isSeen: isSameHeading && includesAll(known, typed),
   }
+}
+
+type Label = keyof Texts['columns']['meanings']
+
+interface Meaning {
+  readonly value: string
+  readonly role: VoterRole
+  readonly label: Label
+}
+
+const NAME_PARTS = ['given', 'middle', 'name', 'family', 'suffix'] as const
+const LINES = ['line', 'line2', 'line3'] as const
+
+function toMeanings(role: VoterRole, labels: readonly Label[], prefix = ''): readonly Meaning[] {
+  return labels.map((label) => ({ value: prefix + label, role, label }))
+}
+
+/** The meanings of one role stand in the order in which their columns are joined. */
+const MEANINGS: readonly Meaning[] = [
+  ...toMeanings('name', NAME_PARTS),
+  ...(['id', 'email', 'papers'] as const).flatMap((role) => toMeanings(role, [role])),
+  ...(['', 'mailing-'] as const).flatMap((prefix) =>
+    ADDRESS_PARTS.flatMap((part) => toMeanings(`${prefix}${part}`, part === 'line' ? LINES : [part], prefix)),
+  ),
+]
+
+/** Returns the options of the drop-down list above a column. */
+export function meaningOptions({ columns: t }: Texts): readonly { value: string; text: string }[] {
+  const options = MEANINGS.map(({ value, label }) => {
+    const part = t.meanings[label]
+    return { value, text: value === label ? part : t.mailing({ part }) }
+  })
+  return [{ value: '', text: t.noMeaning }, ...options]
+}
+
+/** The parts of a name that has one column, two columns, or more. */
+const NAMES = [['name'], ['given', 'family'], ['given', 'middle', 'family', 'suffix']] as const
+
+/** Returns the meanings of one column. The number of votes is none, because another screen asks for it. */
+export function meaningsOf(roles: RoleColumns<VoterRole>, column: number): readonly string[] {
+  return unique(MEANINGS.map(({ role }) => role)).flatMap((role) => {
+    const columns = roles[role] ?? []
+    if (!columns.includes(column)) return []
+    const values =
+      role === 'name'
+        ? (NAMES[columns.length - 1] ?? NAMES[2])
+        : MEANINGS.filter((meaning) => meaning.role === role).map(({ value }) => value)
+    return [values[columns.indexOf(column)] ?? values.at(-1)!]
+  })
+}
+
+/** Returns the roles for each column's meanings. Columns with one meaning keep the order that they had `before`. */
+export function assignRoles(
+  meanings: readonly (readonly string[])[],
+  before: RoleColumns<VoterRole>,
+): RoleColumns<VoterRole> {
+  const roles: Partial<Record<VoterRole, readonly number[]>> = {}
+  for (const { value, role } of MEANINGS) {
+    const chosen = [...meanings.keys()].filter((column) => meanings[column]!.includes(value))
+    const earlier = intersect(before[role] ?? [], chosen)
+    if (chosen.length > 0)
+      roles[role] = unique([...(roles[role] ?? []), ...(earlier.length === chosen.length ? earlier : chosen)])
+  }
+  return roles
+}
+
+/** The meanings that lists often spread over several columns. */
+const REPEATABLE: readonly Label[] = [
+  'middle',
+  'suffix',
+  'papers',
+  'line3',
+  'street',
+  'number',
+  'apartment',
+  'extra',
+]
+
+interface Clash {
+  readonly columns: readonly number[]
+  readonly say: (columns: string) => string
+}
+
+/** Finds columns whose meanings exclude each other. Columns that were joined `before` may stay so. */
+export function findClash(
+  texts: Texts,
+  meanings: readonly (readonly string[])[],
+  before: readonly (readonly string[])[],
+): Clash | undefined {
+  const t = texts.columns
+  const findColumns = (...values: readonly string[]): readonly number[] =>
+    [...meanings.keys()].filter((column) => values.some((value) => meanings[column]!.includes(value)))
+
+  for (const { value } of MEANINGS.filter(({ label }) => !REPEATABLE.includes(label))) {
+    const chosen = findColumns(value)
+    if (chosen.length < 2 || chosen.every((column) => before[column]!.includes(value))) continue
+    const meaning = meaningOptions(texts).find((option) => option.value === value)!.text
+    return { columns: chosen, say: (columns) => t.onlyOne({ meaning, columns }) }
+  }
+
+  const named = findColumns('name', 'given', 'middle', 'family')
+  if (findColumns('name').length === 0 || named.length === 1) return undefined
+  return { columns: named, say: (columns) => t.wholeOrParts({ meaning: t.meanings.name, columns }) }
 }

@@ -4,14 +4,13 @@
  * A registrar who did not sign an addition sees a label such as `[spare 3]`, until it adds that person, too.
  */
 import { createHmac } from 'node:crypto'
-import { basename, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../../../core/base/bytes.ts'
 import { indexBy } from '../../../../../core/base/collections.ts'
 import { countWhere } from '../../../../../core/base/lists.ts'
 import { unicodeJson } from '../../../../../core/base/unicode.ts'
 import { issueOf, madeChanges } from '../../../../../core/ledger/record/course.ts'
-import { seriesIdIn } from '../../../../../core/ledger/record/series.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { pathExists } from '../../../../../node/home/home.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
@@ -23,6 +22,7 @@ import { VOTERS_BYTES_MAX } from '../../../base/limits.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { numberKey } from '../../../importing/voters/names.ts'
 import { type RegisterEntry, readSpares, type SpareLine } from '../register.ts'
+import { findSeriesFolder } from '../shared-codes.ts'
 
 /** The people whom a registrar has asked to add. The file lies beside the register. */
 export const ADDED_FILE = 'register-added.json'
@@ -89,7 +89,8 @@ export async function loadNotedPeople(
   spares: readonly SpareLine[],
 ): Promise<ReadonlyMap<string, ListedPerson>> {
   const directory = dirname(origin)
-  const ofSeries = seriesIdIn(basename(directory)) === undefined ? [] : await loadNotes(dirname(directory))
+  const seriesFolder = findSeriesFolder(directory)
+  const ofSeries = seriesFolder === undefined ? [] : await loadNotes(seriesFolder)
   return indexBy([...ofSeries, ...(await loadNotes(directory))], (person) => toHex(tagOf(spares, person)))
 }
 

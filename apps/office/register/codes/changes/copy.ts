@@ -9,12 +9,13 @@
  */
 
 import type { Client } from '../../../../../client/connection/client.ts'
+import { type Member, memberFor } from '../../../../../client/group/member.ts'
 import { readOriginals } from '../../../../../client/queries/group.ts'
 import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
 import { hasFields } from '../../../../../core/base/collections.ts'
 import { countWhere, flatMapAsync, unique } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
-import { companionOf } from '../../../../../core/ledger/record/companion.ts'
+import { companionOf, type WithCompanion } from '../../../../../core/ledger/record/companion.ts'
 import { madeChanges, provisionsOf } from '../../../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
@@ -39,6 +40,7 @@ import { formerNamesOf, type LineHistory, removedIn, type TracedPerson } from '.
 import { codesByCredential, pointsFor } from '../issue.ts'
 import { type RegisterEntry, readRegister, readRegisterFile, readSealedUuid } from '../register.ts'
 import { fittingSpares, newSpares, spareLine } from '../spare-lines.ts'
+import type { Held } from '../validity.ts'
 import { hasProxy, loadVoterRegister, type VoterRegister } from '../voter-register.ts'
 import { singleRegister, warnOfUnseen } from './added.ts'
 import { type FormerVoter, matchVoters, type VoterAnswers } from './identity.ts'
@@ -75,7 +77,7 @@ export interface OriginalRegister extends VoterRegister {
 /** Loads the register of the election that `copy` corrects, with the later revocations of its series. */
 export async function loadOriginalRegister(
   client: Client,
-  copy: ElectionRecord,
+  { record: copy }: Member,
   files: CopyFiles,
 ): Promise<OriginalRegister> {
   const ended = await loadEndedRegister(client, copy, files)
@@ -162,7 +164,7 @@ export async function findRevivedVoters(
   copy: ElectionRecord,
   files: OldFiles & { readonly register: string },
 ): Promise<readonly ListedPerson[]> {
-  const former = await loadOriginalRegister(client, copy, files)
+  const former = await loadOriginalRegister(client, memberFor(copy), files)
   const { people, spares } = await readRegisterFile(copy.draft.uuid, files.register)
   const find = tracerOf(people)
   // A copy that keeps the letters has as spares only those that were unused when its codes were made.
@@ -274,8 +276,8 @@ export interface CopiedCodes {
  * Whether a copy may keep the codes of its original. With return codes it may not: a page that has seen a
  * voter's check numbers could show them again for another choice.
  */
-export function keepsCodes(original: ElectionRecord, copy: Parameters<typeof provisionsOf>[0]): boolean {
-  return !provisionsOf(original).returnCodes && !provisionsOf(copy).returnCodes
+export function keepsCodes(original: Held, copy: Member | WithCompanion): boolean {
+  return [original, copy].every((one) => !('terms' in one ? one.terms : provisionsOf(one)).returnCodes)
 }
 
 /** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */
@@ -287,7 +289,10 @@ export async function copyCodes(
 ): Promise<CopiedCodes> {
   const { election, out } = options
   const { record } = await client.election(election)
-  const former = await loadOriginalRegister(client, record, { ...options, answers: options.answers ?? {} })
+  const former = await loadOriginalRegister(client, memberFor(record), {
+    ...options,
+    answers: options.answers ?? {},
+  })
   const original = former.elections[0]!
   const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
 

@@ -7,6 +7,7 @@
  */
 
 import type { Client } from '../../../../../client/connection/client.ts'
+import type { Member } from '../../../../../client/group/member.ts'
 import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
 import { setOf } from '../../../../../core/base/collections.ts'
 import { durationText } from '../../../../../core/base/text.ts'
@@ -83,9 +84,9 @@ function requireUndividedReserves(record: ElectionRecord, held: readonly Electio
   }
 }
 
-/** Whether the record is a reserve without a roll, whose voters can also vote on paper. */
-export async function isReserveWithPaper(client: Client, { draft, roll }: ElectionRecord): Promise<boolean> {
-  const stated = exchangeIn(draft.questions)
+/** Whether an election is a reserve without a roll, whose voters can also vote on paper. */
+export async function isReserveWithPaper(client: Client, { questions, roll }: Member): Promise<boolean> {
+  const stated = exchangeIn(questions)
   if (!stated?.isReserve || roll !== undefined) return false
   return provisionsOf((await client.election(stated.election)).record).paper !== false
 }

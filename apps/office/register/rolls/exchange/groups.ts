@@ -143,12 +143,12 @@ export function splitRegisters(
 
     const hasWeight = ({ weight }: ExchangeTerms): boolean =>
       register.every((person) => find(person)?.weight === weight)
-    const isCopy = (exchange: ExchangeTerms): boolean =>
+    const isPlanted = (exchange: ExchangeTerms): boolean =>
       equalBytes(hash, ownHash) ||
       tickets.some((ticket) => groupOf(ticket, exchange.groups) !== exchange.group) ||
       (!hasWeight(exchange) && owners.some(hasWeight))
     for (const exchange of owners) {
-      if (!isVouched(exchange.read.record, hash, signer) && isCopy(exchange)) continue
+      if (!isVouched(exchange.read.record, hash, signer) && isPlanted(exchange)) continue
       const { voters: people } = comparePeople(entries, register, list, exchange)
       given.push({
         uuid: uuidOf(exchange),

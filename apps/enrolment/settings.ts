@@ -16,7 +16,7 @@ import { readUnicode } from '../office/base/files/decode-text.ts'
 import { readBytesAs } from '../office/base/files/read-write.ts'
 import { oneLine } from '../office/base/format/text.ts'
 import { readTime } from '../office/importing/tables/times.ts'
-import { isThisMachine } from '../office/mail/loopback.ts'
+import { isThisMachine } from '../office/mail/grants.ts'
 import { SETTINGS_BYTES_MAX } from './limits.ts'
 import { AUTHENTICATIONS } from './log-in/authentication.ts'
 import {

@@ -28,8 +28,8 @@ import { planContext } from './draft-context.ts'
 import { valueIn } from './failures.ts'
 import { createGroupFolders } from './groups.ts'
 import type { DeskElection } from './load-election.ts'
+import { deleteLists, moveVoters } from './voters/copy-voters.ts'
 import { hasList, viewList } from './voters/list.ts'
-import { deleteLists, moveVoters } from './voters/move-list.ts'
 
 /**
  * The error codes that mean the network has permanently refused a draft. After such a refusal, the clerk may

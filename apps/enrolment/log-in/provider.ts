@@ -9,7 +9,7 @@ import * as oidc from 'openid-client'
 import { objectFrom } from '../../../core/base/collections.ts'
 import { unique } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
-import { isThisMachine } from '../../office/mail/loopback.ts'
+import { isThisMachine } from '../../office/mail/grants.ts'
 import { fetchThroughProxy } from '../../office/network/proxy-fetch.ts'
 import {
   PROVIDER_KEYS_BYTES_MAX,

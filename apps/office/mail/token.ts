@@ -8,7 +8,7 @@ import { readAtMost } from '../base/files/read-write.ts'
 import { fetchThroughProxy } from '../network/proxy-fetch.ts'
 import { buildGrant, type OAuth, type OAuthGrant } from './grants.ts'
 import { CONNECT_TIMEOUT_MS, TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from './limits.ts'
-import { redact } from './redact.ts'
+import { redact } from './smtp-errors.ts'
 
 const ISSUED = z.object({ access_token: z.string().min(1), expires_in: z.number().catch(0) })
 const DENIED = z.object({ error: z.string(), error_description: z.string().catch('') })

@@ -5,7 +5,7 @@ import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
 
 /** Returns the option that `credentials generate` needs if an election has other spares than the default. */
-export function sparesArgs(election: WithCompanion): readonly string[] {
-  const spares = wantedSpares(provisionsOf(election).spares)
+export function sparesArgs(draft: NewDraft): readonly string[] {
+  const { spares } = codeTermsOf(draft)
   return spares === 'usual' ? [] : ['--spares', `${spares}`]
 }

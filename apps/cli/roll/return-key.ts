@@ -22,8 +22,8 @@ export function returnKeyAdvice(context: CommandContext): string {
 }
 
 /** Says who makes the codes of a new draft with return codes; nothing for other drafts. */
-export function printerAdvice(draft: AccompaniedDraft, context: CommandContext): readonly OutputPassage[] {
-  if (!provisionsOf({ ...draft, draft }).returnCodes) return []
+export function printerAdvice(draft: NewDraft, context: CommandContext): readonly OutputPassage[] {
+  if (!codeTermsOf(draft).returnCodes) return []
   return [
     "With return codes, only the draft's first registrar can make the codes.",
     // A person reads this after signing the roll.

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { cachedLetters } from '../../../apps/desk/model/letters.ts'
+import { cachedLetters } from '../../../apps/desk/pages/letters/ready.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import {
   entriesOf,

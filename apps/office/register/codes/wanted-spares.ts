@@ -8,3 +8,12 @@ export type WantedSpares = number | 'usual'
 export function wantedSpares(allowed = 0): WantedSpares {
   return allowed === MAX_SPARES ? 'usual' : allowed
 }
+
+/** A draft that an administrator has just published. */
+export type NewDraft = AccompaniedDraft | WithCompanion
+
+/** Returns what a new draft asks of the registrar who makes its codes. */
+export function codeTermsOf(draft: NewDraft): { readonly spares: WantedSpares; readonly returnCodes: boolean } {
+  const { spares, returnCodes = false } = provisionsOf('draft' in draft ? draft : { ...draft, draft })
+  return { spares: wantedSpares(spares), returnCodes }
+}

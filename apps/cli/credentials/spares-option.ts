@@ -1,8 +1,6 @@
 /** Advises the number of spare codes for an election. */
 
-import type { WithCompanion } from '../../../core/ledger/record/companion.ts'
-import { provisionsOf } from '../../../core/ledger/record/course.ts'
-import { wantedSpares } from '../../office/register/codes/wanted-spares.ts'
+import { codeTermsOf, type NewDraft } from '../../office/register/codes/wanted-spares.ts'
 
 /** Returns the option that `credentials generate` needs if an election has other spares than the default. */
 export function sparesArgs(draft: NewDraft): readonly string[] {

@@ -1,12 +1,11 @@
 /** Implements `psephos roll return-key`, and words the advice of other commands to run it. */
 
 import { shell } from '../../../core/base/shell.ts'
-import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
-import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import { planReturnKeys, type ReturnKeyStatus, returnKeyAct } from '../../office/acts/roll/return-key.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { joinLines } from '../../office/base/lists.ts'
+import { codeTermsOf, type NewDraft } from '../../office/register/codes/wanted-spares.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -3,6 +3,7 @@
 import type { Client } from '../../../client/connection/client.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { shell } from '../../../core/base/shell.ts'
+import { filesOf } from '../../../core/election/rules/appearance.ts'
 import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { custodyText } from '../../office/acts/draft/custody.ts'
 import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
@@ -210,7 +211,7 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
     !context.ask && comparisonText(checked, [checked]),
     awaitsKey && returnKeyAdvice(context),
   )
-  if (accepted) sayMeetingStep(member, context)
+  if (accepted) sayMeetingStep(member.record, context)
   context.end({
     election,
     voters,
@@ -261,7 +262,7 @@ async function planFile<P extends RollPlan>(
 
 function adviseFiles({ rolls }: RollPlan, { given }: CommandContext): readonly string[] {
   return rolls
-    .filter(({ member }) => member.hasFiles)
+    .filter(({ member }) => filesOf(member.appearance).length > 0)
     .map(
       ({ member }) =>
         'A terminal cannot show pictures and documents, which can mislead voters. ' +

@@ -7,6 +7,7 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
+import { memberFor } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { mapAsync, sortBy, sortByText } from '../../../../core/base/lists.ts'
 import { calendarTime, reasonOf } from '../../../../core/base/text.ts'
@@ -25,6 +26,8 @@ import { isFailure } from '../../../office/base/error.ts'
 import { LockedError } from '../../../office/base/files/encryption.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/base/files/read-write.ts'
 import { rescaleList } from '../../../office/importing/voters/scale.ts'
+import { recordHeld } from '../../../office/register/codes/validity.ts'
+import { voteWeightOf } from '../../../office/register/codes/weight-report.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
@@ -378,21 +381,23 @@ async function saveCount(folder: ElectionFolder, counted: CountedEvidence): Prom
 export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredList): EvidenceInputs {
   const registrars = slowest!.registrars.map(toHex)
 
-  const isPublished = enrolledIn(snapshot).some(
-    ({ roll, pendingRolls }) => roll !== undefined || pendingRolls.length > 0,
-  )
+  const isPublished = enrolledIn(snapshot)
+    .map(recordHeld)
+    .map(memberFor)
+    .some(({ roll, pendingRolls }) => roll !== undefined || pendingRolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.
   const open = uuidsOf(
-    enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } }).filter(
-      awaitsRoll,
-    ),
+    enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } })
+      .map(recordHeld)
+      .map(memberFor)
+      .filter(awaitsRoll),
   )
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
   const living = liveAmong(snapshot.exchanges ?? [])
 
   const accepted = new Map<string, string>()
   const signed: string[] = []
-  for (const { uuid, roll } of [...enrolledIn(snapshot), ...living]) {
+  for (const { uuid, roll } of [...enrolledIn(snapshot).map(recordHeld).map(memberFor), ...living]) {
     if (roll === undefined || accepted.has(uuid)) continue
     accepted.set(uuid, toHex(roll.hash))
     if (hasOwnKey(snapshot, roll.signers)) signed.push(uuid)
@@ -400,7 +405,7 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
 
   return {
     voters,
-    weightScale: slowest!.weightScale,
+    weightScale: voteWeightOf(slowest!),
     registrars,
     registrarName: namerOf(snapshot),
     open,

@@ -3,12 +3,14 @@
  * roll.
  */
 
+import { memberOf } from '../../../../client/group/member.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { weightGroups } from '../../../../core/election/voters/secrecy.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { findExchangeLosses } from '../../../office/acts/roll/exchange-problems.ts'
 import { madeRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
+import { voteWeightOf } from '../../../office/register/codes/weight-report.ts'
 import { loadExchangeGaps, signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
@@ -40,14 +42,16 @@ async function show(
     }
   }
 
-  const sizes = livingExchanges(snapshot).map(({ uuid, questions, roll, voted }) => ({
-    uuid,
-    weight: Number(exchangeIn(questions)!.weight),
-    tickets: roll?.voters ?? 0,
-    ballots: voted,
-  }))
+  const sizes = livingExchanges(snapshot)
+    .map(memberOf)
+    .map(({ uuid, questions, roll, voted }) => ({
+      uuid,
+      weight: Number(exchangeIn(questions)!.weight),
+      tickets: roll?.voters ?? 0,
+      ballots: voted,
+    }))
   const weights = sizes.flatMap(({ weight, ballots }) => Array<number>(ballots).fill(weight))
-  const held = heldExchanges(snapshot)
+  const held = heldExchanges(snapshot).map(memberOf)
   const lacksGroup = held.some((exchange) => exchange.voted === 0 || hasEndedWithoutResult(exchange))
   const losses = findExchangeLosses(
     held,
@@ -59,7 +63,7 @@ async function show(
     election,
     {
       source: { kind: 'exchanges', list: progress.voters, sizes, lacksGroup },
-      people: new Map([[election.uuid, { groups: weightGroups(weights), scale: members[0]!.weightScale }]]),
+      people: new Map([[election.uuid, { groups: weightGroups(weights), scale: voteWeightOf(members[0]!) }]]),
       problems: [...(await loadExchangeGaps(election)), ...losses],
       signers: members[0]!.pendingRolls[0]?.signers ?? [],
       path: 'exchanged',

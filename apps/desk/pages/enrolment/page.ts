@@ -4,6 +4,7 @@
  */
 
 import { join } from 'node:path'
+import { memberFor } from '../../../../client/group/member.ts'
 import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
@@ -20,6 +21,7 @@ import { readInput } from '../../../office/base/files/read-write.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
+import { recordHeld } from '../../../office/register/codes/validity.ts'
 import {
   confirmCount,
   countAgain,
@@ -357,7 +359,7 @@ async function sign(
       problems,
       people,
       signers: agreement.signers,
-      takers: enrolledIn(election.snapshot),
+      takers: enrolledIn(election.snapshot).map(recordHeld).map(memberFor),
       path: 'enrolment',
       fields: { does: form.does, complete: form.text('complete') },
       onApproved: async (_, { reporter }) => {

@@ -86,7 +86,10 @@ const cache = createReadCache<ReadyLetters>()
 let leaving: NodeJS.Timeout | undefined
 
 /** Caches `readLetters` briefly, because a long list takes seconds to read, but the letters have all codes. */
-export async function cachedLetters(directory: string, options: Omit<LettersOptions, 'out'>): Promise<ReadyLetters> {
+export async function cachedLetters(
+  directory: string,
+  options: Omit<LettersOptions, 'out'>,
+): Promise<ReadyLetters> {
   const files = [await credentialsIn(directory), join(directory, 'roll.json'), options.draft]
   clearTimeout(leaving)
   leaving = setTimeout(cache.forget, KEPT_MS).unref()

@@ -11,7 +11,6 @@ import { minOf } from '../../../../core/base/collections.ts'
 import { isBeforeClosing } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
-import { hasLettersLeft } from '../../../office/register/codes/validity.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
@@ -77,7 +76,7 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
 
 function counterHtml(texts: Texts, uuid: string, members: readonly Member[]): Html {
   const t = texts.digits.calls
-  const hasSpares = members.some(hasLettersLeft)
+  const hasSpares = members.some((member) => member.hasLettersLeft)
 
   return stack([
     heading(t.counter),

@@ -15,7 +15,7 @@ import { openColumns } from '../../../office/importing/voters/open-columns.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
 import { checkPostalAddresses, listWarnings } from '../../../office/importing/voters/warnings.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
-import { findTooFine, listWeightWarning } from '../../../office/register/codes/weight-report.ts'
+import { findTooFine, listWeightWarning, voteWeightOf } from '../../../office/register/codes/weight-report.ts'
 import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -261,7 +261,7 @@ function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: Vot
   )
 
   const exchanges = collect(snapshot.exchanges ?? [], ({ questions }) => exchangeIn(questions))
-  const unexchanged = votesWithoutExchange(exchanges, list.voters, slowest?.weightScale)
+  const unexchanged = votesWithoutExchange(exchanges, list.voters, slowest && voteWeightOf(slowest))
   if (unexchanged.length > 0) doubts.push(texts.enrolment.noExchange({ votes: unexchanged.join(', ') }))
   return doubts
 }

@@ -4,6 +4,7 @@
  * that the clerk has not accepted yet.
  */
 
+import { summariseTurnout } from '../../../../client/queries/record-figures.ts'
 import { intersect } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import {
@@ -285,7 +286,7 @@ async function drawNews(
     const news = { election: member.title, until: format.time(member.closesAt), page, hasPage: page !== '' }
     if (member.status === 'frozen')
       return publicTexts.voting.newsBefore({ ...news, from: format.time(member.opensAt) })
-    const share = formatTurnout(publicTexts, member.turnout)
+    const share = formatTurnout(publicTexts, summariseTurnout(member.record))
     return isBeforeClosing(member)
       ? publicTexts.voting.news({ ...news, share, time: format.time(member.time) })
       : publicTexts.voting.newsAfter({ ...news, share })

@@ -212,5 +212,5 @@ async function sendKey(
 
 /** Returns the elections that have their return key, and can still use it. */
 export function selectKeyed<M extends Member>(members: readonly M[]): readonly M[] {
-  return members.filter((member) => member.record.returnKey !== undefined && !hasEndedWithoutResult(member))
+  return members.filter((member) => member.hasReturnKey && !hasEndedWithoutResult(member))
 }

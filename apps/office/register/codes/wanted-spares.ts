@@ -1,5 +1,7 @@
 /** Says how many spare codes a draft asks for. */
 import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
+import type { AccompaniedDraft, WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 
 /** A number of spares to make. `usual` leaves it to the size of the list. */
 export type WantedSpares = number | 'usual'
@@ -13,7 +15,10 @@ export function wantedSpares(allowed = 0): WantedSpares {
 export type NewDraft = AccompaniedDraft | WithCompanion
 
 /** Returns what a new draft asks of the registrar who makes its codes. */
-export function codeTermsOf(draft: NewDraft): { readonly spares: WantedSpares; readonly returnCodes: boolean } {
+export function codeTermsOf(draft: NewDraft): {
+  readonly spares: WantedSpares
+  readonly returnCodes: boolean
+} {
   const { spares, returnCodes = false } = provisionsOf('draft' in draft ? draft : { ...draft, draft })
   return { spares: wantedSpares(spares), returnCodes }
 }

@@ -182,3 +182,8 @@ export function findTooFine(
   if (scale === undefined) return undefined
   return { scale, index: voters.findIndex((voter) => findFinerScale([voter], required) !== undefined) }
 }
+
+/** Returns the weight of one vote, if the election states it. */
+export function voteWeightOf({ rules }: Member): bigint | undefined {
+  return rules?.weightScale === undefined ? undefined : BigInt(rules.weightScale)
+}

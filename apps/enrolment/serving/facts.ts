@@ -20,7 +20,9 @@ import { readInput, replaceFile } from '../../office/base/files/read-write.ts'
 import { requireEligible } from '../../office/importing/drafts/eligible.ts'
 import { nameOf } from '../../office/network/party-names.ts'
 import { mayNamePapers } from '../../office/network/queries/papers.ts'
+import { recordsIn } from '../../office/network/queries/records.ts'
 import { requireCurrent } from '../../office/network/require-version.ts'
+import { asPaper } from '../../office/register/codes/shared-codes.ts'
 import { listPreparedExchanges, SERIES } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 
@@ -48,7 +50,7 @@ export async function readFacts(
 ): Promise<ElectionFacts | undefined> {
   const papers = mayNamePapers(uuid) ? await fetchEnrolled(client, uuid) : []
   const live = papers.filter((paper) => !hasEndedWithoutResult(paper))
-  const election = await client.election((live[0] ?? papers[0])?.draft.uuid ?? uuid)
+  const election = await client.election((live[0] ?? papers[0])?.uuid ?? uuid)
   const { record } = election
   const { draft, reason } = record
   requireCurrent([record])
@@ -61,17 +63,18 @@ export async function readFacts(
       'election-abandoned',
       `election ${uuid} ${statusOf(record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,
     )
-  const { series, codesId, membership } = memberFor(record)
-  if (provisionsOf(record).spares !== undefined || (series && codesId !== membership?.id))
+  const { series: stated, codesId, membership } = memberFor(record)
+  if (provisionsOf(record).spares !== undefined || (stated && codesId !== membership?.id))
     throw new OfficeError(
       'draft-invalid',
       `election ${uuid} has spare codes or belongs to a meeting, so a registrar must make its codes. ` +
         'For log-ins, draft an election with "logIn: true"',
     )
-  if (series !== undefined && papers.length === 0)
+  if (stated !== undefined && papers.length === 0)
     throw new OfficeError('draft-invalid', `${uuid} is one ballot paper; give the id of all, ${codesId}`)
-  for (const paper of [record, ...live]) requireEligible(paper)
+  for (const paper of [record, ...recordsIn(live)]) requireEligible(paper)
 
+  const series = membership && asPaper(membership)?.series
   const genesis = await client.genesis()
   const exchanges = series ? [] : listPreparedExchanges(await client.exchanges(election))
   return (

@@ -274,7 +274,7 @@ function requireInTime(mailing: Mailing, { group: { slowest, members } }: Audien
   if (isMailingInTime(mailing, slowest, members)) return
   throw new OfficeError(
     'wrong-phase',
-    `${electionName(slowest.record)} is ${slowest.status}, so this e-mail is not sent now`,
+    `${electionName(slowest)} is ${slowest.status}, so this e-mail is not sent now`,
   )
 }
 

@@ -19,6 +19,7 @@ import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/m
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeEnrolledRolls } from '../../../enrolment/rolls/roll.ts'
+import { takesRoll } from '../../../office/acts/roll/checks.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
@@ -44,7 +45,7 @@ import { inFoldersTurn } from '../../store/turns.ts'
 import { unlessFailed } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
 import { liveAmong, uuidsOf } from '../members.ts'
-import { awaitsRoll, enrolledIn, namerOf } from '../tasks/enrolment.ts'
+import { enrolledIn, namerOf } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 import { loadVoters } from '../voters/list.ts'
 import { evidenceStatus } from './evidence-status.ts'
@@ -390,7 +391,7 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
     enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } })
       .map(recordHeld)
       .map(memberFor)
-      .filter(awaitsRoll),
+      .filter(takesRoll),
   )
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
   const living = liveAmong(snapshot.exchanges ?? [])

@@ -5,8 +5,9 @@ import { join } from 'node:path'
 import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
+import type { ApprovedSession } from '../../../office/acts/plan.ts'
 import { findExchangeGaps } from '../../../office/acts/roll/exchange-problems.ts'
-import { type MakingSession, retractOutdated, signIfOpen } from '../../../office/acts/roll/source-acts.ts'
+import { retractOutdated, signIfOpen, signMadeRolls } from '../../../office/acts/roll/source-acts.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Problem } from '../../../office/base/diagnostics/problem.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
@@ -49,7 +50,7 @@ export async function signAll(
   election: DeskElection,
   counted: CountedEvidence,
   { isComplete, allowsTwice }: Answers,
-  session: MakingSession,
+  session: ApprovedSession,
 ): Promise<void> {
   if (election.papers) return signPapers(election, counted, session)
 
@@ -93,7 +94,7 @@ export async function signAll(
 async function signPapers(
   { uuid, folder, progress }: DeskElection,
   counted: CountedEvidence,
-  session: MakingSession,
+  session: ApprovedSession,
 ): Promise<void> {
   const hasAccepted = await retractOutdated(session, uuid, await loadRollHashes(folder, counted))
   const store = (): Promise<void> => storeEnrolmentRegister(folder, counted, counted.rolls[0]!)
@@ -102,7 +103,7 @@ async function signPapers(
   const list = await loadVoters(folder, progress.voters!)
   const file = join(evidenceFolder(folder), counted.lists, REGISTERS_FILE)
   // The clerk has seen who has not enrolled, and this desk has made the registers itself.
-  await session.signFile(uuid, file, {
+  await signMadeRolls(session, uuid, file, {
     publishes: true,
     list,
     missing: 'omit',
@@ -130,7 +131,7 @@ function isSpare({ uuid, snapshot }: DeskElection, roll: MadeRoll): boolean {
 /** Computes the election's roll from its exchanges, and signs it. The clerk has agreed to skip abandoned ones. */
 export async function signExchanged(
   { uuid, folder, progress }: DeskElection,
-  session: MakingSession,
+  session: ApprovedSession,
 ): Promise<void> {
   const out = fileIn(folder.path, 'exchanged')
   await rm(out, { recursive: true, force: true })

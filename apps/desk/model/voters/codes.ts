@@ -8,9 +8,9 @@ import { itemsAt } from '../../../../core/base/lists.ts'
 import { sha256Hex } from '../../../../core/crypto/hash.ts'
 import { weightGroups } from '../../../../core/election/voters/secrecy.ts'
 import { createDirectoryAtomically } from '../../../../node/system/files/durable-folders.ts'
-import type { ActPlan } from '../../../office/acts/plan.ts'
+import type { ActPlan, ApprovedSession } from '../../../office/acts/plan.ts'
 import type { RollPeople } from '../../../office/acts/roll/disclosure.ts'
-import type { MakingSession } from '../../../office/acts/roll/source-acts.ts'
+import { signMadeRolls } from '../../../office/acts/roll/source-acts.ts'
 import { warn } from '../../../office/base/diagnostics/message.ts'
 import { personKey } from '../../../office/importing/voters/directory.ts'
 import { scaleOf } from '../../../office/importing/voters/scale.ts'
@@ -111,7 +111,7 @@ export function publishCodes(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
-  session: MakingSession,
+  session: ApprovedSession,
   answers: VoterAnswers = {},
 ): Promise<void> {
   return desk.keyring.holding(session.key, () =>
@@ -123,7 +123,7 @@ async function publish(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
-  session: MakingSession,
+  session: ApprovedSession,
   answers: VoterAnswers,
 ): Promise<void> {
   const { uuid, folder, papers } = election
@@ -159,7 +159,7 @@ async function publish(
 
   const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
   const input = { publishes: true, oldFiles: await findOldFiles(desk, election) }
-  await session.signFile(uuid, file, { ...input, known: publishedRolls(election) })
+  await signMadeRolls(session, uuid, file, { ...input, known: publishedRolls(election) })
 }
 
 async function generate(

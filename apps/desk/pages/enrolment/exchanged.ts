@@ -16,7 +16,6 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { loadCounted } from '../../store/enrolment.ts'
-import { keyPath } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { translate } from '../frame/message.ts'
@@ -67,7 +66,7 @@ async function show(
       problems: [...(await loadExchangeGaps(election)), ...losses],
       signers: members[0]!.pendingRolls[0]?.signers ?? [],
       path: 'exchanged',
-      act: madeRollsAct(keyPath(request.folder, 'registrar'), (session) => signExchanged(election, session)),
+      act: madeRollsAct((session) => signExchanged(election, session)),
     },
     form,
   )

@@ -43,7 +43,6 @@ import {
   missingPath,
   rollPath,
 } from '../../store/enrolment.ts'
-import { keyPath } from '../../store/keys.ts'
 import {
   electionPage,
   type FormAction,
@@ -368,9 +367,7 @@ async function sign(
         if (!isSame || (counted.standing === 'doubtful' && !isComplete))
           throw new Refusal('plan-changed', say.evidence.countChanged)
       },
-      act: madeRollsAct(keyPath(request.folder, 'registrar'), (session) =>
-        signAll(election, counted, { isComplete, allowsTwice }, session),
-      ),
+      act: madeRollsAct((session) => signAll(election, counted, { isComplete, allowsTwice }, session)),
       onSigned: () => confirmCount(folder),
     },
     form,

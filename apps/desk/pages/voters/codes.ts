@@ -22,7 +22,6 @@ import { readPart } from '../../model/voters/comparison.ts'
 import { hashList } from '../../model/voters/list.ts'
 import { makerOf } from '../../model/voters/maker.ts'
 import type { StoredList } from '../../store/election.ts'
-import { keyPath } from '../../store/keys.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent, paragraph } from '../frame/components.ts'
@@ -174,9 +173,7 @@ export async function showCodesSigning(
     next: linkTo('codes', uuid),
     // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
     onApproved: async () => offered && useList(folder, offered),
-    act: madeRollsAct(keyPath(request.folder, 'registrar'), (session) =>
-      publishCodes(request, election, voters, session, answers),
-    ),
+    act: madeRollsAct((session) => publishCodes(request, election, voters, session, answers)),
   }
 
   return showRollSigning(request, election, signing, form)

@@ -3,7 +3,6 @@
 import { earlierPaperVoters } from '../../../office/acts/release/release.ts'
 import { planSourceRolls, type SourceFacts } from '../../../office/acts/roll/source-acts.ts'
 import { type RollSource, type SourcePlan, viewSource } from '../../../office/acts/roll/view.ts'
-import { recordsIn } from '../../../office/network/queries/records.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { settleEarlierPaper } from '../../model/paper/earlier-paper.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
@@ -43,9 +42,7 @@ export async function showRollSigning(
   if (!subject.isShownWhole) return { title, body: await drawSubject(request, election) }
 
   const onPaper =
-    copy && (exchanges.length === 0 || source.kind === 'exchanges')
-      ? earlierPaperVoters(copy.record, recordsIn(versions))
-      : 0
+    copy && (exchanges.length === 0 || source.kind === 'exchanges') ? earlierPaperVoters(copy, versions) : 0
   const carry = form?.text('carry') ?? ''
   const fields = { election: uuid, ...place.fields }
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no')

@@ -7,6 +7,7 @@
  * a note beside the key lets the release ask for each of them.
  */
 
+import { memberFor } from '../../../../client/group/member.ts'
 import { readOriginals } from '../../../../client/queries/group.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -91,7 +92,7 @@ export async function planSettledRolls(
   const plan = await planRolls(client, id, file, comparing, reporter)
 
   const [register = await registerIn(plan.directory), ...more] = input.register ?? []
-  const voters = earlierPaperVoters(copy, originals, true)
+  const voters = earlierPaperVoters(memberFor(copy), originals.map(memberFor), true)
   if (voters === 0 && typeof paperList !== 'object') {
     // Paper voters who had not enrolled have no strike. A roll of letters has a seal, or no register at hand.
     const hasLetters = async (): Promise<boolean> =>

@@ -5,6 +5,7 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
+import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { indexBy, setOf } from '../../../../core/base/collections.ts'
 import { itemsAt, mapAsync } from '../../../../core/base/lists.ts'
@@ -20,6 +21,7 @@ import { requireEligible } from '../../importing/drafts/eligible.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import { rescale, statedScale } from '../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
+import { fetchMember } from '../../network/queries/members.ts'
 import { mayNamePapers, type PaperGroup, requirePapers, versionsOf } from '../../network/queries/papers.ts'
 import { finderOf, labelOf, quotedNames } from '../../register/codes/compare.ts'
 import { readRegister } from '../../register/codes/register.ts'
@@ -92,7 +94,8 @@ async function requireSameSet(
   paths: RollPaths,
   registrar: Uint8Array | undefined,
 ): Promise<void> {
-  const standing = record.roll?.hash ?? (registrar && signedRollOf(record, { publicKey: registrar }))
+  const standing =
+    record.roll?.hash ?? (registrar && signedRollOf(memberFor(record), { publicKey: registrar }))
   if (standing === undefined) return
   const offered = (await hasPeople(paths)) && asAccepted(await readRoll(paths.roll), record)
   if (offered && equalBytes(offered.hash, standing)) return
@@ -107,7 +110,7 @@ async function requireSameSet(
 export async function fetchEnrolled(
   client: Pick<Client, 'election' | 'group'>,
   id: string,
-): Promise<readonly ElectionRecord[]> {
-  if (!mayNamePapers(id)) return [(await client.election(id)).record]
-  return requirePapers(await client.group(id)).members.map((member) => versionsOf(member)[0]!.record)
+): Promise<readonly Member[]> {
+  if (!mayNamePapers(id)) return [await fetchMember(client, id)]
+  return requirePapers(await client.group(id)).members.map((member) => memberOf(versionsOf(member)[0]!))
 }

@@ -58,34 +58,21 @@ interface MadeInput extends RollInput {
   readonly seen?: readonly string[]
 }
 
-/** A session in which rolls are made from an approved source. */
-export interface MakingSession extends ApprovedSession {
-  /** Checks and signs the rolls in a file. Their problems become warnings. */
-  readonly signFile: (id: string, file: string, input: MadeInput) => Promise<void>
+/** Signs the rolls that `make` writes and passes to {@link signMadeRolls}. */
+export function madeRollsAct(make: (session: ApprovedSession) => Promise<unknown>): SourceAct {
+  return { view: viewRoll, sign: (approved, session) => make({ ...session, approved }) }
 }
 
-/** Signs the rolls that `make` writes and hands in. `keyPath` says where the registrar's notes lie. */
-export function madeRollsAct(keyPath: string, make: (session: MakingSession) => Promise<unknown>): SourceAct {
-  return {
-    view: viewRoll,
-    sign: (_, session) => {
-      const signer = { key: keyPath, signingKey: session.key }
-      return make({
-        ...session,
-        signFile: (id, file, input) => signMade(session, id, file, { ...input, signer }),
-      })
-    },
-  }
-}
-
-async function signMade(
+/** Checks and signs the rolls in a file that was made from the approved source. Their problems become warnings. */
+export async function signMadeRolls(
   session: ApprovedSession,
   id: string,
   file: string,
   { known, seen = [], ...input }: MadeInput,
 ): Promise<void> {
-  const { client, key, reporter } = session
-  const plan = await planRolls(client, id, file, { ...input, registrar: key.publicKey }, reporter)
+  const { client, key, keyFile, reporter } = session
+  const signer = keyFile === undefined ? undefined : { key: keyFile, signingKey: key }
+  const plan = await planRolls(client, id, file, { ...input, registrar: key.publicKey, signer }, reporter)
   for (const { member, roll } of plan.rolls)
     if (known && member.pendingRolls.some(({ hash }) => !includesBytes([roll.hash, ...known], hash)))
       throw new Refusal('plan-changed', say.roll.errors.publishedMeanwhile)
@@ -107,7 +94,7 @@ async function signMade(
 
 /** Signs a roll that every registrar makes alike, unless a roll is accepted or the exchange was abandoned. */
 export async function signIfOpen(
-  session: MakingSession,
+  session: ApprovedSession,
   uuid: string,
   file: string,
   listed?: ListedPeople,
@@ -116,7 +103,7 @@ export async function signIfOpen(
   const { isPublished } = standingOf(member, await readRoll(file))
   if (member.roll && !isPublished) warn(session.reporter, say.otherListAccepted({ election: uuid }))
   if (takesRoll(member))
-    await session.signFile(uuid, file, { publishes: !isPublished, listed, withoutAbandoned: true })
+    await signMadeRolls(session, uuid, file, { publishes: !isPublished, listed, withoutAbandoned: true })
 }
 
 /**
@@ -128,15 +115,15 @@ export async function retractOutdated(
   id: string,
   hashes: ReadonlyMap<string, string>,
 ): Promise<boolean> {
-  const records = await fetchEnrolled(session.client, id)
-  const outdated = records.filter((record) => {
-    const signed = signedRollOf(record, session.key)
-    return signed !== undefined && toHex(signed) !== hashes.get(record.draft.uuid)
+  const papers = await fetchEnrolled(session.client, id)
+  const outdated = papers.filter((paper) => {
+    const signed = signedRollOf(paper, session.key)
+    return signed !== undefined && toHex(signed) !== hashes.get(paper.uuid)
   })
   if (outdated.length > 0)
     await ROLL_RETRACTION.sign(
       coveredBy(session.approved, planRollRetraction(outdated, session.key)),
       session,
     )
-  return records.some(({ roll }) => roll !== undefined)
+  return papers.some(({ roll }) => roll !== undefined)
 }

@@ -276,6 +276,8 @@ export interface CopiedCodes {
  * Whether a copy may keep the codes of its original. With return codes it may not: a page that has seen a
  * voter's check numbers could show them again for another choice.
  */
+export function keepsCodes(original: Held, copy: Member | WithCompanion): boolean
+export function keepsCodes(original: Held, copy: WithCompanion): boolean
 export function keepsCodes(original: Held, copy: Member | WithCompanion): boolean {
   return [original, copy].every((one) => !('terms' in one ? one.terms : provisionsOf(one)).returnCodes)
 }

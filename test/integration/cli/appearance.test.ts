@@ -11,6 +11,7 @@ import { missingPieces } from '../../../core/ledger/record/preconditions.ts'
 import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { decodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import { assertShows, failure } from '../../support/doors/outcomes.ts'
 import {
   aCouncil,
   aCouncilDraft,
@@ -85,16 +86,15 @@ function stored(chain: TestChain): readonly number[] {
 describe('a draft with files', () => {
   it('is shown to its administrator and to registrars, with statements and their translations', () =>
     inOffice(async ({ draft, run, path, write }) => {
-      const shown =
-        /Town of Marathon.*- Ada\s+picture: 180 × 240.*\| I will build.*- Bo.*random order.*Notice of/s
+      const shown = ['Town of Marathon', 'Ada', '180 × 240', 'I will build', 'Notice of']
       const { election } = done(await draft(EXAMPLE))
       const dry = ['draft', path('draft.yaml'), '--key', path('administrator 1.key'), '--dry-run']
-      assert.match((await run('election', ...dry)).stderr, shown)
+      assertShows((await run('election', ...dry)).stderr, shown)
       const voters = ['--voters', write('voters.csv', 'name\nAl\nBea\nCy\n'), '--election', election]
       await runCommand(['credentials', 'generate', ...voters, '--out', path('codes')])
       const { stderr } = await run('roll', 'check', path('codes/roll.json'), '--election', election)
-      assert.match(stderr, shown)
-      assert.match(stderr, /psephos election files.*Ich baue/s)
+      assertShows(stderr, shown)
+      assertShows(stderr, 'psephos election files', 'Ich baue')
       await run('election', 'files', election, '--out', path('saved'))
       assert.ok(readFileSync(path('saved/question-1-answer-1.jpg')).equals(aPublishedPortrait(0)))
     }))
@@ -109,7 +109,7 @@ describe('a draft with files', () => {
       let isCut = true
       return inOffice(
         async ({ draft, chain }) => {
-          assert.match((await draft({ ...COMMON, ...fields })).stdout, /not now/)
+          assertShows((await draft({ ...COMMON, ...fields })).stdout, 'not now')
           isCut = false
           done(await draft({ ...COMMON, ...fields }))
           assert.deepEqual(stored(chain), [drafts, PIECES])
@@ -143,7 +143,7 @@ describe('a draft with files', () => {
     return withChainCommands(chain, async ({ runAt, write }) => {
       const code = write('code.txt', typed)
       const { stderr } = await runAt(aPerson('7', 'no'), 'vote', uuid, '--credential', code)
-      assert.match(stderr, /7 +Candidate 7\s+\| I have lived here for 8 years.*Your vote:.*Candidate 7/s)
+      assertShows(stderr, '7 Candidate 7', 'I have lived here for 8 years')
       const order = stderr.match(/\d+(?= +Candidate)/g)!.map(Number)
       assert.notDeepEqual(
         order,
@@ -155,15 +155,15 @@ describe('a draft with files', () => {
   it('names each mistake, and publishes nothing', () =>
     inOffice(async ({ draft, chain }) => {
       for (const [right, wrong, message] of [
-        ['1.jpg', '7.jpg', /there is no file .*7.jpg/],
-        ['1.jpg', 'Notice.pdf', /Notice.pdf: this is a PDF document; export/],
-        ['file: Notice.pdf', 'file: 1.jpg', /1.jpg: this is no PDF/],
-        ['picture:', 'photo:', /answer 1: unknown key ."photo/],
-        ['"#1d4f91"', 'blue', /colour: write it like/],
-        ['randomOrder: true', 'randomOrder: often', /randomOrder: write true or false/],
-        ['statement: I', 'statement: We', /the election has no text/],
+        ['1.jpg', '7.jpg', failure('file-not-found', '7.jpg')],
+        ['1.jpg', 'Notice.pdf', failure('not-a-picture', 'Notice.pdf')],
+        ['file: Notice.pdf', 'file: 1.jpg', failure('not-a-pdf', '1.jpg')],
+        ['picture:', 'photo:', failure('draft-invalid', 'photo')],
+        ['"#1d4f91"', 'blue', failure('draft-invalid', 'colour')],
+        ['randomOrder: true', 'randomOrder: often', failure('draft-invalid', 'randomOrder')],
+        ['statement: I', 'statement: We', failure('draft-invalid', 'translations.de')],
       ] as const)
-        assert.match((await draft(EXAMPLE.replace(right, wrong))).stdout, message)
+        assertShows((await draft(EXAMPLE.replace(right, wrong))).stdout, message)
       assert.deepEqual(stored(chain), [0, 0])
     }))
 })

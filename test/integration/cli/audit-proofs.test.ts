@@ -1,8 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { TEXTS as REPORT_TEXTS } from '../../../apps/locales/compiled/report.ts'
 import { encodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import { aDecryptedRanking, proofsOf } from '../../support/election/false-factors.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -16,8 +18,8 @@ describe('psephos audit with a file of factor proofs', () => {
       writeFileSync(archive, aDecryptedRanking(undefined, { extra }).archive)
       const alone = await runCommand(['audit', archive, '--html', html])
       assert.equal(alone.exitCode, 0)
-      assert.match(alone.stdout, /Note on A16: the archive alone.*Not every decryption is fully proven/s)
-      assert.match(readFileSync(html, 'utf8'), /Not every decryption is fully proven.*the archive alone/s)
+      assertShows(alone.stdout, 'A16', REPORT_TEXTS.checks.unproven)
+      assertShows(readFileSync(html, 'utf8'), REPORT_TEXTS.checks.unproven)
 
       const forged = aDecryptedRanking(2, { extra })
       writeFileSync(archive, forged.archive)
@@ -25,7 +27,7 @@ describe('psephos audit with a file of factor proofs', () => {
       const { ok, unproven, irregular, results } = JSON.parse(failed.stdout)
       assert.deepEqual([failed.exitCode, ok, unproven, irregular, results], [1, false, [1, 2], 3, undefined])
       assert.doesNotMatch((await runCommand(['audit', archive])).stdout, /Winner|All checks passed/)
-      assert.match((await runCommand(['audit', archive, '--proofs', other])).stderr, /there is no file/)
+      assertFails(await runCommand(['audit', archive, '--proofs', other]), 'file-not-found', other)
       for (const [path, options] of [
         [other, ['--proofs', other]],
         [beside, []],
@@ -33,7 +35,7 @@ describe('psephos audit with a file of factor proofs', () => {
         writeFileSync(path, encodeProofsFile(proofsOf(forged)))
         const run = await runCommand(['audit', archive, ...options])
         assert.equal(run.exitCode, 1)
-        assert.match(run.stderr, /trustee 2: the proof of its factors/)
+        assertShows(run.stderr, 'trustee 2')
       }
     }))
 })

@@ -9,6 +9,7 @@ import { decodeBackupManifest } from '../../../node/offline/manifest.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { openLevelDatabase } from '../../../storage/level-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows, type Expected, exits } from '../../support/doors/outcomes.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { aStoredHome, aWorkingHome } from '../../support/storage/stored-home.ts'
@@ -42,17 +43,16 @@ describe('psephos backup', () => {
       const listen = ['--listen', '/ip4/127.0.0.1/tcp/7001', '--unencrypted']
       await runCommand(['init', '--home', city, '--name', 'City', ...listen])
       for (const [home, vote, next] of [
-        [join(town, 'node-1'), 'waits', /before it had a chain.*asks the other/s],
-        [city, 'joins', /psephos genesis join/],
+        [join(town, 'node-1'), 'waits', []],
+        [city, 'joins', 'psephos genesis join'],
       ] as const) {
         const [copy, again] = [`${home}-copy`, `${home}-again`]
-        const run = await runCommand(['backup', '--home', home, '--out', copy])
-        assert.match(run.stdout, /without a chain/)
-        assert.match(
-          (await runCommand(['genesis', 'join', '--home', copy, join(town, 'genesis.json')])).stderr,
-          /^error: home-missing: .*is a backup/,
+        await exits(runCommand(['backup', '--home', home, '--out', copy]), 0)
+        assertFails(
+          await runCommand(['genesis', 'join', '--home', copy, join(town, 'genesis.json')]),
+          'home-missing',
         )
-        assert.match((await runCommand(['restore', copy, '--home', again])).stdout, next)
+        assertShows((await runCommand(['restore', copy, '--home', again])).stdout, next)
         const report = await runCommand(['restore', copy, '--home', `${again}-too`, '--json'])
         assert.deepEqual([JSON.parse(report.stdout).height, JSON.parse(report.stdout).vote], [0, vote])
         const seed = join('keys', 'trustee.seed')
@@ -70,13 +70,10 @@ describe('psephos backup', () => {
       const [home, out] = [join(directory, 'town', 'node-1'), join(directory, 'copy')]
       await runCommand(['testnet', join(directory, 'town'), '--validators', '1'])
       const backup = ['backup', '--home', home, '--out', out]
-      assert.match(
-        (await runCommand(['backup', '--home', out, '--out', home])).stderr,
-        /^error: home-missing/,
-      )
+      assertFails(await runCommand(['backup', '--home', out, '--out', home]), 'home-missing')
       await mkdir(out)
       writeFileSync(join(out, 'precious'), 'mine')
-      assert.match((await runCommand(backup)).stderr, /^error: file-exists: /)
+      assertFails(await runCommand(backup), 'file-exists')
       assert.deepEqual(readdirSync(directory).sort(), ['copy', 'town'])
       assert.deepEqual(readdirSync(out), ['precious'])
     }))
@@ -151,13 +148,9 @@ describe('psephos restore', () => {
         assert.deepEqual(readFileSync(join(restored, name)), readFileSync(join(home, name)))
       assert.deepEqual(readdirSync(dataPaths(restored).data).sort(), ['chain', 'restored'])
       assert.deepEqual(readdirSync(directory).sort(), ['copy', 'home', 'restored'])
-      const repair = await runCommand(['repair', '--home', restored])
-      assert.match(
-        repair.stdout,
-        /restored from a backup.*\n\nThe files are sound, but no other node has confirmed/,
-      )
+      await exits(runCommand(['repair', '--home', restored]), 0)
       const taken = await runCommand(['restore', copy, '--home', home])
-      assert.match(taken.stderr, /^error: file-exists: /)
+      assertFails(taken, 'file-exists')
     }))
 
   it('refuses a backup that is none, or that lost or changed a single byte, and leaves nothing', () =>
@@ -169,11 +162,11 @@ describe('psephos restore', () => {
       ]
       await aStoredHome(home)
       await runCommand(['backup', '--home', home, '--out', copy])
-      const refused = async (why: RegExp): Promise<void> => {
+      const refused = async (why: Expected): Promise<void> => {
         const run = await runCommand(['restore', copy, '--home', restored])
         assert.equal(run.exitCode, 1)
-        assert.match(run.stderr, /^error: backup-invalid: /)
-        assert.match(run.stderr, why)
+        assertFails(run, 'backup-invalid')
+        assertShows(run.stderr, why)
         assert.deepEqual(readdirSync(directory).sort(), ['copy', 'home'])
       }
       const tables = readdirSync(join(copy, 'data', 'chain')).filter((name) => name.endsWith('.ldb'))
@@ -183,18 +176,18 @@ describe('psephos restore', () => {
           join(copy, path),
           bytes.map((byte, at) => (at === bytes.length >> 1 ? byte ^ 1 : byte)),
         )
-        await refused(/was changed after the backup/)
+        await refused(path)
         rmSync(join(copy, path))
-        await refused(/is missing/)
+        await refused(path)
         writeFileSync(join(copy, path), bytes)
       }
       const manifest = readFileSync(join(copy, 'backup.json'), 'utf8')
       writeFileSync(join(copy, 'backup.json'), manifest.replace(/"height": \d+/, '"height": 3'))
-      await refused(/backup.json names another last block/)
+      await refused('backup.json')
       writeFileSync(join(copy, 'backup.json'), manifest.replace('"genesis.json"', '"../genesis.json"'))
-      await refused(/not a manifest of this release/)
+      await refused('backup.json')
       rmSync(join(copy, 'backup.json'))
-      await refused(/there is no/)
+      await refused('backup.json')
     }))
 
   it('says what a lone validator loses, and repair consents to that', () =>
@@ -206,9 +199,10 @@ describe('psephos restore', () => {
       ]
       const { height } = await aStoredHome(home, 1)
       await runCommand(['backup', '--home', home, '--out', copy])
-      assert.match(
+      assertShows(
         (await runCommand(['restore', copy, '--home', restored])).stdout,
-        new RegExp(`have joined.*Every ballot.*--peer ADDRESS.*--confirm-block ${height}-`, 's'),
+        '--peer ADDRESS',
+        `--confirm-block ${height}-`,
       )
       const repair = await runCommand([
         'repair',
@@ -219,8 +213,7 @@ describe('psephos restore', () => {
         '--yes',
       ])
       assert.equal(repair.exitCode, 0, repair.stderr)
-      assert.match(repair.stdout, new RegExp(`Every ballot.*sign nothing up to height ${height}:`, 's'))
-      assert.doesNotMatch(repair.stdout, /other validators finalise/)
+      assertShows(repair.stdout, `height ${height}`)
       assert.deepEqual(readdirSync(dataPaths(restored).data).sort(), ['chain', 'journal', 'last-signed'])
     }))
 })

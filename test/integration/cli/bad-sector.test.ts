@@ -1,4 +1,5 @@
 /** A daemon on a real LevelDB. If LevelDB parsed the damaged table, it would end the process of this test. */
+
 import { strict as assert } from 'node:assert'
 import { randomBytes } from 'node:crypto'
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -16,6 +17,7 @@ import { openChainDatabase } from '../../../storage/level-database.ts'
 import { formatSegmentName } from '../../../storage/segment-files.ts'
 import { buildLocationKey, buildWaitingKey } from '../../../storage/segments.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { until } from '../../support/processes/processes.ts'
@@ -102,7 +104,7 @@ describe('a node whose last run has ended at a bad sector', () => {
         await saveHomeNote(damaged, 'damage', { at: Date.now(), blocks: [HEIGHT] })
       })
       const [task] = listOperatorTasks(undefined, await loadHomeFacts(home), Date.now())
-      assert.match(`${task?.text} ${task?.command}`, /file \d+\.ldb of its database.*psephos repair --home/)
+      assertShows(`${task?.text} ${task?.command}`, '.ldb', 'psephos repair --home')
     }))
 })
 

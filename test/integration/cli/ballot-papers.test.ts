@@ -1,4 +1,5 @@
 /** The commands with the id of several ballot papers. */
+
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -20,6 +21,7 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../support/desk/ballot-papers.ts'
+import { assertFails, assertShows, withCode, withFields } from '../../support/doors/outcomes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
@@ -58,7 +60,7 @@ describe('commands for several ballot papers', () => {
   it('say that a mistyped id names nothing', () =>
     withPapers(async ({ id, as }) => {
       const { stderr } = await as('', 'election', 'show', id.slice(0, -1) + (id.endsWith('1') ? '2' : '1'))
-      assert.match(stderr, /^error: unknown-election: there is no .*\. To see the ids: .*\n$/)
+      assertFails(stderr, 'unknown-election', 'psephos election list')
     }))
 
   it('refuse papers whose names look alike only if they have return codes', () =>
@@ -72,7 +74,7 @@ describe('commands for several ballot papers', () => {
         requireSameTerms({ members } as unknown as ElectionGroup)
       }
       assert.doesNotThrow(check({ oneBallot: true }))
-      assert.throws(check({ oneBallot: true, returnCodes: true }), /looks like that of another paper/)
+      assert.throws(check({ oneBallot: true, returnCodes: true }), withCode('papers-unlike', 'Referendum'))
     }))
 
   it('sign no roll while one paper has other provisions, but go on once it is withdrawn', () =>
@@ -80,9 +82,9 @@ describe('commands for several ballot papers', () => {
       const scene = redrafted(honest, { provisions: { oneBallot: true } })
       const out = await generated(scene)
       const south = memberUuid(scene.id, 2)
-      assert.match((await roll(scene, 'publish', out)).stdout, /papers-unlike.*South.*other provisions/)
+      assertFails(await roll(scene, 'publish', out), 'papers-unlike', 'South')
       const alone = await scene.as('registrar 1', 'roll', 'publish', south, join(out, south, 'roll.json'))
-      assert.match(alone.stderr, /South.*other provisions/)
+      assertFails(alone, 'papers-unlike', 'South')
       assert.ok(scene.records().every(({ rolls }) => rolls.length === 0))
       succeeded(await scene.as('administrator 1', 'election', 'withdraw', south, '--reason', 'Why', '--yes'))
       succeeded(await roll(scene, 'publish', out))
@@ -103,16 +105,18 @@ describe('commands for several ballot papers', () => {
       succeeded(await honest.as('administrator 1', 'election', 'withdraw', uuid, '--reason', 'Why', '--yes'))
       const scene = redrafted(honest, { corrects: uuid })
       const refused = await roll(scene, 'publish', await generated(scene))
-      assert.match(refused.stdout, /papers-unlike.*South.*corrects another election/)
+      assertFails(refused, 'papers-unlike', 'South')
     }))
 
   it('sign no roll unless each paper has the people of the own list', () =>
     withPapers(async (scene) => {
       const out = await generated(scene)
-      assert.match((await roll(scene, 'publish', out)).stdout, /"accepted":false/)
-      assert.match(
-        (await roll(scene, 'sign', out, SWAPPED_LIST)).stdout,
-        /people-differ.*<North>: Ben.*<North>: Cy/,
+      assertShows((await roll(scene, 'publish', out)).stdout, withFields({ accepted: false }))
+      assertFails(
+        await roll(scene, 'sign', out, SWAPPED_LIST),
+        'people-differ',
+        '<North>: Ben',
+        '<North>: Cy',
       )
       assert.ok(scene.records().every((record) => record.roll === undefined))
       succeeded(await roll(scene, 'sign', out))
@@ -141,8 +145,8 @@ describe('commands for several ballot papers', () => {
     }
     const goOn = async (scene: PapersScene): Promise<void> => {
       const out = await generated(scene)
-      assert.match((await roll(scene, 'publish', out)).stdout, /"ok":false.*South/)
-      assert.match((await roll(scene, 'sign', out)).stdout, /roll-unknown.*South/)
+      assertFails(await roll(scene, 'publish', out), 'unknown-registrar', 'South')
+      assertFails(await roll(scene, 'sign', out), 'roll-unknown', 'South')
       for (const act of ['publish', 'sign'] as const) succeeded(await roll(scene, act, out))
       assert.ok(scene.records().every((record) => record.roll !== undefined))
     }
@@ -171,10 +175,7 @@ describe('commands for several ballot papers', () => {
       for (const name of ['roll.json', 'register.csv'])
         parts[`${north}/${name}`] = await readFile(join(`${list}.d`, name))
       const mixed = await scene.save('registers.zip', zipSync(parts, { level: 0 }))
-      assert.match(
-        (await roll(scene, 'publish', join(mixed, '..'))).stdout,
-        /register-unfit.*Ada \(11\).*differently/,
-      )
+      assertFails(await roll(scene, 'publish', join(mixed, '..')), 'register-unfit', 'Ada (11)')
     }))
 
   it('print one letter for each voter, only from the accepted codes, and forget all codes', () =>
@@ -185,9 +186,9 @@ describe('commands for several ballot papers', () => {
         const files = ['--draft', join(out, '../papers.json'), '--out', join(directory, 'letters.html')]
         return runCommand(['credentials', 'letters', directory, ...files, '--page', 'https://vote.example/'])
       }
-      assert.match((await print(other)).stderr, /has accepted another roll/)
-      assert.match((await roll(scene, 'publish', other)).stdout, /roll-exists/)
-      assert.match(succeeded(await print(out)), /5 letters for Town day/)
+      assertFails(await print(other), 'roll-differs')
+      assertFails(await roll(scene, 'publish', other), 'roll-exists')
+      succeeded(await print(out))
       succeeded(await runCommand(['credentials', 'forget', out, '--yes']))
       assert.deepEqual(
         (await readdir(out, { recursive: true })).filter((name) => /(?<!register)\.(?!json)/.test(name)),
@@ -210,10 +211,7 @@ describe('commands for several ballot papers', () => {
       const station = await save('station.csv', 'Name,Number\nAda,12')
       const strike = (party: string, directory: string): Promise<CommandRun> =>
         as(party, 'roll', 'strike', id, station, '--register', join(directory, 'registers.zip'), '--yes')
-      assert.match(
-        (await strike('registrar 2', await generated(scene, 'other'))).stderr,
-        /not the register that you compared/,
-      )
+      assertFails(await strike('registrar 2', await generated(scene, 'other')), 'register-differs')
       for (const party of ['registrar 1', 'registrar 2']) succeeded(await strike(party, out))
       assert.deepEqual(
         records().map(({ paper }) => paper?.struck ?? 0),
@@ -224,6 +222,6 @@ describe('commands for several ballot papers', () => {
       assert.deepEqual(result, [[[1, 0]], [[1, 0]], [[0, 0]]])
       const voted = join(out, 'voted.csv')
       succeeded(await as('', 'roll', 'voted', id, '--register', join(out, 'register.csv'), '--out', voted))
-      assert.match(await readFile(voted, 'utf8'), /Ada,11,electronic.*\nAda,12,"on paper"\n$/)
+      assertShows(await readFile(voted, 'utf8'), 'Ada,11,electronic', 'Ada,12,"on paper"')
     }))
 })

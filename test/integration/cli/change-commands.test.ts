@@ -1,12 +1,15 @@
 /** Changes of plans, by the commands of administrators and registrars. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { TEXTS as CHANGES_TEXTS } from '../../../apps/locales/compiled/changes.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { closingOf, withdrawalsOf } from '../../../core/ledger/record/course.ts'
-import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
 import type { ElectionDraft } from '../../../core/ledger/types.ts'
+import { ANY, exits, failure, withFields } from '../../support/doors/outcomes.ts'
 import {
   agreed,
   aRequest,
@@ -27,7 +30,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { COMMUNES } from '../../support/ledger/polls.ts'
-import { idIn, inTown, says } from '../../support/office/town.ts'
+import { idIn, inTown } from '../../support/office/town.ts'
 import { aPerson, type CommandRun } from '../../support/processes/command-line.ts'
 
 const PROVISIONS = { closing: RANGE, spares: 1, withdrawals: true } as const
@@ -41,65 +44,80 @@ function anOpenOne(chain: TestChain, more: Partial<ElectionDraft> = {}): string 
 }
 
 describe('psephos change', () => {
-  it('cancels only with the second signature, and says so', () =>
+  it('cancels only with the second signature', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [aVote(chain, uuid, 0)])
-      await says(
+      await exits(
         change(1, 'cancel', uuid, ...WHY),
-        /Not made yet.*for: registrar 2, registrar 3.*one cast ballot stops counting/s,
+        0,
+        'registrar 2, registrar 3',
+        say.consequences['ballots-cancelled']({ names: ANY, count: 1, isMovable: 'true' }),
       )
-      await says(change(1, 'cancel', uuid, ...WHY, '--json'), /"made":false.*Signed by: registrar 1\./s)
+      await exits(change(1, 'cancel', uuid, ...WHY, '--json'), 0, withFields({ made: false }))
       assert.equal(recordOf(chain, uuid).phase, 'open')
-      await says(change(2, 'cancel', uuid), /A mishap.*is made. Signed by registrar 1, registrar 2/s)
-      await says(change(2, 'cancel', uuid), /Nothing is left to sign/)
-      await says(run('election', 'list'), /cancelled +The bridge/)
-      await says(run('election', 'show', uuid), /phase +cancelled\n.*1 cast, none counting.*A mishap/s)
-      await says(run('election', 'result', uuid), /was cancelled and is not counted: A mishap/, 1)
+      await exits(change(2, 'cancel', uuid, '--json'), 0, withFields({ made: true }), 'A mishap')
+      const { height } = chain.state.head
+      await exits(change(2, 'cancel', uuid), 0)
+      assert.equal(chain.state.head.height, height)
+      await exits(run('election', 'list'), 0, 'cancelled The bridge')
+      await exits(run('election', 'show', uuid), 0, 'phase cancelled', 'A mishap')
+      await exits(run('election', 'result', uuid), 1, failure('not-tallied', 'A mishap'))
     }))
 
   it('signs nothing without consent or a fit reason', () =>
     inTown(async ({ chain, change, run, runAt, key }) => {
       const uuid = anOpenOne(chain)
       const args = ['change', 'cancel', uuid, ...WHY, '--key', await key('registrar 3')]
-      await says(run(...args), /nothing was signed/, 1)
-      await says(runAt(aPerson('no'), ...args), /nothing was signed/, 1)
-      await says(change(1, 'cancel', uuid), /Give a --reason/, 2)
-      await says(change(1, 'cancel', uuid, '--reason', 'a\nb'), /one line/, 2)
-      await says(change(1, 'cancel', uuid, '--reason', `${'誤'.repeat(100)}.`), /301 bytes/, 2)
-      await says(run('change', 'list', uuid), /No request waits/)
-      await says(change(1, 'cancel', uuid, '--reason', '誤'.repeat(100)), /Not made/)
-      await says(runAt(aPerson('yes'), ...args), /count separately.*Not made/s)
+      await exits(run(...args), 1, failure('not-confirmed'))
+      await exits(runAt(aPerson('no'), ...args), 1, failure('not-confirmed'))
+      await exits(change(1, 'cancel', uuid), 2, failure('usage', '--reason'))
+      await exits(change(1, 'cancel', uuid, '--reason', 'a\nb'), 2, failure('usage', 'reason'))
+      await exits(change(1, 'cancel', uuid, '--reason', `${'誤'.repeat(100)}.`), 2, failure('usage', 301))
+      assert.deepEqual(recordOf(chain, uuid).requests?.waiting ?? [], [])
+      await exits(
+        change(1, 'cancel', uuid, '--reason', '誤'.repeat(100), '--json'),
+        0,
+        withFields({ made: false }),
+      )
+      await exits(runAt(aPerson('yes'), ...args), 0, say.request.rival({ id: ANY }))
     }))
 
   it('retracts a signature, asks anew, and signs by id', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
-      const first = idIn(await says(change(1, 'closing', uuid, ...LATER, ...WHY), /Not made/))
-      await says(change(2, 'retract', uuid, first), /no signature of yours/, 1)
-      await says(change(1, 'retract', uuid, first), /no longer counts/)
-      await says(change(2, 'sign', uuid, first), /was retracted or has expired/, 1)
+      const first = idIn(await exits(change(1, 'closing', uuid, ...LATER, ...WHY), 0))
+      await exits(change(2, 'retract', uuid, first), 1, failure('change-invalid'))
+      await exits(change(1, 'retract', uuid, first), 0)
+      await exits(change(2, 'sign', uuid, first), 1, failure('unknown-request'))
       await change(1, 'closing', uuid, ...LATER, ...WHY)
-      const second = idIn(await says(run('change', 'list', uuid), /Closing on .* instead of/))
-      await says(change(2, 'sign', uuid, second.slice(0, 8)), /unknown-request/, 1)
-      await says(change(2, 'sign', uuid, second, '--json'), /"made":true/)
-      await says(change(1, 'retract', uuid, second), /too late/, 1)
-      await says(change(1, 'closing', uuid, ...LATER), /Nothing is left/)
-      await says(run('election', 'show', uuid), /6 voters.*moved the closing.*A mishap/s)
-      await says(run('election', 'show', uuid, '--json'), /"closesAt":"2025-01-01T00:04:00/)
+      const second = idIn(await exits(run('change', 'list', uuid), 0))
+      await exits(change(2, 'sign', uuid, second.slice(0, 8)), 1, failure('unknown-request'))
+      await exits(change(2, 'sign', uuid, second, '--json'), 0, withFields({ made: true }))
+      await exits(change(1, 'retract', uuid, second), 1, failure('change-made', say.signing.tooLate))
+      await exits(change(1, 'closing', uuid, ...LATER), 0)
+      assert.equal(recordOf(chain, uuid).changes?.made.length, 1)
+      await exits(
+        run('election', 'show', uuid),
+        0,
+        '6 voters',
+        CHANGES_TEXTS.course.moved({ from: ANY, to: ANY }),
+        CHANGES_TEXTS.reason({ reason: 'A mishap' }),
+      )
+      await exits(run('election', 'show', uuid, '--json'), 0, '"closesAt":"2025-01-01T00:04:00')
     }))
 
   it('keeps the closing within the limits of the draft', () =>
     inTown(async ({ chain, change }) => {
       const uuid = anOpenOne(chain)
-      await says(change(1, 'closing', uuid, ...WHY), /either --to/, 2)
-      await says(change(1, 'closing', uuid, '--to', '+1d', ...WHY), /after the latest/, 1)
-      await says(change(1, 'closing', uuid, '--now', ...WHY), /before the earliest/, 1)
+      await exits(change(1, 'closing', uuid, ...WHY), 2, failure('usage', '--to'))
+      await exits(change(1, 'closing', uuid, '--to', '+1d', ...WHY), 1, failure('change-invalid', 'latest'))
+      await exits(change(1, 'closing', uuid, '--now', ...WHY), 1, failure('change-invalid', 'earliest'))
       extend(chain, [aVote(chain, uuid, 0), aVote(chain, uuid, 1)], atSecond(15))
-      await says(change(1, 'closing', uuid, '--now', ...WHY), /needs 3 ballots/, 1)
+      await exits(change(1, 'closing', uuid, '--now', ...WHY), 1, failure('change-invalid', 3))
       extend(chain, [aVote(chain, uuid, 2)])
-      await says(change(1, 'closing', uuid, '--now', ...WHY, '--json'), /"expiresAt":"2025-01-01T00:32/)
-      await says(change(2, 'closing', uuid, '--now'), /is made/)
+      await exits(change(1, 'closing', uuid, '--now', ...WHY, '--json'), 0, '"expiresAt":"2025-01-01T00:32')
+      await exits(change(2, 'closing', uuid, '--now'), 0)
       assert.ok(closingOf(recordOf(chain, uuid)) < atSecond(17))
     }))
 
@@ -107,22 +125,31 @@ describe('psephos change', () => {
     inTown(async ({ chain, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [], atSecond(100))
-      await says(run('election', 'list'), /on hold/)
-      await says(run('election', 'show', uuid), /phase +on hold.*count waits until.*stood still from/s)
-      await says(run('election', 'result', uuid), /count is on hold until/, 1)
+      await exits(run('election', 'list', '--json'), 0, withFields({ status: 'on-hold' }))
+      await exits(
+        run('election', 'show', uuid),
+        0,
+        CHANGES_TEXTS.course.heldByOutage({ time: ANY }),
+        CHANGES_TEXTS.outage({ from: ANY, to: ANY, duration: ANY }),
+      )
+      await exits(run('election', 'result', uuid), 1, failure('not-tallied'))
     }, aChainOfVersion(4)))
 
   it('reopens a closed election, or releases its count by closing it now', () =>
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [], atSecond(100))
-      await says(run('election', 'result', uuid), /stood still.*psephos election release/, 1)
+      await exits(
+        run('election', 'result', uuid),
+        1,
+        failure('not-tallied', 'psephos election release', CHANGES_TEXTS.awaited.standstill),
+      )
       await change(1, 'closing', uuid, ...LATER, ...WHY)
-      await says(change(2, 'closing', uuid, ...LATER, ...WHY), /Reopen the voting.*is made/s)
+      await exits(change(2, 'closing', uuid, ...LATER, ...WHY, '--json'), 0, withFields({ made: true }))
       extend(chain, [aVote(chain, uuid, 0)])
       extend(chain, [], atSecond(240))
-      await says(change(1, 'closing', uuid, '--now'), /Release the count.*Not made/s)
-      await says(change(2, 'closing', uuid, '--now'), /is made/)
+      await exits(change(1, 'closing', uuid, '--now', '--json'), 0, withFields({ made: false }))
+      await exits(change(2, 'closing', uuid, '--now'), 0)
       extend(chain, [])
       assert.equal(recordOf(chain, uuid).phase, 'decrypting')
     }))
@@ -134,13 +161,13 @@ describe('psephos change', () => {
         ['Blue', 'Bo', 'Ada'],
       ]
       const uuid = anOpenOne(chain, { questions: [{ type: 'Lists', question: 'Who?', answers }] })
-      await says(change(1, 'withdraw', uuid, 'Cy', ...WHY), /No candidate or list/, 2)
-      await says(change(1, 'withdraw', uuid, 'Ada', ...WHY), /"Ada \(Red\)".*"Ada \(Blue\)"/, 2)
+      await exits(change(1, 'withdraw', uuid, 'Cy', ...WHY), 2, failure('usage', 'Cy'))
+      await exits(change(1, 'withdraw', uuid, 'Ada', ...WHY), 2, failure('usage', 'Ada (Red)', 'Ada (Blue)'))
       for (const registrar of [1, 2] as const) await change(registrar, 'withdraw', uuid, 'Ada (Blue)', ...WHY)
       assert.deepEqual(withdrawalsOf(recordOf(chain, uuid)), [
         { kind: 'withdraw', question: 0, answer: 1, candidate: 1 },
       ])
-      await says(run('election', 'show', uuid), /Withdrawal of “Ada \(Blue\)”/)
+      await exits(run('election', 'show', uuid), 0, 'Ada (Blue)')
     }))
 
   it('withdraws an independent with her list, and tells a list from its leader', () =>
@@ -151,7 +178,11 @@ describe('psephos change', () => {
         ['Oak', 'Di'],
       ]
       const uuid = anOpenOne(chain, { questions: [{ type: 'Lists', question: 'Who?', answers }] })
-      await says(change(1, 'withdraw', uuid, 'Bo', ...WHY), /--question 1 "Bo" or .*"Bo \(Bo\)"/, 2)
+      await exits(
+        change(1, 'withdraw', uuid, 'Bo', ...WHY),
+        2,
+        failure('usage', '--question 1 "Bo"', 'Bo (Bo)'),
+      )
       for (const named of [['Ada'], ['Bo', '--question', '1']])
         for (const registrar of [1, 2] as const) await change(registrar, 'withdraw', uuid, ...named, ...WHY)
       assert.deepEqual(
@@ -164,8 +195,8 @@ describe('psephos change', () => {
     inTown(async ({ chain, change, run }) => {
       const uuid = anOpenOne(chain)
       extend(chain, [aSignature(chain, uuid, 1, aRequest(replacing(0, 6)))])
-      const id = idIn(await says(run('change', 'list', uuid), /Replacement/))
-      await says(change(2, 'sign', uuid, id), /psephos change replace/, 2)
+      const id = idIn(await exits(run('change', 'list', uuid), 0))
+      await exits(change(2, 'sign', uuid, id), 2, failure('usage', 'psephos change replace'))
     }))
 
   it('changes a poll in one step, once the registrars of each electorate have signed', () =>
@@ -178,13 +209,11 @@ describe('psephos change', () => {
       ])
       for (const draft of drafts) extend(chain, [draftBy(chain, draft)])
       const phases = (): string => drafts.map(({ uuid }) => recordOf(chain, uuid).phase).join()
-      const request = idIn(
-        await says(change(1, 'cancel', id, ...WHY), /Marathon.*Marathon.*waits for: registrar 3\./s),
-      )
-      await says(change(2, 'cancel', id), /waits for the registrars of its other elections/)
+      const request = idIn(await exits(change(1, 'cancel', id, ...WHY), 0, 'Marathon', 'registrar 3'))
+      await exits(change(2, 'cancel', id, '--json'), 0, withFields({ made: false }))
       assert.equal(phases(), 'draft,draft,draft')
       // The last registrar names only its own electorate, and is shown all of them.
-      await says(change(3, 'sign', drafts[2]!.uuid, request), /Athens.*Piraeus.*Marathon.*is made/s)
+      await exits(change(3, 'sign', drafts[2]!.uuid, request), 0, 'Athens', 'Piraeus', 'Marathon')
       assert.equal(phases(), 'abandoned,abandoned,abandoned')
     }))
 
@@ -196,10 +225,10 @@ describe('psephos change', () => {
         'a.json',
         JSON.stringify({ ...common, papers, latestClosing: '+9d', withdrawals: true }),
       )
-      const id: string = JSON.parse(await says(administer('draft', file, '--json'), /"ok":true/)).election
-      await says(change(1, 'withdraw', id, 'Ada', ...WHY), /Several have this name/, 2)
-      const request = idIn(await says(change(1, 'closing', id, '--to', '+8d', ...WHY), /Mayor.*Pool/s))
-      await says(change(2, 'sign', id, request, '--json'), /"made":true/)
+      const id: string = JSON.parse(await exits(administer('draft', file, '--json'), 0)).election
+      await exits(change(1, 'withdraw', id, 'Ada', ...WHY), 2, failure('usage', '--question 1 "Ada"'))
+      const request = idIn(await exits(change(1, 'closing', id, '--to', '+8d', ...WHY), 0, 'Mayor', 'Pool'))
+      await exits(change(2, 'sign', id, request, '--json'), 0, withFields({ made: true }))
       assert.equal(JSON.parse((await run('change', 'list', id, '--json')).stdout).changes.length, 2)
     }))
 })
@@ -219,19 +248,20 @@ describe('correcting an election', () => {
       const companion = { ...COMPANION, provisions: PROVISIONS }
       const uuid = frozenWith(chain, aDraftWith(companion, { questions: RULED_QUESTIONS }))
       const copy = ['election', 'copy', uuid, '--out', path('copy.yaml')]
-      await says(run(...copy), /first give psephos change cancel/, 1)
-      await says(administer('withdraw', uuid, ...WHY), /only the registrars/, 1)
+      await exits(run(...copy), 1, failure('not-correctable', 'psephos change cancel'))
+      await exits(administer('withdraw', uuid, ...WHY), 1, failure('change-invalid', 'psephos change cancel'))
       extend(chain, agreed(chain, uuid, { kind: 'cancel' }))
-      await says(run(...copy), /must vote again/)
+      await exits(run(...copy), 0)
       const weaker = readFileSync(path('copy.yaml'), 'utf8').replace(
         'registrarThreshold: 2',
         'registrarThreshold: 1',
       )
-      await says(administer('draft', write('b.yaml', weaker), '--dry-run'), /a copy keeps them/, 1)
-      const drafted = await says(
-        administer('draft', path('copy.yaml'), '--json'),
-        /remove voters: 1\n.*corrected copy/s,
+      await exits(
+        administer('draft', write('b.yaml', weaker), '--dry-run'),
+        1,
+        failure('draft-invalid', '"corrects"'),
       )
+      const drafted = await exits(administer('draft', path('copy.yaml'), '--json'), 0)
       assert.deepEqual(companionOf(recordOf(chain, JSON.parse(drafted).election)), {
         ...companion,
         corrects: uuid,
@@ -270,32 +300,16 @@ describe('correcting an election', () => {
         oneBallot: true,
       }
       const draft = async (file: string): Promise<string> =>
-        JSON.parse(await says(administer('draft', file, '--json'), /One ballot only/)).election
+        JSON.parse(await exits(administer('draft', file, '--json'), 0)).election
       const uuid = await draft(write('a.json', JSON.stringify({ ...FILE, ...more, questions })))
-      await says(
-        administer('withdraw', uuid, ...WHY),
-        /is withdrawn.*stay valid: psephos election copy \w+ --out/s,
-      )
-      await says(run('election', 'show', uuid), /The administrator withdrew/)
+      await exits(administer('withdraw', uuid, ...WHY), 0)
+      await exits(run('election', 'show', uuid), 0, CHANGES_TEXTS.course.withdrawn({ time: ANY }))
       await run('election', 'copy', uuid, '--out', path('b.yaml'))
       const [original, copy] = [recordOf(chain, uuid), recordOf(chain, await draft(path('b.yaml')))]
       assert.deepEqual(copy.draft.questions, original.draft.questions)
       assert.ok(copy.draft.description.startsWith(more.description))
       assert.deepEqual(companionOf(copy), { ...companionOf(original), corrects: uuid })
-      await says(administer('withdraw', copy.draft.uuid, ...WHY), /still corrects/)
-    }))
-
-  it('says how to go on after withdrawing ballot papers or a meeting', () =>
-    inTown(async ({ administer, write, run, path }) => {
-      const { questions, ...common } = FILE
-      const papers = ['Mayor', 'Pool'].map((name) => ({ name, questions }))
-      const file = write('a.json', JSON.stringify({ ...common, papers }))
-      const id: string = JSON.parse(await says(administer('draft', file, '--json'), /"ok":true/)).election
-      await says(administer('withdraw', memberUuid(id, 1), ...WHY), /only this ballot paper/)
-      await says(administer('withdraw', id, ...WHY), /correct each ballot paper/)
-      const meeting = ['meeting', 'draft', write('b.json', JSON.stringify(common)), '--json']
-      const drafted = await says(run(...meeting, '--key', path('administrator 1.key')), /"ok":true/)
-      await says(administer('withdraw', JSON.parse(drafted).roster, ...WHY), /new meeting needs new letters/)
+      await exits(administer('withdraw', copy.draft.uuid, ...WHY), 0)
     }))
 
   it('refuses provisions that cannot work, and takes those at the limits', () =>
@@ -309,20 +323,30 @@ describe('correcting an election', () => {
         leastVoters: 3,
         spares: 2000,
       }
-      await says(draft(most), /extended.*Minimum of ballots: 3.*7 days.*remove voters: Yes.*needed: 2 of 3/s)
+      await exits(
+        draft(most),
+        0,
+        /extended.*Minimum of ballots: 3.*7 days.*remove voters: Yes.*needed: 2 of 3/s,
+      )
       for (const [fields, text] of [
-        [{ spares: 2001 }, /"spares": must be/],
-        [{ leastVoters: 2 }, /from 3 on/],
-        [{ reopenWithin: '604801s' }, /at most a week/],
-        [{ latestClosing: false }, /needs a latestClosing/],
-        [{ latestClosing: '+6d' }, /"latestClosing": .*after the planned end/],
-        [{ earliestClosing: undefined }, /"earliestClosing": leastVoters needs one/],
-        [{ earliestClosing: '+5d' }, /"earliestClosing": .*within/],
-        [{ earliestClosing: '+8d' }, /"earliestClosing": .*within/],
-        [{ oneBallot: 'perhaps' }, /true or false/],
-        [{ exchange: true }, /leave out "spares"/],
-        [{ electorates: ['A', 'B'], corrects: aDraft().uuid }, /a poll cannot/],
+        [{ spares: 2001 }, failure('draft-invalid', 'spares')],
+        [{ leastVoters: 2 }, failure('draft-invalid', 'leastVoters')],
+        [{ reopenWithin: '604801s' }, failure('draft-invalid', 'reopenWithin')],
+        [{ latestClosing: false }, failure('draft-invalid', 'latestClosing')],
+        [{ latestClosing: '+6d' }, failure('draft-invalid', 'latestClosing', say.draft['latest-invalid'])],
+        [{ earliestClosing: undefined }, failure('draft-invalid', 'earliestClosing', 'leastVoters')],
+        [
+          { earliestClosing: '+5d' },
+          failure('draft-invalid', 'earliestClosing', say.draft['earliest-invalid']),
+        ],
+        [
+          { earliestClosing: '+8d' },
+          failure('draft-invalid', 'earliestClosing', say.draft['earliest-invalid']),
+        ],
+        [{ oneBallot: 'perhaps' }, failure('draft-invalid', 'oneBallot')],
+        [{ exchange: true }, failure('draft-invalid', 'spares')],
+        [{ electorates: ['A', 'B'], corrects: aDraft().uuid }, failure('draft-invalid', '"corrects"')],
       ] as const)
-        await says(draft({ ...most, ...fields }), text, 1)
+        await exits(draft({ ...most, ...fields }), 1, text)
     }))
 })

@@ -1,4 +1,5 @@
 /** Commands in a network whose validators have changed. */
+
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, renameSync } from 'node:fs'
 import { encodeInvitation } from '../../../apps/office/founding/invitation.ts'
@@ -12,6 +13,7 @@ import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { aCopy, viewOf } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import { aWebPeer, peersOfCommands } from '../../support/client/web-peers.ts'
+import { assertFails, assertShows, type Expected } from '../../support/doors/outcomes.ts'
 import type { TestChain } from '../../support/ledger/ledger-builders.ts'
 import { CREDENTIALS, YES } from '../../support/ledger/voters-election.ts'
 import {
@@ -44,14 +46,14 @@ describe('commands with a checkpoint', () => {
   it("refuse the founder's chain, whether the file is named or lies beside the genesis file", () =>
     withChainCommands(aPuppetChain(), async (commands) => {
       const show = (...more: readonly string[]) => commands.run('election', 'show', UUID, ...more)
-      assert.match((await show()).stdout, /FALSE/)
+      assertShows((await show()).stdout, 'FALSE')
       const named = saveCheckpoint(commands, aTrueChain(), 'named.json')
-      assert.match((await show('--checkpoint', named)).stderr, /untrusted-answer/)
+      assertFails(await show('--checkpoint', named), 'untrusted-answer')
       renameSync(named, commands.path('checkpoint.json'))
-      assert.match((await show()).stderr, /untrusted-answer/)
-      assert.match((await show('--checkpoint', named)).stderr, /checkpoint-invalid.*cannot be read/)
+      assertFails(await show(), 'untrusted-answer')
+      assertFails(await show('--checkpoint', named), 'checkpoint-invalid', 'named.json')
       commands.write('checkpoint.json', '{}')
-      assert.match((await show()).stderr, /checkpoint-invalid.*not a complete checkpoint/)
+      assertFails(await show(), 'checkpoint-invalid', 'checkpoint.json')
     }))
 
   it('verify nothing after a change of validators that the checkpoint lacks', async () => {
@@ -66,13 +68,13 @@ describe('commands with a checkpoint', () => {
     })
     await withChainCommands(aPuppetChain(), async (commands) => {
       saveCheckpoint(commands, aFalseChain(30))
-      assert.match((await commands.run('verify', UUID)).stderr, /^error: checkpoint-needed/)
+      assertFails(await commands.run('verify', UUID), 'checkpoint-needed')
     })
   })
 
   it('verify a chain without changes from the genesis file alone, and name its validators', () =>
     withChainCommands(aFalseChain(30), async ({ run }) => {
-      assert.match((await run('verify', UUID)).stdout, /holds if the validators are still validator 1\./)
+      assertShows((await run('verify', UUID)).stdout, 'validator 1')
     }))
 
   it('say when a receipt needs a check against the network, which then finds the ballot', async () => {
@@ -80,17 +82,17 @@ describe('commands with a checkpoint', () => {
     await withChainCommands(chain, async (commands) => {
       const receipt = await aReceipt(commands, chain)
       const verify = ['receipt', 'verify', receipt, '--genesis', commands.path('genesis.json')]
-      const verdict = async (words: RegExp): Promise<readonly boolean[]> => {
-        assert.match((await runCommand(verify)).stdout, words)
+      const verdict = async (words: Expected): Promise<readonly boolean[]> => {
+        assertShows((await runCommand(verify)).stdout, words)
         const { ok, isOld, needsCheck } = JSON.parse((await runCommand([...verify, '--json'])).stdout)
         return [ok, isOld, needsCheck]
       }
-      assert.deepEqual(await verdict(/genuine, unless.*out, run psephos receipt check/s), [true, false, true])
+      assert.deepEqual(await verdict('psephos receipt check'), [true, false, true])
       saveCheckpoint(commands, chain)
-      assert.deepEqual(await verdict(/The receipt is genuine\./), [true, false, false])
+      assert.deepEqual(await verdict([]), [true, false, false])
       seat(chain, 5)
       saveCheckpoint(commands, chain)
-      assert.deepEqual(await verdict(/it is old.*psephos receipt check/s), [true, true, true])
+      assert.deepEqual(await verdict('psephos receipt check'), [true, true, true])
       assert.equal((await commands.run('receipt', 'check', receipt)).exitCode, 0)
     })
   })
@@ -103,10 +105,7 @@ describe('commands with a checkpoint', () => {
           'check',
           await aReceipt(commands, aFalseChain(height)),
         )
-        assert.match(
-          stderr,
-          /ballot-missing.*former validators forged the receipt, or the ballot was dropped/s,
-        )
+        assertFails(stderr, 'ballot-missing')
       }
     }))
 
@@ -183,7 +182,7 @@ describe('commands with a checkpoint', () => {
         path('bar'),
         ...words.split(' '),
       ]
-      assert.match((await runCommand(join)).stderr, /number-differs/)
+      assertFails(await runCommand(join), 'number-differs')
       shown = real
       for (const _ of ['joins', 'goes on']) assert.equal((await runCommand(join)).exitCode, 0)
       assert.ok(existsSync(path('bar/checkpoint.json')))

@@ -3,6 +3,7 @@ import { chmodSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createPrivateFolder } from '../../../node/system/process/compile-cache.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { naming } from '../../support/doors/outcomes.ts'
 
 describe('the folder of the compile cache', () => {
   before(function () {
@@ -18,7 +19,7 @@ describe('the folder of the compile cache', () => {
 
   it('is not created in a directory that is shared, missing or relative', () =>
     inTemporaryDirectory(async (directory) => {
-      assert.throws(() => createPrivateFolder(join(directory, 'missing')), /ENOENT/)
+      assert.throws(() => createPrivateFolder(join(directory, 'missing')), naming('ENOENT'))
       assert.equal(createPrivateFolder('.'), undefined)
       chmodSync(directory, 0o1777)
       assert.equal(createPrivateFolder(directory), undefined)

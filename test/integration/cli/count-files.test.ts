@@ -5,6 +5,7 @@ import { withCompanionLine } from '../../../core/election/rules/companion.ts'
 import { electorateUuid } from '../../../core/ledger/record/poll.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDescribedArchive, anArchiveOf, aRankedArchive } from '../../support/counting/ranked-archive.ts'
+import { assertFails, assertShows, failure } from '../../support/doors/outcomes.ts'
 import { anOds } from '../../support/office/workbooks.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -54,7 +55,7 @@ describe('psephos count with several files and options', () => {
   it('asks about a column that only a later file has, and takes an option for it', async () => {
     const files = { 'a.csv': 'Ann,Bob\n1,2\n', 'b.csv': 'Qty,Ann,Bob\n3,2,1\n' }
     const line = 'a.csv b.csv --method stv'
-    assert.match((await count(files, line)).error.detail, /--leave-out "Qty".*--copies "Qty"/)
+    assertFails((await count(files, line)).error, 'rankings-invalid', '--leave-out "Qty"', '--copies "Qty"')
     assert.equal((await count(files, `${line} --leave-out Qty`)).ballots.all, 2)
     const json = await count(files, `${line} --copies Qty`)
     assert.deepEqual([json.ballots.all, json.files[0].warnings], [4, ['it has no column "Qty"']])
@@ -103,9 +104,9 @@ describe('psephos count with several files and options', () => {
     const companion = JSON.stringify({ format: 1, rules: { questions } })
     const files = { 'a.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR) }
     assert.deepEqual((await count({ ...files, 'a.companion': companion }, 'a.bel')).winners, ['Cy'])
-    assert.match((await count(files, 'a.bel')).error.detail, /is missing.*--mistakes/)
+    assertFails((await count(files, 'a.bel')).error, 'rankings-invalid', '--mistakes')
     const { error } = await count(files, 'a.bel --method schulze')
-    assert.match(error.detail, /is missing.*--none-withdrawn.*--no-paper/)
+    assertFails(error, 'rankings-invalid', '--none-withdrawn', '--no-paper')
     const stated = await count(files, 'a.bel --mistakes invalid --none-withdrawn --no-paper')
     assert.deepEqual(stated.winners, ['Ann'])
   })
@@ -119,10 +120,10 @@ describe('psephos count with several files and options', () => {
     const saved = { ...FILES, 'all.blt': written }
     assert.equal((await count(saved, 'all.blt')).withheld, 'paper')
     assert.deepEqual((await count(saved, 'all.blt paper.csv')).winners, ['Bob'])
-    assert.match((await count(saved, 'a.bel all.blt')).error.detail, /ballots of the same election/)
+    assertFails((await count(saved, 'a.bel all.blt')).error, 'usage', 'all.blt')
     assert.deepEqual((await count(files, 'a.bel paper.csv')).winners, ['Bob'])
     assert.deepEqual((await count(files, 'a.bel --no-paper')).winners, ['Ann'])
-    assert.match((await count(files, 'town.pb --no-paper')).error.detail, /^--no-paper is not for a budget/)
+    assertFails((await count(files, 'town.pb --no-paper')).error, 'usage', '--no-paper')
   })
 
   it('names no winner of an archive whose status has paper ballots, a voided result or other electorates', async () => {
@@ -135,8 +136,8 @@ describe('psephos count with several files and options', () => {
     assert.equal((await countWith({ hasPaper: true })).withheld, 'paper')
     assert.deepEqual((await countWith({ hasPaper: true }, 'a.bel paper.csv')).winners, ['Bob'])
     assert.equal((await countWith({ electorates: 2 })).withheld, 'part-of-poll')
-    assert.match((await countWith({ isVoided: true })).error.detail, /have voided this result/)
-    assert.match((await countWith({ uuid: 'bbbbbbbbbbbbbb' })).error.detail, /a.status is damaged/)
+    assertFails((await countWith({ isVoided: true })).error, 'rankings-invalid', 'voided')
+    assertFails((await countWith({ uuid: 'bbbbbbbbbbbbbb' })).error, 'rankings-invalid', 'a.status')
   })
 
   it('names no winner if the archives show that an electorate of their poll is missing', async () => {
@@ -174,7 +175,7 @@ describe('psephos count with several files and options', () => {
     }
     const corrected = await count(files, '0.bel 1.bel copy.bel 2.bel --electorates 3')
     assert.deepEqual([corrected.winners, corrected.ballots.all], [['Ann'], 9])
-    assert.match(corrected.files[1].understood.join(), /it corrects .*1\.bel, which is not counted/)
+    assertShows(corrected.files[1].understood.join(), '1.bel')
 
     const poll = 'a'.repeat(28)
     const place = JSON.stringify({ poll, electorates: 3, electorate: electorateUuid(poll, 1) })
@@ -193,7 +194,11 @@ describe('psephos count with several files and options', () => {
     for (const line of ['two.blt', 'two.blt last.csv', 'two.blt --electorates 3'])
       assert.equal((await count(saved, line)).withheld, 'part-of-poll', line)
     assert.deepEqual((await count(saved, 'two.blt last.csv --electorates 3')).winners, ['Ann'])
-    assert.match((await count({ ...files, '1.poll': '{}' }, '0.bel 1.bel')).error.detail, /1.poll is damaged/)
+    assertFails(
+      (await count({ ...files, '1.poll': '{}' }, '0.bel 1.bel')).error,
+      'rankings-invalid',
+      '1.poll',
+    )
   })
 
   it('names a winner only if the ballots of all files reach the quorum', async () => {
@@ -238,10 +243,15 @@ describe('psephos count with several files and options', () => {
       'a.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR),
       'a.companion': companion,
     }
-    assert.match((await count(files, 'a.bel')).error.detail, /could withdraw.*--none-withdrawn/)
+    assertFails((await count(files, 'a.bel')).error, 'usage', '--none-withdrawn')
     assert.deepEqual((await count(files, 'a.bel --none-withdrawn')).winners, ['Ann'])
     assert.ok(!(await count(files, 'a.bel --withdraw Ann')).winners.includes('Ann'))
-    assert.match((await count(files, 'a.bel --withdraw Ann --none-withdrawn')).error.detail, /either/)
+    assertFails(
+      (await count(files, 'a.bel --withdraw Ann --none-withdrawn')).error,
+      'usage',
+      '--withdraw',
+      '--none-withdrawn',
+    )
   })
 
   it('gives programs the same lists as if a withdrawn answer had never stood', async () => {
@@ -262,7 +272,7 @@ describe('psephos count with several files and options', () => {
     assert.equal(blt.written, `3 1\n-3\n2 1 2 0\n1 2 0\n0\n"Cy"\n"Ann"\n"Bob"\n"Chair"\n# ${note}\n`)
     const csv = await count(FILES, 'a.bel --out all.csv')
     assert.equal(csv.written, `"${note}",Cy,Ann,Bob\r\n1,,1,2\r\n2,1,3,\r\n3,1,3,\r\n`)
-    assert.match((await count(FILES, 'town.pb --out all.pb')).written, /^META.*selected/s)
+    assertShows((await count(FILES, 'town.pb --out all.pb')).written, 'META', 'selected')
   })
 
   it('repeats a count from the file that it wrote, without any option', async () => {
@@ -293,9 +303,9 @@ describe('psephos count with several files and options', () => {
     const saved = (order: string) =>
       `"psephos ballot: method=stv answers=2 tie-order=${order}",Ann,Bob\n1,1,2\n`
     for (const order of ['2/2', '3/1', '2', 'x', '2/1 colour=red'])
-      assert.match((await count({ 'a.csv': saved(order) }, 'a.csv')).error.detail, /is damaged/, order)
+      assertFails((await count({ 'a.csv': saved(order) }, 'a.csv')).error, 'rankings-invalid', 'a.csv')
     const files = { 'a.csv': saved('1/2'), 'b.csv': saved('2/1') }
-    assert.match((await count(files, 'a.csv b.csv')).error.detail, /different orders for ties/)
+    assertFails((await count(files, 'a.csv b.csv')).error, 'usage', '--tie-order')
   })
 
   it("takes a city's rules for a budget as options", async () => {
@@ -336,27 +346,27 @@ describe('psephos count with several files and options', () => {
   })
 
   for (const [line, cause] of [
-    ['a.bel typo.csv', /typo.csv: line 2: "Bop" is none of the answers Cy, Ann and Bob/],
-    ['a.bel paper.csv paper.csv', /given twice/],
-    ['a.bel copy.bel', /the same election/],
-    ['a.bel rows.json', /without names; name them with --answers/],
-    ['ward.csv --method schulze', /--leave-out "Ward"/],
-    ['a.bel --method score', /it has places/],
-    ['a.bel --seats 2', /fills one seat/],
-    ['a.bel --withdraw Di', /there is no answer "Di"/],
-    ['a.bel --leave-out Ann', /use --withdraw/],
-    ['a.bel --method borda --mistakes skip-all', /only for instant-runoff/],
-    ['a.bel --method borda --points 3', /borda counts places, not points.*--method score/],
-    ['rows.json --method score --grades 5,4,3,2,1', /the highest number is best; leave out --grades/],
-    ['yes.csv --method approval --marks No', /--marks chooses among grades.*--grades "Yes, No"/],
-    ['a.bel --skip-at-most 1', /needs --mistakes/],
-    ['a.bel --out paper.csv', /exists/],
-    ['a.bel --out all.txt', /must end in .blt or .csv/],
-    ['rows.json --method approval --out all.blt', /only rankings/],
-    ['a.bel --minimum-votes 1', /--minimum-votes is only for a budget/],
-    ['town.pb --seats 2', /--seats is not for a budget/],
+    ['a.bel typo.csv', failure('rankings-invalid', 'typo.csv', 'line 2', '"Bop"')],
+    ['a.bel paper.csv paper.csv', failure('usage', 'paper.csv')],
+    ['a.bel copy.bel', failure('usage', 'copy.bel')],
+    ['a.bel rows.json', failure('usage', '--answers')],
+    ['ward.csv --method schulze', failure('rankings-invalid', '--leave-out', '"Ward"')],
+    ['a.bel --method score', failure('rankings-invalid', 'score')],
+    ['a.bel --seats 2', failure('usage', 'instant-runoff')],
+    ['a.bel --withdraw Di', failure('usage', '"Di"')],
+    ['a.bel --leave-out Ann', failure('usage', '--withdraw')],
+    ['a.bel --method borda --mistakes skip-all', failure('usage', 'instant-runoff')],
+    ['a.bel --method borda --points 3', failure('usage', '--method score')],
+    ['rows.json --method score --grades 5,4,3,2,1', failure('usage', '--grades')],
+    ['yes.csv --method approval --marks No', failure('usage', '--grades "Yes, No"', '--marks')],
+    ['a.bel --skip-at-most 1', failure('usage', '--mistakes')],
+    ['a.bel --out paper.csv', failure('file-exists', 'paper.csv')],
+    ['a.bel --out all.txt', failure('usage', '.blt', '.csv')],
+    ['rows.json --method approval --out all.blt', failure('usage', '--out')],
+    ['a.bel --minimum-votes 1', failure('usage', '--minimum-votes')],
+    ['town.pb --seats 2', failure('usage', '--seats')],
   ] as const)
     it(`refuses ${line}, also for a program`, async () => {
-      assert.match((await count(FILES, line)).error.detail, cause)
+      assertShows((await count(FILES, line)).error, cause)
     })
 })

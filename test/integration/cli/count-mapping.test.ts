@@ -1,7 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows, failure } from '../../support/doors/outcomes.ts'
 import { anXlsx } from '../../support/office/workbooks.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
@@ -48,7 +50,7 @@ function pointsIn({ stdout }: CommandRun): string {
 describe('psephos count with a mapping', () => {
   it('shows the mapping, saves it, and counts by it again', () =>
     counting(async (count) => {
-      assert.match((await count(SAVE)).stderr, /Who +- .*Next +place 2 .*Best +place 1 /s)
+      assertShows((await count(SAVE)).stderr, 'Who -', 'Next place 2', 'Best place 1')
       const again = await count('a.csv --mapping m.json --json')
       const { headingRow, skippedRows, columns } = JSON.parse(again.stdout).files[0].mapping
       assert.deepEqual([headingRow, skippedRows, columns], [2, [5], { place: ['Best', 'Next'] }])
@@ -58,16 +60,16 @@ describe('psephos count with a mapping', () => {
   it('applies the numbers of rows to no other file or sheet', () =>
     counting(async (count) => {
       await count(SAVE)
-      assert.match((await count('b.csv --mapping m.json')).stderr, /line 5 of another file/)
+      assertFails(await count('b.csv --mapping m.json'), 'rankings-invalid', 'line 5')
       assert.equal(pointsIn(await count('b.csv --mapping m.json --skip-rows none --json')), 'Ann,Bob: 3,1')
       assert.equal(
         pointsIn(await count('a.csv b.csv --mapping m.json --skip-rows none --json')),
         'Ann,Bob: 4,3',
       )
-      assert.match((await count('a.csv b.csv --mapping m.json --skip-rows 3')).stderr, /out of 2 sheets/)
+      assertFails(await count('a.csv b.csv --mapping m.json --skip-rows 3'), 'usage', '2 sheets')
       await count('two.xlsx --sheet A --skip-rows 3 --save-mapping x.json')
       assert.equal(pointsIn(await count('two.xlsx --mapping x.json --json')), 'Ann,Bob: 1,0')
-      assert.match((await count('two.xlsx --sheet B --mapping x.json')).stderr, /line 3 of another file/)
+      assertFails(await count('two.xlsx --sheet B --mapping x.json'), 'rankings-invalid', 'line 3')
     }))
 
   it('doubts a row unless the mapping states the rows of this file', () =>
@@ -75,8 +77,8 @@ describe('psephos count with a mapping', () => {
       const mapping = { columns: { answer: ['Ann', 'Bob'] }, skippedRows: [] }
       assert.equal(pointsIn(await count('sum.csv --json', mapping)), 'Ann,Bob: 1,1')
       const other = { ...mapping, fileHash: '00' }
-      assert.match((await count('sum.csv', other)).stderr, /add up.*--skip-rows 3/)
-      assert.match((await count('sum.csv --skip-rows 3', other)).stderr, /"Cy" has numbers or marks/)
+      assertFails(await count('sum.csv', other), 'rankings-invalid', '--skip-rows 3')
+      assertShows((await count('sum.csv --skip-rows 3', other)).stderr, '"Cy"')
     }))
 
   it('names columns without a heading, and lets options override them', () =>
@@ -91,17 +93,20 @@ describe('psephos count with a mapping', () => {
     counting(async (count) => {
       const columns = { answer: ['Ann', 'Bob'] }
       for (const [fields, reason] of [
-        [{ columns: { ...columns, place: ['Cy'] } }, /either under "answer" or under "place"/],
-        [{ columns: { ...columns, copies: [2] } }, /column "Ann" twice/],
-        [{ columns: { answer: ['Ann', 'Dan'] } }, /heading lacks "Dan"/],
-        [{ columns: { answer: [2, 3] } }, /--heading-row N or none/],
-        [{ columns: { answer: ['Ann', 3] }, headings: ['Ann'] }, /column 3 of a file with other columns/],
-        [{ columns: { name: ['Who'] } }, /own.json: "columns": unknown field "name"/],
-        [{ answers: ['A'] }, /needs 2 "answers"/],
-        [{ answers: ['A', 'a'] }, /every answer once/],
-        [{ headingRow: 9 }, /line 9 is empty/],
-        [{ skippedRows: [4] }, /the last row is line 3/],
+        [{ columns: { ...columns, place: ['Cy'] } }, failure('rankings-invalid', '"answer"', '"place"')],
+        [{ columns: { ...columns, copies: [2] } }, failure('rankings-invalid', '"Ann"')],
+        [{ columns: { answer: ['Ann', 'Dan'] } }, failure('rankings-invalid', '"Dan"')],
+        [{ columns: { answer: [2, 3] } }, failure('rankings-invalid', '--heading-row')],
+        [
+          { columns: { answer: ['Ann', 3] }, headings: ['Ann'] },
+          failure('rankings-invalid', 'column 3', say.lists.otherColumns({ number: 3 })),
+        ],
+        [{ columns: { name: ['Who'] } }, failure('mapping-invalid', 'own.json', '"columns"', '"name"')],
+        [{ answers: ['A'] }, failure('rankings-invalid', '"answers"')],
+        [{ answers: ['A', 'a'] }, failure('mapping-invalid', 'answers')],
+        [{ headingRow: 9 }, failure('rankings-invalid', 'line 9')],
+        [{ skippedRows: [4] }, failure('rankings-invalid', 'line 3')],
       ] as const)
-        assert.match((await count('sum.csv', { columns, skippedRows: [], ...fields })).stderr, reason)
+        assertShows((await count('sum.csv', { columns, skippedRows: [], ...fields })).stderr, reason)
     }))
 })

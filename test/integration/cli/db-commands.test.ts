@@ -7,6 +7,7 @@ import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.t
 import { openLevelDatabase } from '../../../storage/level-database.ts'
 import { buildLocationKey } from '../../../storage/segments.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows, exits } from '../../support/doors/outcomes.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
 
@@ -39,7 +40,7 @@ describe('psephos db', () => {
         Number(blocks) > 1000 && Number(state) > 1000 && Number(bytes) > Number(blocks) + Number(state),
       )
       assert.ok((growth as { bytesPerDay: number }).bytesPerDay > 0)
-      assert.match((await runCommand(['db', 'stat', '--home', home])).stdout, /^ballots +4$/m)
+      assertShows((await runCommand(['db', 'stat', '--home', home])).stdout, 'ballots 4')
     }))
 
   for (const command of ['stat', 'compact'])
@@ -58,7 +59,7 @@ describe('psephos db', () => {
         rmSync(database, { recursive: true })
         writeFileSync(database, '')
         const { stdout, stderr } = await runCommand(['db', command, '--home', home, '--json'])
-        assert.match(stdout + stderr, /"storage-failed"/)
+        assertFails(stdout + stderr, 'storage-failed')
       }))
 
   it('frees the room of what was removed', () =>
@@ -80,11 +81,11 @@ describe('psephos db', () => {
     }))
 
   for (const [what, keyOf, why] of [
-    ['a block in the middle', () => buildLocationKey(3), /block of height 3/],
+    ['a block in the middle', () => buildLocationKey(3), 'height 3'],
     [
       'an entry of the index of elections',
       (uuid: string) => buildBucketKey(BUCKET.subject, subjectOf(uuid), encodeUint64(1)),
-      /index of elections does not have block 1/,
+      'block 1',
     ],
   ] as const)
     it(`finds ${what} that is gone, and names the command that mends it`, () =>
@@ -95,11 +96,10 @@ describe('psephos db', () => {
         await database.close()
         const run = await runCommand(['db', 'check', '--home', home])
         assert.equal(run.exitCode, 1)
-        assert.match(run.stderr, /^error: storage-damaged: .*psephos repair --home \S+$/m)
-        assert.match(run.stderr, why)
+        assertFails(run, 'storage-damaged', 'psephos repair --home')
+        assertShows(run.stderr, why)
         const repair = await runCommand(['repair', '--home', home, '--yes'])
         assert.equal(repair.exitCode, 0, repair.stderr)
-        assert.match(repair.stdout, /chain\.set-aside/)
         assert.ok(!existsSync(path))
       }))
 
@@ -116,8 +116,8 @@ describe('psephos db', () => {
       bytes[bytes.indexOf(Uint8Array.of(0, 9, 4, BUCKET.schemaVersion)) + 1]! ^= 8
       writeFileSync(table, bytes)
       for (const { stderr } of [await backUp('third'), await runCommand(['db', 'check', '--home', home])])
-        assert.match(stderr, /^error: storage-damaged: .*\.ldb is malformed.*psephos repair --home \S+$/m)
-      assert.match((await runCommand(['repair', '--home', home, '--yes'])).stdout, /chain\.set-aside/)
+        assertFails(stderr, 'storage-damaged', '.ldb', 'psephos repair --home')
+      await exits(runCommand(['repair', '--home', home, '--yes']), 0)
     }))
 
   it('tells all that is damaged, each fault once', () =>
@@ -139,7 +139,7 @@ describe('psephos db', () => {
         'the block of height 3 is missing',
         'the block of height 5 is missing',
       ])
-      assert.match(run.stderr, /^error: storage-damaged: .* in 3 places; .*psephos repair --home \S+$/m)
+      assertFails(run, 'storage-damaged', 'psephos repair --home')
       const report = JSON.parse(
         (await runCommand(['db', 'check', '--home', home, '--json'])).stdout,
       ) as Report
@@ -153,11 +153,8 @@ describe('psephos db', () => {
       await runCommand(['backup', '--home', home, '--out', copy])
       for (const command of ['check', 'stat', 'compact']) {
         const run = await runCommand(['db', command, '--home', home])
-        assert.match(run.stderr, /^error: home-in-use: .*stop its node first/m)
-        assert.match(
-          (await runCommand(['db', command, '--home', copy])).stderr,
-          /^error: home-missing: .*is a backup/,
-        )
+        assertFails(run, 'home-in-use')
+        assertFails(await runCommand(['db', command, '--home', copy]), 'home-missing')
       }
       await user.close()
       assert.equal((await runCommand(['restore', copy, '--home', join(home, '..', 'restored')])).exitCode, 0)

@@ -2,6 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { contentFields } from '../../../apps/office/importing/drafts/copy.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
@@ -11,6 +12,7 @@ import { eligibleOf } from '../../../core/ledger/record/course.ts'
 import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { openPapers, succeeded } from '../../support/desk/ballot-papers.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { ANY, assertFails, assertShows, withFields } from '../../support/doors/outcomes.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
@@ -76,33 +78,46 @@ describe('decimal weights', () => {
     withSpares(async (scene) => {
       const { electorates } = await drafted(scene, { electorates: ['East', 'West'] }, HALVES)
       const [east, west] = electorates.map(({ election }: { election: string }) => election)
-      assert.match((await publish(scene, east, HALVES, 'east')).stderr, /Rounding to multiples of 20\.0 /)
-      assert.match(
-        (await publish(scene, west, WHOLES, 'unscaled')).stderr,
-        /scale-differs.*--weight-scale 10/s,
+      assertShows(
+        (await publish(scene, east, HALVES, 'east')).stderr,
+        say.weights.rounded({
+          found: ANY,
+          step: '20.0',
+          isEqual: 'true',
+          distinct: 1,
+          weight: '15.0',
+          after: 33.33,
+          before: 81.08,
+        }),
       )
+      assertFails(await publish(scene, west, WHOLES, 'unscaled'), 'scale-differs', '--weight-scale 10')
       succeeded(await publish(scene, west, WHOLES, 'west', '--weight-scale', '10'))
       assert.deepEqual([await accept(scene, east, 'east'), await accept(scene, west, 'west')], [185n, 30n])
     }))
 
-  for (const [what, fields] of Object.entries({
-    'other electorates': { electorates: ['East', 'West'] },
-    'paper ballots': { paper: undefined },
-    'a fixed quorum': { quorum: 'at least 10 weight' },
-    'an eligible weight': { eligible: { people: 4, weight: 20 } },
-    'a minimum of votes': { questions: [{ ...BUDGET, minimumVotes: 3 }] },
-  }))
-    it(`need their scale in a draft with ${what}`, () =>
-      withSpares(async (scene) => {
-        const { election, electorates } = await drafted(scene, { paper: false, ...fields })
-        const refused = await publish(scene, election ?? electorates[0].election, HALVES, 'codes')
-        assert.match(refused.stderr, /scale-differs.*weightScale: 10/s)
-      }))
+  it('need their scale in a draft with other electorates, paper ballots, or numbers of votes', () =>
+    withSpares(async (scene) => {
+      for (const [i, fields] of [
+        { electorates: ['East', 'West'] },
+        { paper: undefined },
+        { quorum: 'at least 10 weight' },
+        { eligible: { people: 4, weight: 20 } },
+        { questions: [{ ...BUDGET, minimumVotes: 3 }] },
+      ].entries()) {
+        const { election, electorates } = await drafted(scene, {
+          name: `Owners ${i}`,
+          paper: false,
+          ...fields,
+        })
+        const refused = await publish(scene, election ?? electorates[0].election, HALVES, `codes-${i}`)
+        assertFails(refused, 'scale-differs', 'weightScale: 10', say.scale.newDraft({ scale: '10' }))
+      }
+    }))
 
   it('get a warning at the draft if they give votes away', () =>
     withSpares(async (scene) => {
       const { stderr } = await draft(scene, {}, 'name,weight\nAda,0.1\nBo,0.2\nCy,0.4\n')
-      assert.match(stderr, /^warning: .* how 3 of 3 voters voted/m)
+      assertShows(stderr, '3 of 3', say.weights.found({ exposed: 3, voters: 3, least: 20, weights: ANY }))
     }))
 
   it('are the unit of the numbers in a draft, and in its copy', () =>
@@ -114,14 +129,16 @@ describe('decimal weights', () => {
         HALVES,
       )
       const { rules } = companionOf(b.recordOf(scene.chain, election))
-      assert.match(JSON.stringify(rules), /"minimumVotes":30\b.*"needs":101\b.*"weight":2000\b/)
-      assert.match(
-        succeeded(await scene.as('', 'election', 'show', election)),
-        /3\.0\b.*10\.1 votes.*200\.0/s,
+      assertShows(
+        JSON.stringify(rules),
+        withFields({ minimumVotes: 30 }),
+        withFields({ needs: 101 }),
+        withFields({ weight: 2000 }),
       )
+      assertShows(succeeded(await scene.as('', 'election', 'show', election)), '3.0', '10.1', '200.0')
       const copy = await drafted(scene, contentFields(b.recordOf(scene.chain, election)))
       assert.deepEqual(companionOf(b.recordOf(scene.chain, copy.election)).rules, rules)
-      assert.match((await draft(scene, { weightScale: 3 }, HALVES)).stderr, /weightScale: 30/)
+      assertFails(await draft(scene, { weightScale: 3 }, HALVES), 'draft-invalid', 'weightScale: 30')
     }))
 
   it('give the tickets of a part of the list to the right exchanges', () =>
@@ -161,7 +178,7 @@ describe('decimal weights', () => {
       const { meeting, roster } = JSON.parse(
         succeeded(await as('administrator 1', 'meeting', 'draft', file, '--json')),
       )
-      assert.match((await publish(scene, roster, HALVES, 'codes')).stderr, /reveals-votes/)
+      assertFails(await publish(scene, roster, HALVES, 'codes'), 'reveals-votes')
       succeeded(
         await as('registrar 1', 'roll', 'publish', roster, path('codes/roll.json'), '--accept-disclosure'),
       )
@@ -208,9 +225,9 @@ describe('decimal weights', () => {
       const count = await save('count.json', '{"ballots": 1, "weight": 2, "result": [[2, 0]]}')
       const stated = await both(scene, 'election', 'paper', election, count)
       const result = succeeded(await as('', 'election', 'result', election))
-      assert.match(result, /Yes +0\.0 +2\.0 +2\.0 .*\n +No +1\.5 +0\.0 +1\.5 /)
-      assert.match(result, /1\.8\b.*3\.5\b/)
-      assert.match(stated, /weight of these ballots: 2\.0/)
+      assertShows(result, 'Yes 0.0 2.0 2.0', 'No 1.5 0.0 1.5')
+      assertShows(result, '1.8', '3.5')
+      assertShows(stated, '2.0', say.totals.rows.weight)
     }))
 
   it('are typed for an added voter, who keeps her share in a copy with a finer list', () =>
@@ -245,7 +262,7 @@ describe('decimal weights', () => {
         succeeded(await as('', 'credentials', 'copy', path('codes'), '--election', copy, ...files))
         succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
         assert.equal(await accept(scene, copy, 'copy', '--old-register', register), 3325n)
-        assert.match(readFileSync(path('copy/credentials.csv'), 'utf8'), /Fay.*15\.00/)
+        assertShows(readFileSync(path('copy/credentials.csv'), 'utf8'), 'Fay', '15.00')
       },
       { paper: false },
     ))

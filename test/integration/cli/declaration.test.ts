@@ -1,7 +1,11 @@
 /** The end of an election in `records`, `export` and `verify`: the declaration, the report, and failed counts. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { zipSync } from 'fflate'
+import { TEXTS as CHANGES_TEXTS } from '../../../apps/locales/compiled/changes.ts'
+import { TEXTS as REPORT_TEXTS } from '../../../apps/locales/compiled/report.ts'
+import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
 import { DESK_LANGUAGES } from '../../../apps/locales/languages.ts'
 import { compareResults } from '../../../apps/office/documents/report/result-facts.ts'
 import { recordFigures } from '../../../client/queries/record-figures.ts'
@@ -29,6 +33,7 @@ import {
   change,
 } from '../../support/client/voters-with-codes.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
+import { ANY, assertShows, type Expected, failure } from '../../support/doors/outcomes.ts'
 import { atSecond, aVote, frozenPoll, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
@@ -78,10 +83,10 @@ async function succeeds(running: Promise<CommandRun>): Promise<string> {
   return stdout
 }
 
-async function fails(running: Promise<CommandRun>, message: RegExp): Promise<string> {
+async function fails(running: Promise<CommandRun>, message: Expected): Promise<string> {
   const { exitCode, stdout, stderr } = await running
   assert.equal(exitCode, 1, stdout)
-  assert.match(stderr, message)
+  assertShows(stderr, message)
   return stdout
 }
 
@@ -101,17 +106,17 @@ describe('the declaration of a result', () => {
       const file = await written(commands, uuid)
       const text = textOf(file)
       for (const part of [
-        /Declaration of the result Mayor Voting from 2025-01-01 02:00 \(Europe\/Athens\)/,
-        /The lot decides for Ben.*The lot gave this order: Ben, Ada\./,
-        /Ada 2 0 2 .*Ben elected 1 1 2 /,
+        ['Mayor', '2025-01-01 02:00 (Europe/Athens)'],
+        'Ben, Ada',
+        ['Ada 2 0 2', '1 1 2'],
         /Electronic ballots that count 3 Voters struck off 2 .*Paper ballots 2 /,
-        /declared this result on 2025-01-01 02:00.*One &lt;b&gt;voter.*registrars: registrar 1, registrar 2 /,
+        ['One &lt;b&gt;voter', 'registrar 1, registrar 2'],
         new RegExp(
           `${uuid}.*${toHex(recordOf(chain, uuid).board!.hash)} Block ${chain.blocks.length},.*Annex`,
         ),
       ])
-        assert.match(text, part)
-      assert.match(await succeeds(offline(commands, file)), /The lot decides for Ben.*Every word and figure/s)
+        assertShows(text, part)
+      assertShows(await succeeds(offline(commands, file)), VERDICT_TEXTS.lotDecided({ names: 'Ben' }))
       const page = readFileSync(file, 'utf8')
       const forged = (from: string | RegExp, to: string): Promise<CommandRun> => {
         assert.notEqual(page.replace(from, to), page)
@@ -119,17 +124,14 @@ describe('the declaration of a result', () => {
       }
       const proved = await fails(
         forged('decides for <bdi>Ben', 'decides for <bdi>Ada'),
-        /it says "[^"]*decides for Ada\.", but its proof gives "[^"]*decides for Ben\."/,
+        failure('declaration-differs', 'Ada', 'Ben'),
       )
-      assert.match(proved, /decides for Ben/)
+      assertShows(proved, VERDICT_TEXTS.lotDecided({ names: 'Ben' }))
       assert.doesNotMatch(proved, /Every word/)
-      await fails(forged('<dd>2</dd>', '<dd>3</dd>'), /it says "3", but its proof gives "2"/)
-      await fails(
-        forged('.headline {', '.headline { display: none;'),
-        /markup or style differs.*verify the dossier/s,
-      )
-      await fails(forged(/$/, '<p>Ada is mayor</p>'), /differs from its proof/)
-      await fails(forged(PROOF, ''), /wrong-file: .* is a report or another web page/)
+      await fails(forged('<dd>2</dd>', '<dd>3</dd>'), failure('declaration-differs', '"3"', '"2"'))
+      await fails(forged('.headline {', '.headline { display: none;'), failure('declaration-differs'))
+      await fails(forged(/$/, '<p>Ada is mayor</p>'), failure('declaration-differs'))
+      await fails(forged(PROOF, ''), failure('wrong-file'))
       await succeeds(forged(/\n/g, '\r\n'))
     })
   })
@@ -142,10 +144,10 @@ describe('the declaration of a result', () => {
       const flipped = (text: string, at: number): string =>
         text.slice(0, at) + (text[at] === 'A' ? 'B' : 'A') + text.slice(at + 1)
       for (const [part, field, message] of [
-        ['election', 'certificate', /certificate/],
-        ['election', 'proof', /record/],
-        ['offices', 'certificate', /certificate/],
-        ['offices', 'proof', /offices/],
+        ['election', 'certificate', failure('no-quorum', 'certificate')],
+        ['election', 'proof', failure('bad-proof', 'record')],
+        ['offices', 'certificate', failure('no-quorum', 'certificate')],
+        ['offices', 'proof', failure('bad-proof', 'offices')],
       ] as const) {
         const stated = JSON.parse(PROOF.exec(page)![1]!)
         const certified = part === 'offices' ? stated.proof.offices : stated.proof.elections[0]
@@ -154,7 +156,7 @@ describe('the declaration of a result', () => {
         assert.equal(await fails(offline(commands, forged), message), '')
       }
       writeFileSync(commands.path('genesis.json'), genesisFile(aGenesis({ validators: 4 })))
-      await fails(offline(commands, file), /the genesis file of another/)
+      await fails(offline(commands, file), failure('wrong-network'))
     })
   })
 
@@ -177,7 +179,7 @@ describe('the declaration of a result', () => {
     declareMayor(chain, uuid)
     return withChainCommands(chain, async (commands) => {
       const file = await written(commands, uuid)
-      assert.match(textOf(file), /Ada Falk 2 .*דנה כהן/)
+      assertShows(textOf(file), 'Ada Falk 2', 'דנה כהן')
       assert.doesNotMatch(await succeeds(offline(commands, file)), /\ufffd/)
 
       const earlier = readFileSync(file, 'utf8')
@@ -197,32 +199,43 @@ describe('the declaration of a result', () => {
       }
       await fails(
         run('election', 'result', uuid),
-        /until the registrars release.*ends by itself.*election release/s,
+        failure(
+          'not-tallied',
+          'election release',
+          CHANGES_TEXTS.awaited.release,
+          CHANGES_TEXTS.course.deadline({ time: ANY }),
+        ),
       )
-      assert.match(await report('closed.html'), /Voting has closed\. The count waits until the registrars/)
-      await fails(run('records', uuid, '--declaration', path('early.html')), /it has no result/)
+      assertShows(await report('closed.html'), CHANGES_TEXTS.course.closed)
+      await fails(run('records', uuid, '--declaration', path('early.html')), failure('not-declared'))
       await succeeds(run('export', uuid, '--out', path('early.bel')))
       countMayor(chain, uuid)
-      assert.match(await report('provisional.html'), /This result is provisional/)
-      await fails(run('records', uuid, '--declaration', path('early.html')), /provisional.*election declare/)
+      assertShows(await report('provisional.html'), VERDICT_TEXTS.provisional)
+      await fails(
+        run('records', uuid, '--declaration', path('early.html')),
+        failure('not-declared', 'election declare'),
+      )
       declareMayor(chain, uuid)
       const declared = await report('declared.html')
-      assert.match(
+      assertShows(
         declared,
-        /It is final.*Release of the count\. Signed by: registrar 1.*Declaration of the result/,
+        'registrar 1',
+        VERDICT_TEXTS.declared({ time: ANY }),
+        CHANGES_TEXTS.kinds.release,
+        CHANGES_TEXTS.kinds.declare,
       )
       assert.doesNotMatch(declared, /provisional|can still/)
       assert.match(await succeeds(run('verify', uuid)), /have signed the declaration/)
       await succeeds(run('export', uuid, '--out', path('all.bel')))
       const file = await written(commands, uuid)
-      assert.match(
-        await succeeds(offline(commands, file, '--archive', path('all.bel'))),
-        /all.bel belongs to it/,
+      assertShows(await succeeds(offline(commands, file, '--archive', path('all.bel'))), 'all.bel')
+      await fails(
+        offline(commands, file, '--archive', path('early.bel')),
+        failure('other-board', 'early.bel'),
       )
-      await fails(offline(commands, file, '--archive', path('early.bel')), /is not the certified archive/)
       const archive = readFileSync(path('all.bel'), 'latin1')
       writeFileSync(path('forged.bel'), archive.replace('"result":[[2,1]]', '"result":[[1,2]]'), 'latin1')
-      await fails(offline(commands, file, '--archive', path('forged.bel')), /is not its hash/)
+      await fails(offline(commands, file, '--archive', path('forged.bel')), failure('other-board'))
     })
   })
 
@@ -230,7 +243,7 @@ describe('the declaration of a result', () => {
     const chain = aChainOfVersion(4)
     const { id } = aTalliedPoll(chain)
     return withChainCommands(chain, async ({ run, path }) => {
-      await fails(run('records', id, '--declaration', path('old.html')), /drafted before protocol version 5/)
+      await fails(run('records', id, '--declaration', path('old.html')), failure('not-declared', 'version 5'))
     })
   })
 
@@ -241,7 +254,7 @@ describe('the declaration of a result', () => {
       const file = await written(commands, uuid)
       await succeeds(offline(commands, file))
       const page = readFileSync(file, 'utf8').replace(/"votes":\[[^\]]+\]/, '"votes":[]')
-      await fails(offline(commands, commands.write('forged.html', page)), /lacks certified votes/)
+      await fails(offline(commands, commands.write('forged.html', page)), failure('bad-proof'))
     })
   })
 
@@ -269,7 +282,7 @@ describe('the declaration of a result', () => {
         assert.deepEqual(uuids, [north, south, COPY])
       }
       await succeeds(run('records', id, '--html', path('report.html')))
-      assert.match(textOf(path('report.html')), /result of every electorate\. The registrars declared/)
+      assertShows(textOf(path('report.html')), REPORT_TEXTS.poll.complete)
       const file = await written(commands, id)
       assert.match(textOf(file), /No elected 2 .*Yes 1 .*ballots that count 3 .*North: \w{64} South: \w{64}/)
       const { archives } = JSON.parse(
@@ -286,20 +299,20 @@ describe('the declaration of a result', () => {
       await succeeds(verifyZip(commands, { ...ofPoll, '1/declaration.html': ofNorth['declaration.html'] }))
       await fails(
         verifyZip(commands, { ...ofPoll, 'report.html': path('north.html') }),
-        /not the report of the whole vote/,
+        failure('report-differs'),
       )
       await fails(
         verifyZip(commands, { ...ofNorth, '7/declaration.html': await written(commands, COPY) }),
-        /dossier-differs: .*7\/declaration.html .* another vote/,
+        failure('dossier-differs', '7/declaration.html'),
       )
 
       rmSync(archives[1].archive)
-      await fails(offline(commands, file, '--archive', path('all')), /has no archive of/)
+      await fails(offline(commands, file, '--archive', path('all')), failure('other-board'))
       const page = readFileSync(file, 'utf8')
       const stated = JSON.parse(PROOF.exec(page)![1]!)
       stated.proof.elections.pop()
       const forged = commands.write('forged.html', page.replace(PROOF, `<!--${JSON.stringify(stated)}-->`))
-      await fails(offline(commands, forged), /proves no declared result/)
+      await fails(offline(commands, forged), failure('bad-proof'))
     })
   })
 
@@ -319,17 +332,20 @@ describe('the declaration of a result', () => {
     return withChainCommands(chain, async (commands) => {
       const { run, path } = commands
       const { stderr } = await run('records', id, '--declaration', path('all.html'))
-      assert.match(stderr, /Motion 3 has no page/)
+      assertShows(stderr, 'Motion 3')
       const sheets = textOf(path('all.html')).split('Declaration of the result').slice(1)
       assert.equal(sheets.length, 3)
-      assert.match(sheets[2]!, /General meeting Motion 2 .*registrars: registrar 1, Zoe /)
+      assertShows(sheets[2]!, 'General meeting Motion 2', 'registrar 1, Zoe')
       await succeeds(run('export', id, '--out', path('all')))
       await succeeds(offline(commands, path('all.html'), '--archive', path('all')))
-      assert.match(await succeeds(run('verify', id)), /3 of 3 parts are verified/)
+      assertShows(await succeeds(run('verify', id)), '3 of 3')
       await succeeds(run('records', id, '--html', path('report.html')))
-      assert.match(
+      assertShows(
         textOf(path('report.html')),
-        /Signed by: registrar 1, Zoe .*For all motions .*Signed by: registrar 1, registrar 2 .*Zoe takes the seat of registrar 2\./,
+        'registrar 1, Zoe',
+        'registrar 1, registrar 2',
+        REPORT_TEXTS.series.shared.meeting,
+        CHANGES_TEXTS.succeeds({ joining: ANY, leaving: ANY }),
       )
     })
   })
@@ -357,23 +373,23 @@ describe('a report', () => {
     return withChainCommands(chain, async (commands) => {
       const file = commands.path('report.html')
       await succeeds(commands.run('records', uuid, '--html', file, '--language', 'de'))
-      assert.match(await succeeds(offline(commands, file)), /The lot decides for Ben.*Checked against/s)
+      assertShows(await succeeds(offline(commands, file)), VERDICT_TEXTS.lotDecided({ names: 'Ben' }))
 
       const page = readFileSync(file, 'utf8')
       const swapped = page.replace(/>(Ada|Ben)</g, (_, name) => (name === 'Ada' ? '>Ben<' : '>Ada<'))
       for (const [forged, message] of [
-        [swapped, /report-differs: .*it says .*Ada.*its proof gives .*Ben/],
-        [page.replace('</main>', '<p>Ada</p></main>'), /report-differs/],
-        [page.replace('"members":[', '"members":[7,'), /report-differs: the proof .* is damaged/],
-        [page.replace(/"release":"[^"]*/, '"release":"99.0.0'), /upgrade-needed/],
-        [swapped.replace(PROOF, ''), /wrong-file/],
+        [swapped, failure('report-differs', 'Ada', 'Ben')],
+        [page.replace('</main>', '<p>Ada</p></main>'), failure('report-differs')],
+        [page.replace('"members":[', '"members":[7,'), failure('report-differs')],
+        [page.replace(/"release":"[^"]*/, '"release":"99.0.0'), failure('upgrade-needed')],
+        [swapped.replace(PROOF, ''), failure('wrong-file')],
         [
           page.replace('</main>', '<p>Ada</p></main>').replace(/\}-->\n$/, ',"release":"0.10.0"}-->\n'),
-          /report-differs/,
+          failure('report-differs'),
         ],
         [
           page.replace('"days":', '"revoked":{"ballots":5,"weight":{"$bigint":"5"}},"days":'),
-          /report-differs: .*not provisional/,
+          failure('report-differs'),
         ],
       ] as const)
         await fails(offline(commands, commands.write('forged.html', forged)), message)
@@ -391,7 +407,7 @@ describe('a report', () => {
       const stripped = write('stripped.html', readFileSync(path('report.html'), 'utf8').replace(PROOF, ''))
       await fails(
         verifyZip(commands, { 'election.bel': path('one.bel'), 'report.html': stripped }),
-        /lacks the proof/,
+        failure('report-differs'),
       )
       declareMayor(chain, uuid)
       await fails(run('verify', path('report.html')), /report-differs: .*genuine, but superseded/)
@@ -429,14 +445,14 @@ describe('a failed count', () => {
       closeElection(chain, uuid)
       while (statusOf(recordOf(chain, uuid)) !== 'failed') runUntil(chain, chain.state.head.time + 60_000)
       return withChainCommands(chain, async ({ run, path }) => {
-        assert.match(await succeeds(run('export', uuid, '--out', path('one.bel'))), /1 ballots, phase failed/)
+        assertShows(await succeeds(run('export', uuid, '--out', path('one.bel'))), 'phase failed')
         const verified = await succeeds(run('verify', uuid))
-        assert.match(verified, /1 ballot, none counted/)
-        assert.match(verified, said)
+        assertShows(verified, '1 ballot')
+        assertShows(verified, said)
         await succeeds(run('records', uuid, '--html', path('report.html')))
-        assert.match(textOf(path('report.html')), said)
-        assert.match(await succeeds(run('election', 'show', uuid)), /phase +failed: /)
-        await fails(run('election', 'result', uuid), /has failed and has no result/)
+        assertShows(textOf(path('report.html')), said)
+        assertShows(await succeeds(run('election', 'show', uuid)), 'phase failed')
+        await fails(run('election', 'result', uuid), failure('not-tallied'))
       })
     })
 })

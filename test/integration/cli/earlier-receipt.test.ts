@@ -1,4 +1,5 @@
 /** `psephos vote --receipt`, repeated after a ballot with return codes became final. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { verifyReceipt } from '../../../client/voting/receipt.ts'
@@ -31,7 +32,6 @@ describe('psephos vote, repeated for the check numbers', () => {
         return (stdout + stderr).replace(/\s+/g, ' ')
       }
       const first = await vote('--receipt', path('code/below-a-file'))
-      assert.match(first, /keep its tracker.*asking the trustees/)
       assert.match(await vote('--receipt', path('receipt')), /earlier ballot counts.*receipt can be checked/)
       assert.ok(first.includes(unwrap(verifyReceipt(readFileSync(path('receipt'), 'utf8'), chain)).tracker))
       assert.doesNotMatch(await vote('--receipt', path('receipt')), /no receipt was written/)

@@ -1,6 +1,7 @@
 /** Protocol version 5 does not compare the copy of a ward that gets its roll before the poll is complete. */
 
 import { strict as assert } from 'node:assert'
+import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
 import { hasOpenTie } from '../../../apps/office/acts/declaration/contests.ts'
 import { candidatesOf } from '../../../apps/office/acts/requests/subjects.ts'
 import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
@@ -15,6 +16,7 @@ import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { drawnText } from '../../support/client/drawn-text.ts'
 import { atADesk } from '../../support/desk/desk.ts'
+import { assertShows, naming } from '../../support/doors/outcomes.ts'
 import { aGroup } from '../../support/groups.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
@@ -92,11 +94,11 @@ describe('a ward that was copied before its poll was complete', () => {
       ]) {
         const { exitCode, stdout, stderr } = await run(...command)
         assert.deepEqual([exitCode, stdout], [1, ''], command.join(' '))
-        assert.match(stderr, CAUSE)
+        assertShows(stderr, CAUSE)
       }
       for (const command of [['election', 'show'], ['records']]) {
         const { stdout, stderr } = await run(...command, id)
-        assert.match(stdout + stderr, CAUSE)
+        assertShows(stdout + stderr, CAUSE)
         assert.doesNotMatch(stdout, /(Ada|Ben) is elected/)
       }
       assert.equal((await run('export', id, '--out', path('all'))).exitCode, 0)
@@ -126,13 +128,11 @@ describe('a ward that was copied before its poll was complete', () => {
           const [poll, genesis] = [await client.pollResult(id), await client.genesis()]
           assert.deepEqual([poll.otherQuestions, poll.sum, poll.isComplete], [['South'], undefined, false])
           assert.ok(pollRows(poll).every(([electorate]) => electorate !== ''))
-          assert.match(await drawnText((words) => drawGroup(words, poll, genesis).body), CAUSE)
+          assertShows(await drawnText((words) => drawGroup(words, poll, genesis).body), CAUSE)
           const proof = DECLARATION_PROOF.write(await client.declarationProof([south.uuid, ...uuids]))
           const head = { psephos: 'declaration', version: 1, network: toHex(chain.networkId), id }
           const stated = { ...head, language: 'en', timeZone: 'UTC', proof: JSON.parse(proof) }
-          await assert.rejects(verifyDeclaration(`<!--${JSON.stringify(stated)}-->`, trust), {
-            message: CAUSE,
-          })
+          await assert.rejects(verifyDeclaration(`<!--${JSON.stringify(stated)}-->`, trust), naming(CAUSE))
         }),
       )
     })
@@ -147,7 +147,10 @@ describe('a ward that was copied before its poll was complete', () => {
     })
     const reworded = translated({ Ada: 'Frau Ada' })
     await withChainCommands(reworded.chain, async ({ run }) =>
-      assert.match((await run('election', 'result', reworded.id)).stdout, /Ada is elected/),
+      assertShows(
+        (await run('election', 'result', reworded.id)).stdout,
+        VERDICT_TEXTS.elected({ count: 1, names: 'Ada' }),
+      ),
     )
   })
 
@@ -155,7 +158,7 @@ describe('a ward that was copied before its poll was complete', () => {
     atADesk(
       async ({ chain, browser }) => {
         const { id } = aCountedPoll(SWAPPED, 1, chain)
-        assert.match((await browser.open(`poll-result?poll=${id}`)).text, CAUSE)
+        assertShows((await browser.open(`poll-result?poll=${id}`)).text, CAUSE)
       },
       { validators: 4, registrars: 3, protocolVersion: 5 },
     ))
@@ -179,7 +182,7 @@ describe('a ward that was copied before its poll was complete', () => {
       assert.deepEqual((await run('election', 'result', id)).stdout.match(/(Ada|Ben) is elected/g), [
         'Ada is elected',
       ])
-      assert.match((await run('election', 'result', copy.uuid)).stdout, /Only all groups together decide/)
+      assertShows((await run('election', 'result', copy.uuid)).stdout, VERDICT_TEXTS.gaps['part-of-poll'])
     })
   })
 })

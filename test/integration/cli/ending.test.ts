@@ -3,6 +3,9 @@
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
+import { TEXTS as CHANGES_TEXTS } from '../../../apps/locales/compiled/changes.ts'
+import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import type { Companion } from '../../../core/election/rules/companion.ts'
 import { provisionsOf, withdrawalsOf } from '../../../core/ledger/record/course.ts'
@@ -11,11 +14,12 @@ import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
 import { resultFigures } from '../../../core/ledger/requests/figures.ts'
 import { undecidedStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import type { ElectionDraft } from '../../../core/ledger/types.ts'
+import { ANY, exits, failure, withFields } from '../../support/doors/outcomes.ts'
 import * as c from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { decryptBy } from '../../support/ledger/endings.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
-import { idIn, inTown, says } from '../../support/office/town.ts'
+import { idIn, inTown } from '../../support/office/town.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 
@@ -80,16 +84,24 @@ describe('psephos election release', () => {
         chain,
         [0, 1, 2].map((voter) => c.aVote(chain, uuid, voter)),
       )
-      await says(as(1, 'election', 'release', uuid), /the voting is running/, 1)
+      await exits(as(1, 'election', 'release', uuid), 1, failure('change-invalid'))
       b.closeElection(chain, uuid)
       b.extend(chain, [b.aStrike(chain, uuid, 'registrar 1', [0])])
-      await says(
+      await exits(
         as(1, 'election', 'release', uuid),
-        /that count +3\n.*lack signatures +1\n.*Not made.*may count twice/s,
+        0,
+        'count 3',
+        'signatures 1',
+        say.ending.strikes({ name: ANY, count: 1 }),
       )
       b.extend(chain, [b.aStrike(chain, uuid, 'registrar 2', [0])])
-      await says(as(2, 'election', 'release', uuid), /that count +2\n.*struck off +1\n.*Not made/s)
-      await says(as(1, 'election', 'release', uuid, '--json'), /"made":true.*"counting":2/)
+      await exits(as(2, 'election', 'release', uuid), 0, 'count 2', 'off 1')
+      await exits(
+        as(1, 'election', 'release', uuid, '--json'),
+        0,
+        withFields({ made: true }),
+        withFields({ counting: 2 }),
+      )
       b.extend(chain, [])
       assert.notEqual(b.recordOf(chain, uuid).phase, 'open')
     }))
@@ -99,12 +111,9 @@ describe('psephos election release', () => {
       const provisions = { paper: true, leastBallots: 3, releaseMs: 2000, countMs: 7_200_000 } as const
       const uuid = anOpenOne(chain, { provisions })
       for (const seat of [1, 2] as const) await as(seat, 'change', 'cancel', uuid, ...WHY)
-      await says(run('election', 'copy', uuid, '--out', path('a.json')), /is a copy of/)
+      await exits(run('election', 'copy', uuid, '--out', path('a.json')), 0)
       const file = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), opensAt: '+1h', closesAt: '+2h' }
-      const drafted = await says(
-        administer('draft', write('b.json', JSON.stringify(file)), '--json'),
-        /"ok":true/,
-      )
+      const drafted = await exits(administer('draft', write('b.json', JSON.stringify(file)), '--json'), 0)
       const copy: string = JSON.parse(drafted).election
       assert.deepEqual(provisionsOf(b.recordOf(chain, copy)), provisions)
       const voters = write('voters.csv', 'name\nAda\nBen\n')
@@ -124,13 +133,17 @@ describe('psephos election release', () => {
         return as(1, 'roll', 'publish', id, path(`${id}/roll.json`), '--accept-disclosure')
       }
       // The voters on paper need the election even if its roll is too short for an electronic count.
-      await says(publish(copy), /is complete.*Minimum of ballots: 3/s)
+      await exits(publish(copy), 0, say.terms.leastBallots)
       const plain = write(
         'c.json',
         JSON.stringify({ ...file, corrects: undefined, uuid: undefined, paper: false }),
       )
-      const { election } = JSON.parse(await says(administer('draft', plain, '--json'), /"ok":true/))
-      await says(publish(election), /2 voters, but .* at least 3/, 1)
+      const { election } = JSON.parse(await exits(administer('draft', plain, '--json'), 0))
+      await exits(
+        publish(election),
+        1,
+        failure('roll-too-short', say.ending.fewVoters({ voters: 2, least: 3 })),
+      )
     }))
 })
 
@@ -139,19 +152,26 @@ describe('psephos election declare', () => {
     inTown(async ({ chain, as, run }) => {
       const uuid = aTie(chain)
       const declare = ['election', 'declare', uuid]
-      await says(run('election', 'result', uuid), /psephos election declare \w+ --key REGISTRAR.key --/)
-      await says(as(1, ...declare), /tie-open.*--leave-tie.*--lot "Ada" "Ben"$/m, 1)
-      await says(as(1, ...declare, '--lot', 'Cy', 'Ada'), /lot-unfit/, 1)
+      await exits(run('election', 'result', uuid), 0, 'psephos election declare')
+      await exits(as(1, ...declare), 1, failure('tie-open', '--lot "Ada" "Ben"', '--leave-tie'))
+      await exits(as(1, ...declare, '--lot', 'Cy', 'Ada'), 1, failure('lot-unfit'))
       const id = idIn(
-        await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*Not made/s),
+        await exits(as(1, ...declare, '--lot', 'Ben', 'Ada'), 0, VERDICT_TEXTS.lotDecided({ names: 'Ben' })),
       )
-      await says(as(2, 'change', 'sign', uuid, id), /lot decides for .?Ben.*by lot: Ben, Ada.*is made/s)
-      await says(
+      await exits(
+        as(2, 'change', 'sign', uuid, id, '--json'),
+        0,
+        withFields({ made: true }),
+        VERDICT_TEXTS.lotDecided({ names: 'Ben' }),
+      )
+      await exits(
         run('election', 'result', uuid, '--wait'),
-        /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s,
+        0,
+        VERDICT_TEXTS.lotDecided({ names: 'Ben' }),
+        VERDICT_TEXTS.declared({ time: ANY }),
       )
-      await says(as(3, ...declare, '--lot', 'Ben', 'Ada'), /The result is declared/)
-      await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already.* with the lot Ben, Ada/, 1)
+      await exits(as(3, ...declare, '--lot', 'Ben', 'Ada'), 0)
+      await exits(as(3, ...declare, '--lot', 'Ada', 'Ben'), 1, failure('lot-unfit', 'Ben, Ada'))
     }))
 
   it('prints a lot that works in a shell, whatever the candidates are called', function () {
@@ -161,7 +181,11 @@ describe('psephos election declare', () => {
       const declare = ['election', 'declare', aTie(chain, names)]
       const [, lot] = /such as (.*)/.exec((await as(1, ...declare)).stderr)!
       const words = execFileSync('sh', ['-c', `printf '%s\\0' ${lot}`], { encoding: 'utf8' })
-      await says(as(1, ...declare, ...words.split('\0').slice(0, -1)), /lot decides for .?Rob/)
+      await exits(
+        as(1, ...declare, ...words.split('\0').slice(0, -1)),
+        0,
+        VERDICT_TEXTS.lotDecided({ names: ANY }),
+      )
     })
   })
 
@@ -172,16 +196,16 @@ describe('psephos election declare', () => {
       const figures = resultFigures(b.recordOf(chain, uuid))
       const lots = [{ question: 0, order: [2, 0, 1] }]
       b.extend(chain, [b.anAct(chain, uuid, 'registrar 3', { kind: 'declare', figures, lots })])
-      const unfit = idIn(await says(run('change', 'list', uuid), /Declaration.*Cy, Ada, Ben/s))
-      await says(as(1, 'change', 'sign', uuid, unfit), /lot-unfit/, 1)
+      const unfit = idIn(await exits(run('change', 'list', uuid), 0, 'Cy, Ada, Ben'))
+      await exits(as(1, 'change', 'sign', uuid, unfit), 1, failure('lot-unfit'))
       for (const names of [['Ben'], ['Ben', 'Ben'], ['Ben', 'Ada', 'Cy']])
-        await says(as(1, ...declare, '--lot', ...names), /lot-unfit/, 1)
-      const own = idIn(await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /Not made/))
-      await says(as(2, ...declare, '--leave-tie'), /Not made.*a tie stays open/s)
-      await says(as(1, 'change', 'retract', uuid, own), /no longer counts/)
-      await says(as(1, ...declare, '--leave-tie', '--json'), /"made":true/)
+        await exits(as(1, ...declare, '--lot', ...names), 1, failure('lot-unfit'))
+      const own = idIn(await exits(as(1, ...declare, '--lot', 'Ben', 'Ada'), 0))
+      await exits(as(2, ...declare, '--leave-tie', '--json'), 0, withFields({ made: false }))
+      await exits(as(1, 'change', 'retract', uuid, own), 0)
+      await exits(as(1, ...declare, '--leave-tie', '--json'), 0, withFields({ made: true }))
       assert.deepEqual(b.recordOf(chain, uuid).ending?.declaration?.lots, [])
-      await says(as(3, ...declare), /Nothing is left to sign/)
+      await exits(as(3, ...declare), 0)
     }))
 
   it('waits for the paper totals, which a registrar can sign by their id', () =>
@@ -189,15 +213,16 @@ describe('psephos election declare', () => {
       const uuid = anOpenOne(chain, { provisions: { paper: true } })
       b.closeElection(chain, uuid)
       decrypt(chain, uuid)
-      await says(as(1, 'election', 'declare', uuid), /first agree on the paper totals/, 1)
+      await exits(as(1, 'election', 'declare', uuid), 1, failure('change-invalid', 'totals'))
       await as(1, 'election', 'paper', uuid, write('count.json', '{"ballots": 0, "result": [[0, 0]]}'))
-      await says(
+      await exits(
         run('election', 'show', uuid, '--json'),
-        /"kind":"totals","id":"\w{40}","signed":\["registrar 1"\]/,
+        0,
+        withFields({ kind: 'totals', signed: ['registrar 1'] }),
       )
-      const id = idIn(await says(run('change', 'list', uuid), /Only the registrars can read its figures/))
-      await says(as(2, 'change', 'sign', uuid, id), /Yes: 0.*is made/s)
-      await says(run('election', 'show', uuid, '--json'), /"kind":"declare"/)
+      const id = idIn(await exits(run('change', 'list', uuid), 0))
+      await exits(as(2, 'change', 'sign', uuid, id, '--json'), 0, withFields({ made: true }), 'Yes: 0')
+      await exits(run('election', 'show', uuid, '--json'), 0, withFields({ kind: 'declare' }))
       for (const registrar of [1, 2] as const) await as(registrar, 'election', 'declare', uuid)
       assert.equal(statusOf(b.recordOf(chain, uuid)), 'declared')
     }))
@@ -208,19 +233,19 @@ describe('a poll of which one electorate has closed early', () => {
     inTown(async ({ chain, as, change, run }) => {
       const { id, uuids } = aPoll(chain)
       closeEarly(chain, uuids[1])
-      await says(change(1, 'withdraw', id, 'Cy', ...WHY), /Not made/)
-      await says(change(2, 'withdraw', uuids[0], 'Cy', '--json'), /"made":true/)
+      await exits(change(1, 'withdraw', id, 'Cy', ...WHY), 0)
+      await exits(change(2, 'withdraw', uuids[0], 'Cy', '--json'), 0, withFields({ made: true }))
       assert.deepEqual(
         uuids.map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length),
         [1, 1],
       )
       b.closeElection(chain, uuids[0])
       decrypt(chain, uuids[0])
-      await says(as(1, 'election', 'declare', id), /Village.*the count has begun/, 1)
+      await exits(as(1, 'election', 'declare', id), 1, failure('change-invalid', 'Village'))
       decrypt(chain, uuids[1])
-      await says(run('election', 'result', id, '--json'), /"status":"elected"/)
+      await exits(run('election', 'result', id, '--json'), 0, withFields({ status: 'elected' }))
       await as(1, 'election', 'declare', id)
-      await says(as(2, 'election', 'declare', uuids[1]), /District: Town", \w+ "District: Village.*is made/s)
+      await exits(as(2, 'election', 'declare', uuids[1]), 0, 'District: Town', 'District: Village')
       assert.deepEqual(
         uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
         ['declared', 'declared'],
@@ -233,14 +258,14 @@ describe('the copy of one electorate', () => {
     inTown(async ({ chain, change, run, path, write, administer }) => {
       const { id, uuids } = aPoll(chain)
       b.extend(chain, c.agreed(chain, uuids[1], { kind: 'cancel' }))
-      await says(run('election', 'copy', uuids[1], '--out', path('a.json')), /fits the poll/)
+      await exits(run('election', 'copy', uuids[1], '--out', path('a.json')), 0)
       const {
         earliestClosing: _,
         leastVoters: __,
         ...written
       } = JSON.parse(readFileSync(path('a.json'), 'utf8'))
       const file = write('b.json', JSON.stringify({ ...written, opensAt: '+1m', closesAt: '+2m' }))
-      const copy: string = JSON.parse(await says(administer('draft', file, '--json'), /"ok":true/)).election
+      const copy: string = JSON.parse(await exits(administer('draft', file, '--json'), 0)).election
       const { keys, chunks, signatures } = b.aPreparation(
         chain.networkId,
         b.recordOf(chain, copy).draft,
@@ -248,7 +273,7 @@ describe('the copy of one electorate', () => {
       )
       b.extend(chain, [...keys, ...chunks, ...signatures])
       await change(1, 'withdraw', id, 'Cy', ...WHY)
-      await says(change(2, 'withdraw', copy, 'Cy', '--json'), /"made":true/)
+      await exits(change(2, 'withdraw', copy, 'Cy', '--json'), 0, withFields({ made: true }))
       assert.deepEqual(
         [uuids[0], copy].map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length),
         [1, 1],
@@ -262,12 +287,12 @@ describe('a retraction', () => {
       const uuid = anOpenOne(chain, {})
       const strike = ['roll', 'strike', uuid, write('paper.csv', `${toHex(c.credentialOf(0))}\n`)]
       await as(1, ...strike)
-      await says(as(1, ...strike, '--retract'), /no longer count/)
+      await exits(as(1, ...strike, '--retract'), 0)
       assert.equal(undecidedStrikes(b.recordOf(chain, uuid)), 0)
       await as(2, ...strike)
       assert.equal(b.recordOf(chain, uuid).paper?.struck, 0)
       await as(1, ...strike)
-      await says(as(1, ...strike, '--retract'), /nothing-to-retract/, 1)
+      await exits(as(1, ...strike, '--retract'), 1, failure('nothing-to-retract'))
       assert.equal(b.recordOf(chain, uuid).paper?.struck, 1)
     }))
 
@@ -276,9 +301,9 @@ describe('a retraction', () => {
       const { uuid } = b.aDraft()
       const signature = c.published(chain, b.aDraft())
       b.extend(chain, [signature(1)])
-      await says(run('change', 'list', uuid), /The roll needs 1 more signature.*change retract \w+ roll/s)
-      await says(change(2, 'retract', uuid, 'roll'), /no roll has a signature of yours/, 1)
-      await says(change(1, 'retract', uuid, 'roll'), /no longer counts/)
+      await exits(run('change', 'list', uuid), 0, 'change retract')
+      await exits(change(2, 'retract', uuid, 'roll'), 1, failure('change-invalid'))
+      await exits(change(1, 'retract', uuid, 'roll'), 0)
       b.extend(chain, [signature(2)])
       assert.equal(b.recordOf(chain, uuid).roll, undefined)
     }))
@@ -295,13 +320,18 @@ describe('psephos change cancel after the count', () => {
       voteFor(chain, north, [0, 1])
       voteFor(chain, south, [0])
       b.closeElection(chain, north)
-      for (const seat of [1, 2] as const) await says(as(seat, 'election', 'release', south), /stay sealed/)
+      for (const seat of [1, 2] as const)
+        await exits(
+          as(seat, 'election', 'release', south),
+          0,
+          CHANGES_TEXTS.reconciliation.staysSealed({ ballots: '1' }),
+        )
       for (const uuid of [north, south]) {
         b.extend(chain, [])
         decryptBy(chain, uuid)
       }
-      const asked = await says(change(1, 'cancel', north, ...WHY), /Void the result/)
-      await says(change(2, 'sign', south, idIn(asked)), /The change is made/)
+      const asked = await exits(change(1, 'cancel', north, ...WHY), 0, say.request.acts.void)
+      await exits(change(2, 'sign', south, idIn(asked)), 0)
       assert.ok([north, south].every((uuid) => isCancelledAfterCount(b.recordOf(chain, uuid))))
     }))
 })

@@ -2,6 +2,7 @@
  * Voters who make their own credentials, the registrar who collects them, and those who hand in what is not
  * theirs.
  */
+
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -16,6 +17,7 @@ import {
 import { createEnrolment, enrolmentTexts } from '../../../core/election/voters/enrolment.ts'
 import { parsePublicCredentials } from '../../../core/election/voters/roll.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
@@ -61,14 +63,14 @@ describe('psephos credentials enrol', () => {
       const run = await runCommand([...args, ...files])
       assert.equal(run.exitCode, 0, run.stderr)
       assert.equal(statSync(path('ada.txt')).mode & 0o777, 0o600)
-      assert.doesNotMatch(run.stdout + run.stderr + readFileSync(path('ada.csv'), 'utf8'), PRIVATE)
+      assertLacks(run.stdout + run.stderr + readFileSync(path('ada.csv'), 'utf8'), PRIVATE)
       const [entry] = unwrap(readEnrolments(readFileSync(path('ada.csv'))))
       const credential = readFileSync(path('ada.txt'), 'utf8').trim()
       assert.deepEqual(entry?.enrolment?.credential, publicCredential(credentialSecret(UUID, credential)))
       assert.equal(entry.enrolment.name, 'Ada, Countess')
       assert.ok(run.stdout.includes(readFileSync(path('ada.csv'), 'utf8').trim()))
       const again = await runCommand([...args, '--out', path('ada.txt')])
-      assert.match(again.stderr, /^error: file-exists: /, 'a credential in use is never overwritten')
+      assertFails(again, 'file-exists')
     }))
 })
 
@@ -125,22 +127,19 @@ describe('psephos credentials collect', () => {
       ]
       const run = await collect([write('in.csv', lines.join('\n'))])
       assert.equal(run.exitCode, 1)
-      assert.match(
-        run.stderr,
-        /^error: enrolments-invalid: 7 faults in the entries, so no roll was written; correct them, then repeat the command\n$/m,
-      )
+      assertFails(run, 'enrolments-invalid', 7)
       const expected = [
-        /in\.csv: line 2: the same entry is also at .*line 1; remove one of the two/,
-        /in\.csv: line 3: "Ada" has also handed in another credential .*ask the voter which one they kept/,
-        /in\.csv: line 4: "Ada" has the same credential; ask "Ben" to enrol again/,
-        /in\.csv: line 5: "Dan" is not on the list of voters/,
-        /in\.csv: line 6: its proof is not valid.*If "Cy" has no other entry, ask them to enrol again with --election a{14}/,
-        /in\.csv: line 7: its proof is not valid/,
-        /in\.csv: line 8: this is not a complete entry/,
+        ['line 2', 'line 1'],
+        ['line 3', '"Ada"'],
+        ['line 4', '"Ada"', '"Ben"'],
+        ['line 5', '"Dan"'],
+        ['line 6', '"Cy"', '--election'],
+        'line 7',
+        'line 8',
       ]
       const faults = faultsOf(run)
       assert.equal(faults.length, expected.length)
-      for (const [i, fault] of faults.entries()) assert.match(fault, expected[i]!)
+      for (const [i, fault] of faults.entries()) assertShows(fault, expected[i]!)
       assert.equal(existsSync(path('roll')), false)
     }))
 
@@ -149,14 +148,14 @@ describe('psephos credentials collect', () => {
       const stolen = enrolmentLine({ ...enrolment('Ada'), name: 'Ben' })
       const run = await collect([write('in.csv', [stolen, line('Ada'), line('Cy')].join('\n'))])
       assert.deepEqual(faultsOf(run).length, 1)
-      assert.match(faultsOf(run)[0]!, /line 1: its proof is not valid: .*copied/)
+      assertShows(faultsOf(run)[0]!, 'line 1')
     }))
 
   it('names who is missing by the line of the list, and leaves out or equips them when told to', () =>
     inOffice(async ({ path, write, collect }) => {
       const file = write('in.csv', line('Ada'))
       const run = await collect([file])
-      assert.match(faultsOf(run)[0]!, /voters\.csv: line 3: "Ben" has handed in nothing/)
+      assertShows(faultsOf(run)[0]!, 'voters.csv', 'line 3', '"Ben"')
       assert.equal(faultsOf(run).length, 2)
       const issued = await collect([file], '--missing', 'issue')
       const { enrolled, issued: made } = JSON.parse(issued.stdout) as { enrolled: number; issued: number }
@@ -173,7 +172,7 @@ describe('psephos credentials collect', () => {
       )
       const others = ['--voters', path('voters.csv'), '--election', UUID, '--out', path('few')]
       const few = await runCommand(['credentials', 'collect', file, ...others, '--missing', 'omit'])
-      assert.match(few.stdout, /^1 of 3 voters are on the roll/)
+      assertShows(few.stdout, '1 of 3')
     }))
 
   it('takes names for the same that only differ in how a device composes accents', () =>
@@ -191,10 +190,10 @@ describe('psephos roll check', () => {
       await collect([write('in.csv', entries)])
       const check = (voters: string): Promise<CommandRun> =>
         runCommand(['roll', 'check', path('roll/roll.json'), '--voters', write('list.csv', voters)])
-      assert.match((await check('Ada\nBen\nCy')).stdout, /sound roll.*\nVoters: 3, as on your list/)
+      assertShows((await check('Ada\nBen\nCy')).stdout, 'Voters: 3')
       const fewer = await check('Ada\nBen')
-      assert.match(fewer.stderr, /^error: roll-differs: .*roll\.json has 3 voters and .*list\.csv has 2\n$/m)
+      assertFails(fewer, 'roll-differs', 3, 2)
       const heavier = await check('name,votes\nAda,1\nBen,1\nCy,2')
-      assert.match(heavier.stderr, /^error: roll-differs: .*1 (?:more|fewer) voters of weight [12] than/m)
+      assertFails(heavier, 'roll-differs', 'weight')
     }))
 })

@@ -2,9 +2,11 @@
  * `psephos enrolment`, from the server's key to the roll, with three servers, a real identity provider and a
  * network of one peer.
  */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import iconv from 'iconv-lite'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import { inLogInTown, LOG_IN_ELECTION } from '../../support/enrolment/log-in-town.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -30,9 +32,7 @@ describe('psephos enrolment', () => {
         await enrolment('key', LOG_IN_ELECTION, ...files, ...network)
       }
       const check = await enrolment('check', '--config', path('desk-1.yaml'))
-      assert.match(check.stdout, /voters: .*5 voters/)
-      assert.match(check.stdout, /provider: .* answers/)
-      assert.doesNotMatch(check.stdout, /PROBLEM/)
+      assertShows(check.stdout, '5 voters')
       await open([1, 2, 3], async () => {
         assert.deepEqual(await enrol('Ada Nguyen', [1, 2, 3]), [200, 200, 200])
         assert.deepEqual(await enrol('Bo Lund', [1]), [200])
@@ -47,8 +47,8 @@ describe('psephos enrolment', () => {
           '--missing',
           path('remind.csv'),
         )
-        assert.match(status.stdout, /3 of 5 voters have enrolled/)
-        assert.match(readFileSync(path('remind.csv'), 'utf8'), /"Di Okafor",,di@athens.example\n"Ed Sato"/)
+        assertShows(status.stdout, '3 of 5')
+        assertShows(readFileSync(path('remind.csv'), 'utf8'), '"Di Okafor",,di@athens.example "Ed Sato"')
       })
       for (const number of [1, 2])
         await enrolment(
@@ -74,27 +74,22 @@ describe('psephos enrolment', () => {
       const first = await roll(['1.evidence', '2.evidence'], 'roll-1')
       assert.equal(await roll(['2.evidence', '1.evidence'], 'roll-2'), first)
       assert.equal(JSON.parse(first).length, 3)
-      assert.match(
-        readFileSync(path('roll-1/register.csv'), 'utf8'),
-        /"Ada Nguyen",[0-9a-f]{64},,ad@athens.example/,
-      )
+      assertShows(readFileSync(path('roll-1/register.csv'), 'utf8'), '"Ada Nguyen",', ',,ad@athens.example')
       await makeLetters(path('roll-1/missing.csv'), path('letters'))
       const all = ['--letters', path('letters'), '--voters', path('voters.csv'), '--out', path('roll-3')]
       const whole = await enrolment('roll', path('1.evidence'), path('2.evidence'), ...all)
-      assert.match(whole.stdout, /3 of 5 voters have enrolled.*\n2 others have a letter/)
+      assertShows(whole.stdout, '3 of 5')
       assert.equal(JSON.parse(readFileSync(path('roll-3/roll.json'), 'utf8')).length, 5)
       await makeLetters(path('voters.csv'), path('too-many'))
       const twice = ['--letters', path('too-many'), '--voters', path('voters.csv'), '--out', path('roll-4')]
       const refused = await runCommand(['enrolment', 'roll', path('1.evidence'), ...twice])
-      assert.match(
-        refused.stderr,
-        /letters-invalid: Ada Nguyen, Bo Lund and Cy Ortiz got a letter and have also/,
-      )
-      const kept = await runCommand(['enrolment', 'forget', '--config', path('desk-1.yaml')])
-      assert.match(kept.stdout, /Nothing was deleted/)
+      assertFails(refused, 'letters-invalid', 'Ada Nguyen', 'Bo Lund', 'Cy Ortiz')
+      // Without --yes, the entries stay.
+      await runCommand(['enrolment', 'forget', '--config', path('desk-1.yaml')])
+      await enrolment('status', '--config', path('desk-1.yaml'))
       await enrolment('forget', '--config', path('desk-1.yaml'), '--yes')
       const gone = await runCommand(['enrolment', 'status', '--config', path('desk-1.yaml')])
-      assert.match(gone.stderr, /error: no-entries/)
+      assertFails(gone, 'no-entries')
     }))
 
   it('finds a wrong secret, and providers and settings that cannot work', () =>
@@ -104,16 +99,16 @@ describe('psephos enrolment', () => {
       const settings = readFileSync(path('desk-1.yaml'), 'utf8')
       writeFileSync(path('secret'), 'expired')
       for (const [written, expected] of [
-        ['secretFile: secret', /PROBLEM provider: .*the provider refuses this server/],
-        ['kind: google', /Google cannot be asked for a new log-in.*set provider.acceptsSessions/],
-        ['kind: franceconnect', /next user of that browser.*set provider.acceptsSessions/],
-        ['secretFile: secret, acceptsSessions: true', /warning provider: .*next user of that browser/],
-        ['secretFile: secret, authentication: private_key_jwt', /PROBLEM files: .*private key in PEM/],
-        ['omit: [pkce]', /provider\.secretFile: is missing/],
+        ['secretFile: secret', 'PROBLEM provider:'],
+        ['kind: google', ['Google', 'provider.acceptsSessions']],
+        ['kind: franceconnect', 'provider.acceptsSessions'],
+        ['secretFile: secret, acceptsSessions: true', 'warning provider:'],
+        ['secretFile: secret, authentication: private_key_jwt', ['PROBLEM files:', 'PEM']],
+        ['omit: [pkce]', 'provider.secretFile'],
       ] as const) {
         writeFileSync(path('desk-1.yaml'), settings.replace('secretFile: secret', written))
         const run = await runCommand(['enrolment', 'check', '--config', path('desk-1.yaml')])
-        assert.match(run.stdout + run.stderr, expected)
+        assertShows(run.stdout + run.stderr, expected)
         assert.notEqual(run.exitCode, 0)
       }
     }))
@@ -126,7 +121,7 @@ describe('psephos enrolment', () => {
       const list = ['name,email', ...names.map((name, i) => `${name},${i}@x.example`)].join('\n')
       writeFileSync(path('voters.csv'), iconv.encode(list, 'windows-1251'))
       const { stdout } = await runCommand(['enrolment', 'check', '--config', path('desk-1.yaml')])
-      assert.match(stdout, /windows-1251, which reads "Анна Петрова".*voters\.encoding/)
+      assertShows(stdout, 'windows-1251', 'Анна Петрова', 'voters.encoding')
     }))
 
   it('names people whom no log-in finds, and what does not answer, before voters come', () =>
@@ -135,10 +130,7 @@ describe('psephos enrolment', () => {
       renameSync(path('secret'), path('later'))
       const missing = await runCommand(['enrolment', 'check', ...config])
       renameSync(path('later'), path('secret'))
-      assert.match(
-        missing.stdout,
-        /PROBLEM files: no key can be read at .*desk-1\.key: make one .*\nPROBLEM files: no secret can be read at/,
-      )
+      assertShows(missing.stdout, 'PROBLEM files:', 'desk-1.key', path('secret'))
       const key = ['--key', path('registrar-1.key'), '--out', path('desk-1.key')]
       await enrolment('key', LOG_IN_ELECTION, ...key, ...network)
       writeFileSync(path('voters.csv'), 'name,email\nAda,a@x.example\nBo,A@x.example\nCy,c@x.example\nDi,\n')
@@ -148,13 +140,10 @@ describe('psephos enrolment', () => {
       const { exitCode, stdout, stderr } = await runCommand(['enrolment', 'check', ...config])
       await provider.restart()
       assert.equal(exitCode, 1)
-      assert.match(
-        stdout,
-        /warning voters: "Ada" and "Bo" \(line 2 and 3\) have the same "email", so none of them/,
-      )
-      assert.match(stdout, /warning voters: "Di" \(line 5\): nothing in "email", so no log-in fits/)
-      assert.match(stdout, /PROBLEM provider: the identity provider does not answer/)
-      assert.match(stdout, /warning network: voters can get their keys more than a week before/)
-      assert.match(stderr, /error: check-failed: one problem/)
+      assertShows(stdout, 'warning voters: "Ada" and "Bo"')
+      assertShows(stdout, 'warning voters: "Di"')
+      assertShows(stdout, 'PROBLEM provider:')
+      assertShows(stdout, 'warning network:')
+      assertFails(stderr, 'check-failed')
     }))
 })

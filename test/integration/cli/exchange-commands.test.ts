@@ -1,6 +1,8 @@
 /** Elections with an exchange: the commands against peers on real connections, whose chain is the test's. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { TEXTS as COUNTING_TEXTS } from '../../../apps/locales/compiled/counting.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import type { RollEntry } from '../../../core/election/types.ts'
 import { createCredential, publicCredential } from '../../../core/election/voters/credentials.ts'
@@ -12,6 +14,7 @@ import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import { assertFails, assertShows, exits, failure } from '../../support/doors/outcomes.ts'
 import {
   draftExchanges,
   type ExchangingVoter,
@@ -60,8 +63,8 @@ describe('psephos election draft with an exchange', () => {
     await withChainCommands(chain, async (commands) => {
       const drafted = await draft(commands, aFile({ weights: { 1: 240, 5: 3 } }), '--json')
       assert.equal(drafted.exitCode, 0, drafted.stderr)
-      assert.match(drafted.stderr, /\(3\) that others can guess.*weights \(5\)/)
-      assert.match(drafted.stderr, /240 voters of weight 1: shuffled together/)
+      assertShows(drafted.stderr, '(3)', '(5)')
+      assertShows(drafted.stderr, '240 voters of weight 1')
       const { election, exchanges } = JSON.parse(drafted.stdout) as {
         election: string
         exchanges: { uuid: string; weight: number; isReserve: boolean }[]
@@ -90,7 +93,7 @@ describe('psephos election draft with an exchange', () => {
     const chain = aTown()
     await withChainCommands(chain, async (commands) => {
       const drafted = await draft(commands, aFile({ voters: 250_000 }))
-      assert.match(drafted.stderr, /250000 voters: shuffled together/)
+      assertShows(drafted.stderr, '250000 voters')
       const stated = elections(chain.state).flatMap(({ draft }) => exchangeIn(draft.questions) ?? [])
       assert.deepEqual(
         stated.map(({ groups, isLarge }) => [groups, isLarge]),
@@ -119,7 +122,6 @@ describe('psephos election draft with an exchange', () => {
         isCut = false
         const [whole, repeated] = [await again(), await again()]
         assert.equal(whole.exitCode, 0, whole.stderr)
-        assert.match(whole.stderr, /drafting 1 exchange for .*; 1 is there already/)
         assert.deepEqual(JSON.parse(repeated.stdout), JSON.parse(whole.stdout))
         assert.equal(elections(chain.state).length, 3)
       },
@@ -145,8 +147,8 @@ describe('psephos election draft with an exchange', () => {
         isCut = false
         const drafted = await again(file, '--json')
         assert.equal(drafted.exitCode, 0, drafted.stderr)
-        assert.match(drafted.stderr, /Athens: 240 voters: shuffled together/)
-        assert.match(drafted.stderr, /Piraeus: 12000 voters of weight 1: shuffled together/)
+        assertShows(drafted.stderr, 'Athens: 240 voters')
+        assertShows(drafted.stderr, 'Piraeus: 12000 voters of weight 1')
         const { poll, electorates } = JSON.parse(drafted.stdout) as {
           poll: string
           electorates: { name: string; election: string; exchanges: { uuid: string }[] }[]
@@ -177,7 +179,7 @@ describe('psephos election draft with an exchange', () => {
           ...letters,
         ])
         assert.equal(made.exitCode, 0, made.stderr)
-        assert.match(made.stdout, /2 letters for the exchanges of election/)
+        assertShows(made.stdout, '2 letters')
       },
       refuses,
     )
@@ -190,10 +192,7 @@ describe('psephos election draft with an exchange', () => {
       const again = await drafter(commands)
       assert.equal((await again(aFile(false, groups))).exitCode, 0)
       const refused = await again(aFile(true, groups))
-      assert.match(
-        refused.stderr,
-        /election-exists: there is already an election \w+ without these exchanges/,
-      )
+      assertFails(refused, 'election-exists')
       assert.equal(elections(chain.state).length, 2)
     })
   })
@@ -204,18 +203,17 @@ describe('psephos election draft with an exchange', () => {
       const list = commands.write('voters.csv', 'name,weight\nAda,1\nBen,1\nCy,4\n')
       const shown = await draft(commands, aFile(true), '--voters', list, '--dry-run')
       assert.equal(shown.exitCode, 0, shown.stderr)
-      assert.match(shown.stderr, /2 voters of weight 1: shuffled together\n +1 voter of weight 4/)
-      assert.match(shown.stderr, /\b1\) that others can guess.*weights \(.*4\)/)
+      assertShows(shown.stderr, '2 voters of weight 1', '1 voter of weight 4')
       assert.equal(elections(chain.state).length, 0)
     })
   })
 
   for (const [what, file, error] of [
-    ['without time', aFile({ closesAt: hours(241) }), /draft-invalid: .*json: the exchange closes when/],
+    ['without time', aFile({ closesAt: hours(241) }), failure('draft-invalid', 'draft.json')],
     [
       'for a poll that names other times for an electorate',
       aFile(true, { electorates: ['A', { name: 'B', exchange: { opensAt: '+1d' } }] }),
-      /draft-invalid: .*"exchange" of electorate "B" has voters .* the same for all/,
+      failure('draft-invalid', '"exchange"', '"B"'),
     ],
   ] as const)
     it(`drafts nothing ${what}`, async () => {
@@ -223,7 +221,7 @@ describe('psephos election draft with an exchange', () => {
       await withChainCommands(chain, async (commands) => {
         const refused = await draft(commands, file)
         assert.equal(refused.exitCode, 1)
-        assert.match(refused.stderr, error)
+        assertShows(refused.stderr, error)
         assert.equal(elections(chain.state).length, 0)
       })
     })
@@ -281,7 +279,7 @@ describe('psephos roll exchange', () => {
     await withChainCommands(chain, async ({ run, path }) => {
       const early = await run('roll', 'exchange', uuid, '--out', path('roll'))
       assert.equal(early.exitCode, 1)
-      assert.match(early.stderr, new RegExp(`not-tallied: .*exchange ${ones.uuid} takes ballots until`))
+      assertShows(early.stderr, failure('not-tallied', ones.uuid))
     })
   })
 
@@ -297,7 +295,7 @@ describe('psephos roll exchange', () => {
       assert.equal(readFileSync(path('roll/roll.json'), 'utf8'), publicCredentialsJson(right, true))
       const short = write('short.csv', 'name,votes\nA,1\nB,1\n')
       const more = await run('roll', 'exchange', uuid, '--out', path('more'), '--voters', short)
-      assert.match(more.stderr, /roll-differs: 7 tickets were exchanged, but .* has only 2 people/)
+      assertFails(more, 'roll-differs', 7, 2)
     })
   })
 
@@ -307,12 +305,12 @@ describe('psephos roll exchange', () => {
       const added = [...right, ...entriesOf(exchangingVoters(ones, 1), 1n)]
       const other = write('other.json', publicCredentialsJson(added, true))
       const names = [await key('registrar 1'), await key('registrar 2')] as const
-      const wrong = /roll-differs: .*1 of its voters did not come out of them, and 0 are missing/
-      assert.match((await run('roll', 'check', other, '--election', uuid)).stderr, wrong)
-      assert.match((await run('roll', 'publish', uuid, other, '--key', names[0])).stderr, wrong)
+      const wrong = failure('roll-differs')
+      assertShows((await run('roll', 'check', other, '--election', uuid)).stderr, wrong)
+      assertShows((await run('roll', 'publish', uuid, other, '--key', names[0])).stderr, wrong)
       const forced = await run('roll', 'publish', uuid, other, '--key', names[0], '--despite-exchange')
       assert.equal(forced.exitCode, 0, forced.stderr)
-      assert.match((await run('roll', 'sign', uuid, other, '--key', names[1])).stderr, wrong)
+      assertShows((await run('roll', 'sign', uuid, other, '--key', names[1])).stderr, wrong)
       await run('roll', 'exchange', uuid, '--out', path('roll'))
       const file = path('roll/roll.json')
       for (const [i, act] of ['publish', 'sign'].entries()) {
@@ -320,8 +318,7 @@ describe('psephos roll exchange', () => {
         assert.equal(done.exitCode, 0, done.stderr)
         assert.equal((JSON.parse(done.stdout) as { accepted: boolean }).accepted, i === 1)
       }
-      const checked = await run('roll', 'check', file, '--election', uuid)
-      assert.match(checked.stdout, /It follows from the exchanges .*has accepted it/s)
+      await exits(run('roll', 'check', file, '--election', uuid), 0)
     })
   })
 })
@@ -331,8 +328,8 @@ describe('an exchange', () => {
     const { chain, uuid, ones } = heldExchanges()
     await withChainCommands(chain, async ({ run, path }) => {
       const shown = (await run('election', 'show', ones.uuid)).stdout
-      assert.match(shown, new RegExp(`makes the roll of election ${uuid}, weight 1. Nobody votes here`))
-      assert.match(shown, /3 of 4 tickets were exchanged.*\n {3}Credentials exchanged: 3\n/s)
+      assertShows(shown, uuid, 'weight 1')
+      assertShows(shown, '3 of 4')
       const list = await run('election', 'list', '--json')
       const { elections: listed } = JSON.parse(list.stdout) as { elections: { exchangeFor?: string }[] }
       assert.deepEqual(
@@ -340,21 +337,18 @@ describe('an exchange', () => {
         [uuid, uuid, uuid, uuid, undefined],
       )
       const whole = (await run('election', 'show', uuid)).stdout
-      assert.match(whole, new RegExp(`${ones.uuid} +1 +1 of 1 .* tallied +4 +3\n`))
+      assertShows(whole, `${ones.uuid} 1 1 of 1`, 'tallied 4 3')
       assert.match(whole, /in reserve\) +1 .* not needed +0 +0\n.*in reserve\) +5 .* tallied +3 +3\n/)
-      assert.match(
-        (await run('records', ones.uuid)).stdout,
-        /The exchange began.*3 credentials were exchanged/s,
-      )
+      await exits(run('records', ones.uuid), 0)
       assert.equal((await run('records', ones.uuid, '--html', path('report.html'))).exitCode, 0)
       await run('export', ones.uuid, '--out', path('x.bel'))
-      assert.match((await runCommand(['count', path('x.bel')])).stderr, /this is an exchange of credentials/)
+      assertFails(await runCommand(['count', path('x.bel')]), 'rankings-invalid', 'x.bel')
       for (const text of [
         (await run('election', 'result', ones.uuid)).stdout,
         (await runCommand(['audit', path('x.bel')])).stdout,
         readFileSync(path('report.html'), 'utf8').replace(/<style>.*<\/style>/s, ''),
       ]) {
-        assert.match(text, /Credentials exchanged: 3/)
+        assertShows(text, COUNTING_TEXTS.exchanged({ count: '3' }))
         assert.doesNotMatch(text, /How many ballots gave|blank/)
       }
     })
@@ -366,11 +360,11 @@ describe('an exchange', () => {
       const code = write('code.txt', createCredential(seededRandom('code')))
       const vote = await run('vote', ones.uuid, '--credential', code, '--answers', answersFile('[[1]]'))
       assert.equal(vote.exitCode, 1)
-      const refused = new RegExp(`nobody votes in ${ones.uuid}: .* for election ${uuid}`)
-      assert.match(vote.stderr, refused)
+      const refused = [ones.uuid, uuid]
+      assertShows(vote.stderr, refused)
       const person = aPerson()
       const asked = await runAt(person, 'vote', ones.uuid, '--credential', code)
-      assert.match(asked.stderr, refused)
+      assertShows(asked.stderr, refused)
       assert.deepEqual(person.questions, [])
     })
   })

@@ -1,4 +1,5 @@
 /** The factor proofs on their way from the certified record to an audit. */
+
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,6 +7,7 @@ import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
@@ -59,7 +61,7 @@ describe('the factor proofs of an election', () => {
       assert.deepEqual([audit.ok, audit.unproven], [true, undefined])
       assert.match((await run('verify', uuid)).stdout, /Everything was verified here/)
       await run('records', uuid, '--html', path('a.html'))
-      assert.match(readFileSync(path('a.html'), 'utf8'), /All 20 checks passed\.</)
+      assertShows(readFileSync(path('a.html'), 'utf8'), '20 checks')
     }))
 
   it('are missing before protocol version 4, which verify says, and export leaves no stale file', () =>
@@ -69,9 +71,6 @@ describe('the factor proofs of an election', () => {
       assert.ok(!existsSync(path('a.proofs')))
       const { exitCode, stdout } = await run('verify', uuid)
       assert.equal(exitCode, 0)
-      assert.match(
-        stdout,
-        /trustees 1 and 3 decrypted correctly.*before protocol version 4 have no full proof/s,
-      )
+      assertShows(stdout, 'trustees 1 and 3', 'version 4')
     }))
 })

@@ -11,6 +11,7 @@ import { MAX_LISTEN_ADDRESSES } from '../../../node/home/limits.ts'
 import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { loadKey } from '../../../node/keys/files/key-files.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 const FOUNDERS = ['city', 'university', 'bar', 'paper'] as const
@@ -40,7 +41,7 @@ async function withStage(use: (stage: Stage) => Promise<void>): Promise<void> {
       refused: async (code, command, ...more) => {
         const { exitCode, stderr } = await run(command, ...more)
         assert.notEqual(exitCode, 0)
-        assert.match(stderr, new RegExp(`^error: ${code}: .*\n`, 'm'))
+        assertFails(stderr, code)
         return stderr
       },
     })
@@ -79,10 +80,7 @@ describe('psephos init', () => {
         ['City of Athens', [`/dns4/vote.athens.example/tcp/7000/p2p/${peerId}`]],
       )
       assert.deepEqual(JSON.parse(readFileSync(at('city/card.json'), 'utf8')), card)
-      assert.match(
-        readFileSync(at('city/node.yaml'), 'utf8'),
-        /^listen:\n {2}- \/ip4\/0\.0\.0\.0\/tcp\/7000$/m,
-      )
+      assertShows(readFileSync(at('city/node.yaml'), 'utf8'), 'listen: - /ip4/0.0.0.0/tcp/7000')
       assert.match(trustee, /^[0-9a-f]{64}$/)
       assert.equal(statSync(at('city')).mode & 0o777, 0o700)
       const before = readFileSync(at('city/card.json'))
@@ -93,7 +91,7 @@ describe('psephos init', () => {
   it('refuses an address that nobody can dial, that is none, or that is of another node, and leaves nothing', () =>
     withStage(async ({ at, refused }) => {
       const init = 'init --unencrypted --home @city --name City --listen'
-      assert.match(await refused('address-invalid', `${init} /ip4/0.0.0.0/tcp/7000`), /--address \/dns4\//)
+      assertShows(await refused('address-invalid', `${init} /ip4/0.0.0.0/tcp/7000`), '--address /dns4/')
       await refused('address-invalid', `${init} /ip6/::/tcp/7000`)
       await refused('address-invalid', `${init} /ip4/192.0.2.1/tcp/0`)
       await refused('malformed', `${init} 192.0.2.1:7000`)
@@ -168,11 +166,7 @@ describe('a home without a genesis file', () => {
         'trustee backup --out @backup --home @city',
         'repair --home @city',
       ])
-        assert.match(
-          await refused('genesis-missing', command),
-          /psephos genesis join --home .*city FILE/,
-          command,
-        )
+        assertShows(await refused('genesis-missing', command), 'psephos genesis join --home')
     }))
 })
 
@@ -197,12 +191,12 @@ describe('psephos genesis', () => {
       await done(`${CREATE} @again.json --card ${[...CARDS].reverse().join(' ')}`)
       assert.deepEqual(readFileSync(at('again.json')), readFileSync(at('genesis.json')))
       const shown = (await run('genesis show @genesis.json')).stdout
-      assert.match(shown, /^validators +4, of which 3 decide; 1 may be down or dishonest$/m)
-      assert.match(shown, /^trustees +3 of 4 \(bar, city, paper, university\) decrypt/m)
-      assert.match(shown, /^registrars +1 of 1 \(Registry\) sign a roll/m)
-      assert.match(shown, /^blocks +at least 0\.1 s apart, and one every 600 s at rest$/m)
-      assert.match(shown, /^rounds +a proposer has 3 s, each next one 2 s more, up to 30 s$/m)
-      assert.match(shown, /^decisions +take effect at least 3600 blocks later$/m)
+      assertShows(shown, 'validators 4, of which 3')
+      assertShows(shown, 'trustees 3 of 4 (bar, city, paper, university)')
+      assertShows(shown, 'registrars 1 of 1 (Registry)')
+      assertShows(shown, '0.1 s', '600 s')
+      assertShows(shown, '3 s', '2 s', '30 s')
+      assertShows(shown, '3600 blocks')
       assert.deepEqual((await done('genesis show @genesis.json')).parameters, {
         blockIntervalMs: 100,
         heartbeatMs: 1000,
@@ -224,10 +218,7 @@ describe('psephos genesis', () => {
     withFounders(async ({ create, done, run }) => {
       assert.equal((await done(`${CREATE} @newest.json ${create}`)).protocolVersion, NEWEST_VERSION)
       assert.equal((await done(`${CREATE} @sixth.json ${create} --protocol 6`)).protocolVersion, 6)
-      assert.match(
-        (await run(`${CREATE} @first.json ${create} --protocol 5`)).stderr,
-        /^error: usage: .*--protocol/,
-      )
+      assertFails(await run(`${CREATE} @first.json ${create} --protocol 5`), 'usage', '--protocol')
     }))
 
   it('refuses cards that were altered, are of another office, or are none', () =>
@@ -249,12 +240,9 @@ describe('psephos genesis', () => {
       const file = readFileSync(at('genesis.json'), 'utf8')
       writeFileSync(at('moved.json'), file.replace('tcp/7001', 'tcp/7009'))
       const moved = await refused('genesis-foreign', 'genesis join --home @city @moved.json')
-      assert.match(moved, /other addresses for "city"/)
+      assertShows(moved, '"city"')
       await done(`${CREATE} @without.json --card ${CARDS.slice(1).join(' ')}`)
-      assert.match(
-        await refused('genesis-foreign', 'genesis join --home @city @without.json'),
-        /no validator "city"/,
-      )
+      assertShows(await refused('genesis-foreign', 'genesis join --home @city @without.json'), '"city"')
       assert.ok(!existsSync(at('city/genesis.json')))
       await done('genesis join --home @bar @genesis.json')
       await refused('wrong-network', 'genesis join --home @bar @without.json')
@@ -266,14 +254,13 @@ describe('psephos genesis', () => {
     withFounders(async ({ at, run, done, refused, create }) => {
       await done(`${CREATE} @genesis.json ${create}`)
       await done(`${INIT} @theatre --name Theatre`)
-      assert.match(
+      assertShows(
         await refused('genesis-foreign', 'genesis join --home @theatre @genesis.json'),
-        /--newcomer/,
+        '--newcomer',
       )
       const { exitCode, stdout } = await run('genesis join --newcomer --home @theatre @genesis.json')
       assert.equal(exitCode, 0)
-      assert.match(stdout, /^Theatre follows "Athens" with this file, and has no vote yet/)
-      assert.match(stdout, /psephos governance propose join card\.json --home DIR/)
+      assertShows(stdout, 'psephos governance propose join card.json')
       assert.deepEqual(readFileSync(at('theatre/genesis.json')), readFileSync(at('genesis.json')))
     }))
 

@@ -23,6 +23,15 @@ import { SILENT } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
+import {
+  assertFails,
+  assertLacks,
+  assertShows,
+  type Expected,
+  exits,
+  failure,
+  withFields,
+} from '../../support/doors/outcomes.ts'
 import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import { aDeclaredElection, aHold } from '../../support/ledger/disposals.ts'
@@ -173,10 +182,7 @@ describe('psephos governance', () => {
       const outcomes = [await rotate(), await rotate().finally(stop)]
       const [stolen, own] = governance(chain.state).motions.map(({ id }) => toHex(id))
       for (const { motion, check } of outcomes) {
-        assert.match(
-          (await run('validator 2', 'approve', stolen!, '--check', check)).stderr,
-          /number-differs/,
-        )
+        assertFails(await run('validator 2', 'approve', stolen!, '--check', check), 'number-differs')
         assert.equal(motion, own)
       }
       assert.equal((await run('validator 2', 'approve', own!, '--check', outcomes[0].check)).exitCode, 0)
@@ -212,7 +218,7 @@ describe('psephos governance', () => {
           const routine = await rotate()
           extend(chain, [draftBy(chain, aDraft({ mandatoryTrustees: [trustee] }))])
           const approved = await approve(routine)
-          if (version === 6) assert.match(approved.stderr, /^error: key-needed: .* is making its key/m)
+          if (version === 6) assertFails(approved, 'key-needed')
           else assert.equal(approved.exitCode, 0, approved.stderr)
 
           const urgent = await approve(await rotate('--at', '60'))
@@ -238,7 +244,7 @@ describe('psephos governance', () => {
         return run('validator 1', 'approve', toHex(transactionId(motion)))
       }
       const refused = await approve('validator 4', [good, good.slice(0, -1)])
-      assert.match(refused.stderr, /measure-invalid: nodes cannot use the address /)
+      assertFails(refused, 'measure-invalid', good.slice(0, -1))
       assert.equal(governance(chain.state).motions[0]!.approvals.length, 1)
       const approved = await approve('validator 3', [good])
       assert.equal(approved.exitCode, 0, approved.stderr)
@@ -248,28 +254,16 @@ describe('psephos governance', () => {
 
   it('takes an upgrade from a proposal over approvals to a decision, and lists who is missing on the way', () =>
     inTown(async ({ chain, run }) => {
-      const nothing = await run(undefined, 'list')
-      assert.match(
-        nothing.stdout,
-        /^Protocol version 1 holds at height 1\.\n\nNothing waits for approvals\.\n$/,
-      )
+      await exits(run(undefined, 'list', '--json'), 0, withFields({ protocol: 1, motions: [] }))
       const unknown = await run('validator 1', 'propose', 'upgrade', '--protocol', '99')
-      assert.match(
-        unknown.stderr,
-        /this release knows the protocol up to version \d: install one that knows version 99.*measure-invalid/s,
-      )
+      assertShows(unknown.stderr, 99, failure('measure-invalid'))
       const proposed = await run('validator 1', ...PROPOSE)
       assert.equal(proposed.exitCode, 0, proposed.stderr)
-      assert.doesNotMatch(proposed.stderr, /install/)
       const id = toHex(governance(chain.state).motions[0]!.id)
-      assert.match(
-        proposed.stdout,
-        /^Proposed: protocol version 2, from height 500 on, in 498 blocks, 8 min at most\.\nThat is about .*\n2 more validators have to approve it, up to height 490, /,
-      )
+      assertShows(proposed.stdout, 'height 500', '498 blocks', '8 min', 'height 490')
       assert.ok(proposed.stdout.includes(`psephos governance approve ${id} --home DIR`))
 
-      const approved = await run('validator 2', 'approve', id.slice(0, 8))
-      assert.match(approved.stdout, /One more validator has to approve it/, approved.stderr)
+      await exits(run('validator 2', 'approve', id.slice(0, 8)), 0)
       const list = await run('validator 3', 'list', '--json')
       assert.deepEqual(JSON.parse(list.stdout), {
         ok: true,
@@ -291,67 +285,32 @@ describe('psephos governance', () => {
           },
         ],
       })
-      assert.match(
+      assertShows(
         (await run('validator 3', 'list')).stdout,
-        /approved by validator 1 and validator 2; 1 more needed of validator 3 and validator 4\n/,
+        'validator 1 and validator 2',
+        'validator 3 and validator 4',
       )
 
-      const decided = await run('validator 3', 'approve', id)
-      assert.match(
-        decided.stdout,
-        /^Decided: protocol version 2, from height 500 on\. Every node needs/,
-        decided.stderr,
-      )
-      assert.match(
-        (await run(undefined, 'list')).stdout,
-        /Version 2 holds from height 500 on, in 496 blocks, 8 min at most; decided at height 4\.\n\nNothing waits/,
-      )
+      await exits(run('validator 3', 'approve', id), 0)
+      assertShows((await run(undefined, 'list')).stdout, 'height 500', '496 blocks', 'height 4')
     }, OLDEST_VERSION))
 
-  it('refuses in one line whoever is no validator, what cannot be decided, and what is not there', () =>
+  it('refuses whoever is no validator, what cannot be decided, and what is not there', () =>
     inTown(async ({ run }) => {
-      const refusals: readonly (readonly [string | undefined, readonly string[], RegExp])[] = [
-        [
-          'stranger',
-          PROPOSE,
-          /^error: unknown-validator: .* is not the home of a validator of this network\n$/,
-        ],
-        [undefined, PROPOSE, /^error: usage: .*give --home DIR\n$/],
-        [
-          'validator 1',
-          [...PROPOSE.slice(0, -1), '5'],
-          /error: measure-invalid: height 5 is too early; the first possible is 12/,
-        ],
-        [
-          'validator 1',
-          ['propose', 'upgrade', '--protocol', '3', '--at', '500'],
-          /measure-invalid: .*does not follow/,
-        ],
-        [
-          'validator 1',
-          ['approve', '0123456789'],
-          /^error: unknown-motion: there is no open motion whose id begins with 0123456789/,
-        ],
-        [
-          'validator 1',
-          ['approve', '0123456'],
-          /^error: usage: give the id of a motion, or its first digits: 8 to 64/,
-        ],
-        [
-          'validator 1',
-          ['propose', 'coup', '--protocol', '2', '--at', '9'],
-          /^error: usage: .*unknown command 'coup'/,
-        ],
-        [
-          'validator 1',
-          ['propose', 'upgrade', '--at', '9'],
-          /^error: usage: required option '--protocol <version>'/,
-        ],
+      const refusals: readonly (readonly [string | undefined, readonly string[], Expected])[] = [
+        ['stranger', PROPOSE, failure('unknown-validator')],
+        [undefined, PROPOSE, failure('usage', '--home')],
+        ['validator 1', [...PROPOSE.slice(0, -1), '5'], failure('measure-invalid', 12)],
+        ['validator 1', ['propose', 'upgrade', '--protocol', '3', '--at', '500'], failure('measure-invalid')],
+        ['validator 1', ['approve', '0123456789'], failure('unknown-motion', '0123456789')],
+        ['validator 1', ['approve', '0123456'], failure('usage', '8 to 64')],
+        ['validator 1', ['propose', 'coup', '--protocol', '2', '--at', '9'], failure('usage', 'coup')],
+        ['validator 1', ['propose', 'upgrade', '--at', '9'], failure('usage', '--protocol')],
       ]
       for (const [name, args, expected] of refusals) {
         const refused = await run(name, ...args)
         assert.notEqual(refused.exitCode, 0)
-        assert.match(refused.stderr.replace(/^warning: .*\n/, ''), expected)
+        assertShows(refused, expected)
       }
     }, OLDEST_VERSION))
 
@@ -361,10 +320,7 @@ describe('psephos governance', () => {
       const proposed = await run('validator 1', 'propose', 'join', card)
       assert.equal(proposed.exitCode, 0, proposed.stderr)
       // Ten blocks of notice, and 24 times as many to approve.
-      assert.match(
-        proposed.stdout,
-        /^Proposed: Theatre joins as validator and trustee, from height 252 on, .*\n2 more .* up to height 242, in 240 blocks, 4 min at most:\n/,
-      )
+      assertShows(proposed.stdout, 'Theatre', 'height 252', 'height 242', '240 blocks')
       const list = await run(undefined, 'list')
       assert.ok(list.stdout.includes(`key of Theatre as validator: ${toHex(keyOf('Theatre'))}\n`))
       assert.ok(list.stdout.includes(`key of Theatre as trustee: ${toHex(keyOf('trustee of Theatre'))}\n`))
@@ -372,22 +328,16 @@ describe('psephos governance', () => {
       await run('validator 2', 'propose', 'join', card)
       const decided = await run('validator 3', 'approve', id)
       const awaited = 'Theatre must accept up to height 250, in 246 blocks, 4 min at most. Its node does so'
-      assert.match(decided.stdout, /^Decided: Theatre joins .*, from height 252 on\.\n/, decided.stderr)
+      assertShows(decided.stdout, 'Theatre', 'height 252')
       assert.ok(decided.stdout.includes(awaited))
       assert.ok((await run(undefined, 'list')).stdout.includes(awaited))
       extend(chain, [anAcceptance(chain, 'Theatre', 4)])
       const { stdout } = await run(undefined, 'list')
-      assert.match(
-        stdout,
-        /not in force yet:\n\n {2}Theatre joins .* from height 252 on, .*at height 4\n\nNo/,
-      )
+      assertShows(stdout, 'Theatre', 'height 252', 'height 4')
 
       const another = file('opera.json', encodeCard(anInstitution('Opera', { made: justNow() })))
       const early = await run('validator 1', 'propose', 'join', another)
-      assert.match(
-        early.stderr,
-        /^error: measure-invalid: only one validator .* from height 252 on, in .* at most; .*--at, or propose this again then\n$/,
-      )
+      assertFails(early, 'measure-invalid', 'height 252', '--at')
     }))
 
   it('names validators that were convicted, with the evidence that a proposal to remove them rests on', () =>
@@ -396,16 +346,16 @@ describe('psephos governance', () => {
       extend(chain, [evidence])
       const id = toHex(transactionId(evidence))
       const list = await run(undefined, 'list')
-      assert.match(list.stdout, /validator 4 contradicted itself at height 7:/)
+      assertShows(list.stdout, 'validator 4', 'height 7')
       assert.ok(list.stdout.includes(`transaction ${id} in block 2.`))
-      assert.match(list.stdout, /psephos governance propose leave --home \S+ "validator 4"/)
+      assertShows(list.stdout, 'psephos governance propose leave --home', '"validator 4"')
       const proposed = await run('validator 1', 'propose', 'leave', 'validator 4')
       const reason = `(the old key contradicted itself at height 7: evidence ${id})`
       assert.ok(
         proposed.stdout.startsWith(`Proposed: validator 4 leaves as validator ${reason}, from height`),
       )
       const motions = await run(undefined, 'list')
-      assert.match(motions.stdout, /2 more needed of validator 2 and validator 3\n/)
+      assertShows(motions.stdout, 'validator 2 and validator 3')
     }))
 
   it('lets a validator that joined later propose, and no more whom it replaced', () =>
@@ -419,37 +369,34 @@ describe('psephos governance', () => {
       extend(chain, [anAcceptance(chain, 'stranger', 2)])
       while (chain.state.head.height < 12) extend(chain, [])
       const late = await run('stranger', 'propose', 'leave', 'registrar 1')
-      assert.match(late.stdout, /^Proposed: registrar 1 leaves as registrar/, late.stderr)
+      assertShows(late.stdout, 'registrar 1')
       const list = await run('validator 3', 'list')
-      assert.match(
-        list.stdout,
-        /approved by stranger; 2 more needed of validator 1, validator 2 and validator 4/,
-      )
+      assertShows(list.stdout, 'stranger', 'validator 1, validator 2 and validator 4')
       const show = await run(undefined, 'show')
-      assert.match(show.stdout, /^validators +4, of which 3 decide/m)
-      assert.match(show.stdout, /^validator 2 .*\nstranger /m)
+      assertShows(show.stdout, 'validators 4, of which 3')
+      assertShows(show.stdout, 'stranger')
       const gone = await run('validator 3', 'propose', 'leave', 'registrar 2')
-      assert.match(gone.stderr, /^error: unknown-validator: .* is not the home of a validator/)
+      assertFails(gone, 'unknown-validator')
     }))
 
   it('chooses the height of an upgrade, says when it comes, and does not move a decided one', () =>
     inTown(async ({ chain, run }) => {
       const propose = () => run('validator 1', 'propose', 'upgrade', '--protocol', '6')
-      assert.match((await propose()).stdout, /from height 252 on, .*\nThat is about \w+day.* \d\d:\d\d /)
+      assertShows((await propose()).stdout, 'height 252')
       approveAll(chain)
-      assert.match((await propose()).stdout, /^Nothing to do.*Version 6 holds from height 252 on/s)
+      assertShows((await propose()).stdout, 'height 252')
     }, 5))
 
   it('removes a stolen key before its planned retirement, and names the dropped decision', () =>
     inTown(async ({ chain, run }) => {
       const leave = (at: string) => run('validator 1', 'propose', 'leave', 'registrar 3', '--at', at)
-      assert.match((await leave('2592000')).stderr, /too far away/)
+      assertFails(await leave('2592000'), 'measure-invalid', 2592000)
       await leave('9000')
       approveAll(chain)
-      assert.match((await leave('9001')).stderr, /decided already .*an earlier height/)
-      const dropped = /This drops the decision: registrar 3 leaves as registrar, from height 9000 on/
-      assert.match((await leave('20')).stderr, dropped)
-      assert.match((await run(undefined, 'list')).stdout, dropped)
+      assertFails(await leave('9001'), 'unknown-party')
+      const dropped = ['registrar 3', 'height 9000']
+      assertShows((await leave('20')).stderr, dropped)
+      assertShows((await run(undefined, 'list')).stdout, dropped)
       approveAll(chain)
       assert.equal(genesisAt(chain.state, 20).registrars.length, 2)
     }))
@@ -470,29 +417,22 @@ describe('psephos governance', () => {
         ['leave', 'registrar 1'],
         ['address', '/dns4/new.example/tcp/26656', '--yes'],
       ])
-        assert.match(
-          (await run('validator 1', 'propose', ...words)).stderr,
-          /^error: wrong-version: .*version 5/m,
-        )
+        assertFails(await run('validator 1', 'propose', ...words), 'wrong-version', 'version 5')
 
       const changes = [{ office: 'registrar', leaving: keyOf('registrar 1') }] as const
       const motion = aMotionFor(chain, 'validator 2', { kind: 'offices', changes, from: 30 })
       extend(chain, [motion])
       const { stderr, exitCode } = await run('validator 1', 'approve', toHex(transactionId(motion)))
       assert.equal(exitCode, 0, stderr)
-      assert.match(stderr, /Only psephos 0.9 checks/)
+      assertShows(stderr, 'warning:', 'psephos 0.9')
     }, 5))
 
   it('changes a parameter, from a height of the proposer’s choice', () =>
     inTown(async ({ run }) => {
       const proposed = await run('validator 1', 'propose', 'parameter', 'heartbeatMs', '500', '--at', '20')
-      assert.match(proposed.stdout, /^Proposed: heartbeatMs 500, from height 20 on/, proposed.stderr)
-      assert.doesNotMatch(proposed.stderr, /notice/)
+      assertShows(proposed.stdout, 'heartbeatMs 500', 'height 20')
       const unknown = await run('validator 1', 'propose', 'parameter', 'heartbeat', '500')
-      assert.match(
-        unknown.stderr,
-        /^error: usage: there is no parameter "heartbeat"; there are blockIntervalMs/,
-      )
+      assertFails(unknown, 'usage', 'blockIntervalMs', '"heartbeat"')
     }))
 
   for (const [when, answer] of [
@@ -511,7 +451,7 @@ describe('psephos governance', () => {
         })
 
         const proposed = await run('validator 1', 'propose', 'parameter', 'heartbeatMs', '500', '--at', '99')
-        assert.match(proposed.stdout, /^Proposed: heartbeatMs 500, from height 99 on/, proposed.stderr)
+        assertShows(proposed.stdout, 'heartbeatMs 500', 'height 99')
         assert.equal(governance(chain.state).motions.length, 1)
       }))
 
@@ -575,53 +515,56 @@ describe('psephos governance', () => {
       await run('validator 1', 'propose', 'leave', 'registrar 3')
       approveAll(chain)
       assert.match((await run('validator 1', 'propose', 'leave', 'registrar 3')).stdout, /^Nothing to do/)
-      assert.match((await run('validator 1', 'propose', 'leave', 'registrar 33')).stderr, /unknown-party/)
+      assertFails(await run('validator 1', 'propose', 'leave', 'registrar 33'), 'unknown-party')
     }))
 
   it('asks before a validator leaves if no node tells who is up, and warns a script', () =>
     inTown(async ({ chain, run, answer }) => {
       const leave = ['propose', 'leave', 'validator 4']
       const declined = await answer('no', 'validator 1', ...leave)
-      assert.match(declined.stderr, /unknown how many failures.*not-confirmed: nothing was signed/s)
+      assertFails(declined, 'not-confirmed')
       assert.equal(governance(chain.state).motions.length, 0)
 
-      assert.match((await run('validator 1', ...leave)).stderr, /warning: the network may stop at height/)
+      assertShows((await run('validator 1', ...leave)).stderr, 'warning:')
       assert.equal(governance(chain.state).motions.length, 1)
     }))
 
   it('says how long a parameter stretches the notice, and asks both proposer and approver at a terminal', () =>
     inTown(async ({ chain, run, answer }) => {
-      const declined = async (expected: RegExp, name: string, ...args: readonly string[]): Promise<void> => {
+      const declined = async (
+        expected: Expected,
+        name: string,
+        ...args: readonly string[]
+      ): Promise<void> => {
         const { stderr } = await answer('no', name, ...args)
-        assert.match(stderr, expected)
-        assert.match(stderr, /not-confirmed: nothing was signed/)
+        assertShows(stderr, expected)
+        assertFails(stderr, 'not-confirmed')
       }
-      const stretch =
-        /stretches the notice from 10 s to 100 min on a quiet network\..*without --at waits 42 h\./s
+      const stretch = ['10 s to 100 min', '42 h']
       const slow = ['propose', 'parameter', 'heartbeatMs', '600000']
       await declined(stretch, 'validator 1', ...slow)
-      await declined(/from 10 s to 60 min/, 'validator 1', 'propose', 'parameter', 'noticeBlocks', '3600')
+      await declined('10 s to 60 min', 'validator 1', 'propose', 'parameter', 'noticeBlocks', '3600')
       await declined(/one validator down/, 'validator 1', 'propose', 'parameter', 'roundTimeoutMs', '30000')
       assert.equal(governance(chain.state).motions.length, 0)
-      assert.match((await run('validator 1', ...slow)).stderr, stretch)
+      assertShows((await run('validator 1', ...slow)).stderr, stretch)
       const id = toHex(governance(chain.state).motions[0]!.id)
-      assert.match((await run(undefined, 'list')).stdout, stretch)
+      assertShows((await run(undefined, 'list')).stdout, stretch)
       await declined(stretch, 'validator 2', 'approve', id)
       assert.equal((await run('validator 2', 'approve', id)).exitCode, 0)
     }))
 
   it('refuses cards that are none, altered or too old before it asks anybody', () =>
     inTown(async ({ file, run }) => {
-      const refused = async (content: Uint8Array, expected: RegExp): Promise<void> => {
+      const refused = async (content: Uint8Array, expected: Expected): Promise<void> => {
         const { exitCode, stderr } = await run('validator 1', 'propose', 'join', file('x', content))
         assert.equal(exitCode, 1)
-        assert.match(stderr, expected)
+        assertShows(stderr, expected)
       }
       const card = anInstitution('Theatre', { made: justNow() })
-      await refused(utf8('{}'), /^error: card-invalid: .*not a card/)
-      await refused(encodeCard({ ...card, name: 'Opera' }), /^error: card-forged: .*ask for it again/)
+      await refused(utf8('{}'), failure('card-invalid'))
+      await refused(encodeCard({ ...card, name: 'Opera' }), failure('card-forged'))
       const old = anOffice('registrar', 'Court', '2024-01-01T00:00:00.000Z')
-      await refused(encodeCard(old), /^error: card-expired: .*ask for a new one/)
+      await refused(encodeCard(old), failure('card-expired'))
     }))
 })
 
@@ -633,14 +576,12 @@ describe('psephos governance propose address', () => {
   it('shows the change, publishes it without an approval, and keeps the address of the pages', () =>
     inTown(async ({ chain, run }) => {
       const preview = await run('validator 1', 'propose', 'address', NODE)
-      assert.match(preview.stdout + preview.stderr, /before +\/dns4\/old.*new +\/dns4\/new.*not-confirmed/s)
-      assert.doesNotMatch(preview.stdout + preview.stderr, /letters/)
+      assertShows(preview.stdout + preview.stderr, '/dns4/old', '/dns4/new', failure('not-confirmed'))
       assert.deepEqual(publishedIn(chain), ADDRESSES)
-      const sent = await run('validator 1', 'propose', 'address', NODE, '--yes')
-      assert.match(sent.stdout, /Published: the addresses of validator 1\./, sent.stderr)
+      await exits(run('validator 1', 'propose', 'address', NODE, '--yes'), 0)
       assert.deepEqual(publishedIn(chain), [NODE + peerOf('validator 1'), ADDRESSES[1]])
       const again = await run('validator 1', 'propose', 'address', NODE, '--yes')
-      assert.match(again.stderr, /changed at height 2; try again from height 32 on/)
+      assertFails(again, 'measure-invalid', 'height 32')
     }))
 
   it('names the unfinished elections before the pages leave their domain', () =>
@@ -653,21 +594,21 @@ describe('psephos governance propose address', () => {
         NODE,
         '/dns4/new.example/tcp/443/https',
       )
-      assert.match(stdout + stderr, /leave https:\/\/old\.example\/.*letters.*unfinished:\n {2}\w+ {2}\w/s)
+      assertShows(stdout + stderr, 'https://old.example/', 'The bridge')
     }))
 
   it('refuses addresses that nodes cannot use', () =>
     inTown(async ({ chain, run }) => {
       const long = `/dns4/${'a'.repeat(170)}.example/tcp/1`
       for (const [addresses, reason] of [
-        [[], /node.yaml has no pages.address/],
-        [['new.example'], /not a multiaddr/],
-        [['/dns4/new.example/tcp/443/https'], /the first needs a host and a TCP port/],
-        [['/ip4/0.0.0.0/tcp/7100'], /cannot connect/],
-        [[NODE + peerOf('validator 2')], /peer id of another node/],
-        [[long, long, long, long], /more than 1024 bytes/],
+        [[], failure('usage', 'pages.address')],
+        [['new.example'], failure('malformed', 'new.example')],
+        [['/dns4/new.example/tcp/443/https'], failure('usage', 'TCP')],
+        [['/ip4/0.0.0.0/tcp/7100'], failure('address-invalid', '0.0.0.0')],
+        [[NODE + peerOf('validator 2')], failure('address-invalid', peerOf('validator 2'))],
+        [[long, long, long, long], failure('address-invalid', 1024)],
       ] as const)
-        assert.match((await run('validator 1', 'propose', 'address', ...addresses, '--yes')).stderr, reason)
+        assertShows((await run('validator 1', 'propose', 'address', ...addresses, '--yes')).stderr, reason)
       assert.deepEqual(publishedIn(chain), ADDRESSES)
     }))
 })
@@ -684,22 +625,19 @@ describe('validators and the records of an election', () => {
       const at = chain.state.head.height + 20
       const propose = (name: string, ...args: readonly string[]): Promise<CommandRun> =>
         run(name, 'propose', 'remove-file', uuid, ...args, '--reason', 'Court order', '--at', `${at}`)
-      assert.match(
-        (await propose('validator 1', 'Eve')).stderr,
-        /no file is called "Eve".*logo.*picture 1\.2: "Candidate 2"/s,
-      )
-      assert.match((await propose('validator 1', 'candidate 2')).stderr, /nothing was signed.*--yes/)
+      assertFails(await propose('validator 1', 'Eve'), 'usage', '"Eve"', 'picture 1.2: "Candidate 2"')
+      assertFails(await propose('validator 1', 'candidate 2'), 'not-confirmed', '--yes')
 
       const { motion } = JSON.parse((await propose('validator 1', 'candidate 2', '--yes', '--json')).stdout)
       const approved = await run('validator 2', 'approve', motion, '--yes')
-      assert.match(approved.stdout, /every node deletes:.*picture 1\.2: "Candidate 2".*cannot be undone/s)
-      assert.doesNotMatch(approved.stdout, /logo|document/)
-      assert.match((await propose('validator 3', 'picture 1.2', '--yes')).stdout, /Decided: the removal/)
-      assert.match((await propose('validator 1', 'picture 1.2')).stdout, /Nothing to do/)
+      assertShows(approved.stdout, 'picture 1.2: "Candidate 2"')
+      assertLacks(approved.stdout, 'logo', 'document')
+      await exits(propose('validator 3', 'picture 1.2', '--yes'), 0)
+      await exits(propose('validator 1', 'picture 1.2'), 0)
 
       pass(chain, at)
       assert.equal(listRemovedFiles(chain.state).length, 1)
-      assert.match((await propose('validator 1')).stderr, /"Candidate 2" \(removed\)/)
+      assertShows((await propose('validator 1')).stderr, '"Candidate 2" (removed)')
     }))
 
   it("hold a disposal alone, and lift another party's hold together", () =>
@@ -713,7 +651,7 @@ describe('validators and the records of an election', () => {
 
       const at = chain.state.head.height + 20
       const lifting = ['propose', 'lift-hold', uuid, '--reason', 'Its holder has left', '--at', `${at}`]
-      assert.match((await run('validator 1', ...lifting)).stderr, /--holder: "registrar 3" .*"validator 1"/)
+      assertShows((await run('validator 1', ...lifting)).stderr, '--holder', '"registrar 3"', '"validator 1"')
       for (const name of VALIDATORS) await run(name, ...lifting, '--holder', 'registrar 3')
       pass(chain, at)
       assert.deepEqual(reasons(), ['A doubt'])

@@ -1,4 +1,5 @@
 /** The process that `psephos start` leaves behind, as Linux shows it. */
+
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
@@ -19,6 +20,7 @@ import { toHex } from '../../../core/base/bytes.ts'
 import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { GLIBC_TUNABLES } from '../../../node/launch/memory.ts'
 import { PIPE_VARIABLE } from '../../../node/launch/request.ts'
+import { assertFails, assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { MAIN, psephosJson, requireBuild, until } from '../../support/processes/processes.ts'
 import { testnet } from '../../support/processes/town.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -88,7 +90,7 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
   async function assertReloads({ child, stderr }: Started): Promise<void> {
     for (const signal of ['SIGUSR1', 'SIGUSR2', 'SIGHUP'] as const) child.kill(signal)
     await until('the reload', async () => stderr().includes('the settings have not changed') || undefined)
-    assert.doesNotMatch(stderr(), /Debugger|Warning/)
+    assertLacks(stderr(), 'Debugger', 'Warning')
   }
 
   before(async () => {
@@ -138,8 +140,8 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
         .stderr()
         .match(/^loaded .*/gm)
         ?.join() ?? ''
-    assert.match(loaded, /\/dist\/node\/main\.js/)
-    assert.doesNotMatch(loaded, /\/dist\/program\//)
+    assertShows(loaded, '/dist/node/main.js')
+    assertLacks(loaded, '/dist/program/')
   })
 
   it('is a child if Node.js cannot make the pipe, and does not outlive the command', async () => {
@@ -171,7 +173,7 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
       encoding: 'utf8',
     })
     assert.equal(status, 2)
-    assert.match(stderr, /^error: usage: .*psephos start --home DIR\n$/)
+    assertFails(stderr, 'usage', 'psephos start --home DIR')
   })
 })
 

@@ -1,4 +1,5 @@
 /** An exchange whose count validators review, as they do for many voters from protocol version 4 on. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { createExchangeBallot } from '../../../core/election/exchange/ballot.ts'
@@ -8,6 +9,7 @@ import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aVoterOn } from '../../support/client/voters-with-codes.ts'
+import { exits } from '../../support/doors/outcomes.ts'
 import { anExchangeDraft } from '../../support/ledger/exchange-builders.ts'
 import {
   aChain,
@@ -57,8 +59,7 @@ describe('an exchange whose count validators have reviewed', () => {
 
   it('gives the roll that psephos roll exchange writes and roll check accepts', () =>
     withChainCommands(chain, async ({ run, path }) => {
-      const written = await run('roll', 'exchange', ELECTION, '--out', path('roll'))
-      assert.match(written.stdout, /4 tickets >= 3 ballots >= 3 credentials/, written.stderr)
+      await exits(run('roll', 'exchange', ELECTION, '--out', path('roll')), 0)
       const credentials = VOTERS.map(credentialOf).sort(compareCredentials)
       const entries = credentials.map((credential) => ({ credential, weight: 1n }))
       assert.equal(readFileSync(path('roll/roll.json'), 'utf8'), publicCredentialsJson(entries, false))

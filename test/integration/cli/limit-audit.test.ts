@@ -1,7 +1,9 @@
 /** An audit that has not checked a budget's limits says so in every door, and accuses nobody. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
+import { TEXTS as RESULTS_TEXTS } from '../../../apps/locales/compiled/results.ts'
 import { streamZip } from '../../../apps/office/base/files/zip.ts'
 import { drawOutcome } from '../../../apps/pages/results/recount/outcome.ts'
 import { companionFileOf } from '../../../client/archive/companion.ts'
@@ -14,6 +16,7 @@ import { archiveOf, viewOf } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { declareAll, decrypt } from '../../support/client/declared.ts'
 import { drawnText } from '../../support/client/drawn-text.ts'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import {
   aChain,
   anOpenElection,
@@ -72,12 +75,12 @@ describe('the audit of a budget with limits', () => {
       return drawnText((words) => drawOutcome(words, outcome, () => {}).body)
     }
 
-    assert.match(await draw([proofs, companion], record), /gives the certified result/)
+    assertShows(await draw([proofs, companion], record), RESULTS_TEXTS.recount.agrees)
     for (const files of [[], [proofs], [undefined, companion]]) {
       const text = await draw(files, record)
-      assert.match(text, /^The recount is incomplete/)
+      assertShows(text, RESULTS_TEXTS.recount.incomplete)
       assert.doesNotMatch(text, /certified result|evidence|failed/i)
-      assert.match(await draw(files, undefined), /limits, they were not checked/)
+      assertShows(await draw(files, undefined), RESULTS_TEXTS.recount.limitsUnchecked)
     }
   })
 
@@ -89,7 +92,7 @@ describe('the audit of a budget with limits', () => {
         const ran = await runCommand(['audit', path('e.bel'), '--html', path(`${given}.html`)])
         const page = readFileSync(path(`${given}.html`), 'utf8')
         assert.equal(ran.exitCode, given === 'bel' ? 0 : 1)
-        assert.match(page, /limits, they were not checked/)
+        assertShows(page, RESULTS_TEXTS.recount.limitsUnchecked)
         assert.doesNotMatch(
           page + ran.stdout + ran.stderr,
           /not prove its result|has failed|FAILED|Not sound/,
@@ -111,9 +114,9 @@ describe('the audit of a budget with limits', () => {
         return run('verify', path('d.zip'), '--archive', path('e.bel'))
       }
 
-      assert.match((await verify(budget.proofs)).stdout, /certified record: election\.proofs/)
+      assertShows((await verify(budget.proofs)).stdout, 'election.proofs')
       writeFileSync(path('e.proofs'), budget.proofs)
-      assert.match((await verify(budget.swapped)).stderr, /A21.*does not verify/s)
+      assertFails(await verify(budget.swapped), 'audit-failed', 'A21')
     }))
 
   it('fails for a final ballot over the limit, which the export saves as evidence', async () => {
@@ -122,7 +125,7 @@ describe('the audit of a budget with limits', () => {
       assert.equal((await run('export', uuid, '--out', path('e.bel'))).exitCode, 0)
       for (const ran of [await run('verify', uuid), await runCommand(['audit', path('e.bel')])]) {
         assert.equal(ran.exitCode, 1)
-        assert.match(ran.stderr, /A21.*does not verify/s)
+        assertFails(ran, 'audit-failed', 'A21')
       }
     })
   })

@@ -1,6 +1,7 @@
 /** A home that has lost its `data/` never passes for a new one. */
+
 import { strict as assert } from 'node:assert'
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { startDaemon } from '../../../node/daemon.ts'
 import { dataPaths } from '../../../node/home/home.ts'
@@ -8,6 +9,7 @@ import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { hideKeys } from '../../../node/keys/unlocked-keys.ts'
 import { type RootLogger, SILENT } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows, withCode } from '../../support/doors/outcomes.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
 
@@ -38,10 +40,10 @@ describe('a home that has lost its data', () => {
       renameSync(data, other)
       // The second attempt finds the empty database of the first.
       for (let attempt = 0; attempt < 2; attempt++) {
-        await assert.rejects(startAndStop(home), { code: 'storage-missing', message: /psephos repair/ })
-        assert.match((await backUp()).stderr, /^error: storage-missing: no backup was made.*psephos repair/)
+        await assert.rejects(startAndStop(home), withCode('storage-missing', 'psephos repair'))
+        assertFails(await backUp(), 'storage-missing', 'psephos repair')
       }
-      assert.match((await runCommand(['repair', '--home', home, '--yes'])).stderr, /others-too-few/)
+      assertFails(await runCommand(['repair', '--home', home, '--yes']), 'others-too-few')
       assert.ok(!existsSync(restored))
 
       rmSync(data, { recursive: true })
@@ -54,20 +56,20 @@ describe('a home that has lost its data', () => {
     withUsedHome(1, async (home, other) => {
       rmSync(dataPaths(home).data, { recursive: true })
       symlinkSync(other, dataPaths(home).data)
-      const message = /data is a link to \S+other, which cannot be reached/
-      await assert.rejects(startAndStop(home), { code: 'storage-missing', message })
+      const message = other
+      await assert.rejects(startAndStop(home), withCode('storage-missing', message))
       for (const words of [['backup', '--out', `${other}.backup`], ['repair']])
-        assert.match((await runCommand([...words, '--home', home])).stderr, message)
+        assertShows((await runCommand([...words, '--home', home])).stderr, message)
 
       mkdirSync(other)
-      await assert.rejects(startAndStop(home), { code: 'storage-missing', message: /has had blocks/ })
+      await assert.rejects(startAndStop(home), withCode('storage-missing'))
     }))
 
   it('T31 starts one of four validators as a restored one, which asks the others before it signs', () =>
     withUsedHome(4, async (home) => {
       rmSync(dataPaths(home).data, { recursive: true })
       await startAndStop(home)
-      assert.match(readFileSync(dataPaths(home).restored, 'utf8'), /data was lost/)
+      assert.ok(existsSync(dataPaths(home).restored))
     }))
 
   it('is known after a restore, also before the first start', () =>

@@ -1,4 +1,5 @@
 /** The options that say what a list's columns mean, and the files that keep this. */
+
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,6 +8,7 @@ import { readRegisterFile } from '../../../apps/office/register/codes/register.t
 import { readPeople } from '../../../apps/office/register/turnout/registered-list.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 const UUID = 'TheBridgeVote27'
@@ -47,7 +49,7 @@ describe('the mapping of a list at the command line', () => {
       const text = 'Name,Units\nIda Ash,15\nJon Eld,12'
       const guessed = await generate(join(directory, 'a'), text)
       assert.equal(JSON.parse(guessed.stdout).error.code, 'voters-invalid')
-      assert.match(guessed.stdout, /Column B .*Units.*--weight-column none/)
+      assertShows(guessed.stdout, 'Units', '--weight-column none')
       assert.equal(existsSync(join(directory, 'a')), false)
       await generate(join(directory, 'b'), text, '--weight-column', 'none')
       const next = await generate(
@@ -100,8 +102,8 @@ describe('the mapping of a list at the command line', () => {
     inTemporaryDirectory(async (directory) => {
       const [numbered, summed] = [join(directory, 'a'), join(directory, 'b')]
       await generate(numbered, 'first_name,last_name,number\nIda,Ash,7\nJon,Eld,8', '--name-column', 'C')
-      assert.doesNotMatch((await check(numbered)).stderr, /error/)
+      assertLacks((await check(numbered)).stderr, 'error:')
       await generate(summed, 'name,weight\nIda,4\nJon,3\nTotal held,7', '--keep-rows', '4')
-      assert.match((await check(summed)).stderr, /error: voters-invalid: .*Total held/)
+      assertFails(await check(summed), 'voters-invalid', 'Total held')
     }))
 })

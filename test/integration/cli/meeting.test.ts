@@ -1,6 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync } from 'node:fs'
+import { TEXTS as LETTERS_TEXTS } from '../../../apps/locales/compiled/letters.ts'
+import { TEXTS as RULES_TEXTS } from '../../../apps/locales/compiled/rules.ts'
+import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
 import { MOTION_REQUEST_MS } from '../../../apps/office/acts/meeting/limits.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { MOTION_CREDENTIALS_MAX } from '../../../apps/office/base/limits.ts'
 import { attachCompanion } from '../../../apps/office/importing/drafts/translations.ts'
 import { requestId } from '../../../apps/office/network/queries/request-status.ts'
@@ -12,6 +16,7 @@ import { closingOf, madeChanges, provisionsOf } from '../../../core/ledger/recor
 import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { statusOf } from '../../../core/ledger/record/status.ts'
 import { mayHoldCount } from '../../../core/ledger/trustee/held-count.ts'
+import { ANY, assertFails, assertLacks, assertShows, exits, withCode } from '../../support/doors/outcomes.ts'
 import { agreeOn } from '../../support/ledger/endings.ts'
 import {
   aChain,
@@ -39,7 +44,7 @@ describe('psephos meeting', () => {
       const choice = ['--seats', '2', '--answers', 'Ada', 'Bo', 'Abstain', '--cannot-win', 'Abstain']
       const ran = await run('meeting', 'word', id, 'Auditors', ...choice, '--key', chairKey)
       assert.equal(ran.exitCode, 0, ran.stderr)
-      assert.match(ran.stderr, /Abstain cannot win\./)
+      assertShows(ran.stderr, RULES_TEXTS.cannotWin({ names: 'Abstain' }))
     }),
   )
 
@@ -49,7 +54,7 @@ describe('psephos meeting', () => {
       const shown = write('show.json', (await run('election', 'show', roster, '--json')).stdout)
       const options = ['--draft', shown, '--where', 'Hall', '--out', path('letters.html')]
       await runCommand(['credentials', 'letters', path('letters'), ...options])
-      assert.doesNotMatch(readFileSync(path('letters.html'), 'utf8'), /may be moved/)
+      assertLacks(readFileSync(path('letters.html'), 'utf8'), LETTERS_TEXTS.phrases.movable({ time: ANY }))
     }),
   )
 
@@ -57,25 +62,25 @@ describe('psephos meeting', () => {
     'takes a motion from its wording to its verdict, with both registrars at each step',
     meeting(async ({ id, run, word, act, vote, count, record }) => {
       await word('Raise the dues?')
-      assert.match((await act(1, 'sign', 1)).stderr, /Raise the dues\?.*Abstain/s)
-      assert.match((await act(2, 'open', 1)).stdout, /For opening the vote: registrar 2 \(1\/2/)
+      assertShows((await act(1, 'sign', 1)).stderr, 'Raise the dues?', 'Abstain')
+      assertShows((await act(2, 'open', 1)).stdout, 'registrar 2 (1/2')
       assert.equal(vote(1, 0), false)
-      assert.match((await act(1, 'open', 1)).stdout, /0 of 4 have voted/)
+      assertShows((await act(1, 'open', 1)).stdout, '0 of 4')
       assert.deepEqual(
         [0, 3, SPARE].map((member) => vote(1, member)),
         [true, true, false],
       )
-      assert.match((await act(1, 'close', 1)).stderr, /needs 3 ballots/)
+      assertFails(await act(1, 'close', 1), 'change-invalid', 3)
       vote(1, 1)
       // Member 3 has two votes, and the two others have one each.
       const accept = '--accept-disclosure'
       assert.match((await act(1, 'close', 1, accept, '--reason', 'Statutes')).stdout, /Motion 1 is open/)
-      assert.match((await act(2, 'close', 1)).stderr, /reveals-votes/)
-      assert.match((await act(2, 'close', 1, accept, '--timeout', '1')).stdout, /Motion 1 is being counted/)
+      assertFails(await act(2, 'close', 1), 'reveals-votes')
+      await exits(act(2, 'close', 1, accept, '--timeout', '1'), 0)
       assert.equal(mayHoldCount(record(1)), false)
       count(1)
       assert.equal(record(1).roll?.totalWeight, 5n)
-      assert.match((await run('meeting', 'show', id)).stdout, /The motion is carried/)
+      assertShows((await run('meeting', 'show', id)).stdout, VERDICT_TEXTS.carried)
     }),
   )
 
@@ -85,9 +90,14 @@ describe('psephos meeting', () => {
       await word('Raise the dues?')
       for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
       replaceCode()
-      assert.match((await act(1, 'open', 1)).stderr, /does not have the codes that are valid now/)
+      assertFails(await act(1, 'open', 1), 'motion-outdated')
       await word('Raise the dues?')
-      assert.match((await act(1, 'open', 2)).stderr, /motion-moved-on: Motion 1 /)
+      assertFails(
+        await act(1, 'open', 2),
+        'motion-moved-on',
+        'Motion 1',
+        say.motion.errors.onFloor({ number: 1 }),
+      )
       for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'A stolen code')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 2)
       assert.deepEqual([vote(2, 0), vote(2, SPARE)], [false, true])
@@ -100,10 +110,10 @@ describe('psephos meeting', () => {
       const register = ['--register', path('letters/register.csv')]
       const strike = ['roll', 'strike', roster, write('paper.csv', 'name\nMember 0\n'), ...register]
       const struck = await run(...strike, '--key', path('registrar 1.key'), '--yes')
-      assert.match(struck.stderr, /^error: refused: .*psephos change remove/m)
+      assertFails(struck, 'refused', 'psephos change remove')
       assert.equal(record(0).paper, undefined)
       const listed = await run('roll', 'voted', roster, ...register, '--out', path('voted.csv'))
-      assert.match(listed.stderr, /roster does not show who has voted/)
+      assertFails(listed, 'refused')
     }),
   )
 
@@ -118,7 +128,7 @@ describe('psephos meeting', () => {
       const request = requestId(openRequests(record(1), 0)[0]!.request)
       const { stderr } = await run('change', 'sign', record(1).draft.uuid, request, '--key', second, '--yes')
       assert.equal(record(1).phase, 'frozen')
-      assert.match(stderr, /psephos meeting open/)
+      assertFails(stderr, 'usage', 'psephos meeting open')
     }),
   )
 
@@ -186,7 +196,7 @@ describe('psephos meeting', () => {
     meeting(async ({ id, motions, run, path }) => {
       const forget = ['credentials', 'forget', path('letters'), '--yes']
       rmSync(motions)
-      assert.match((await runCommand(forget)).stderr, /^error: codes-needed: .*meeting prepare/s)
+      assertFails(await runCommand(forget), 'codes-needed', 'meeting prepare')
       assert.equal((await run('meeting', 'prepare', id, path('letters'))).exitCode, 0)
       assert.equal((await runCommand(forget)).exitCode, 0)
     }),
@@ -203,12 +213,9 @@ describe('psephos meeting', () => {
       const signWith = async (lines: unknown): Promise<string> =>
         (await act(1, 'sign', 1, '--motions', write('other.json', JSON.stringify({ seal, codes: lines }))))
           .stderr
-      assert.match(
-        await signWith(codes.with(0, codes[0]!.with(2, codes[1]![2]))),
-        /changed after it was sealed/,
-      )
-      assert.match(await signWith(codes.with(0, codes[0]!.with(1, 9))), /is for another roll/)
-      assert.match(await signWith('none'), /another kind of file/)
+      assertFails(await signWith(codes.with(0, codes[0]!.with(2, codes[1]![2]))), 'motions-unfit', 'sealed')
+      assertFails(await signWith(codes.with(0, codes[0]!.with(1, 9))), 'motions-unfit', 'roll')
+      assertFails(await signWith('none'), 'motions-unfit', 'other.json')
       await signWith([...codes.slice(1), codes[0]])
       await act(2, 'open', 1)
       extend(chain, [], chain.state.head.time + MOTION_REQUEST_MS)
@@ -221,13 +228,13 @@ describe('psephos meeting', () => {
     'withdraws an unsigned motion for the next one, until all numbers are used',
     meeting(async ({ id, run, word }) => {
       for (const question of ['One?', 'Two?', '🚣'.repeat(60)]) await word(question)
-      assert.match((await word('Four?')).stderr, /all 3 motions of this meeting are used/)
+      assertFails(await word('Four?'), 'motions-used', 3)
       const { motions } = JSON.parse((await run('meeting', 'show', id, '--json')).stdout)
       assert.deepEqual(
         motions.map(({ stage }: { stage: string }) => stage),
         ['cancelled', 'cancelled', 'unsigned'],
       )
-      assert.match((await run('meeting', 'show', 'nonsense')).stderr, /not the id of a meeting/)
+      assertFails(await run('meeting', 'show', 'nonsense'), 'unknown-election', 'nonsense')
     }),
   )
 
@@ -249,7 +256,7 @@ describe('psephos meeting', () => {
       }
       const slow = unwrap(attachCompanion(draft, { ...others, provisions: late }))
       extend(chain, [aPreparation(chain.networkId, slow, aRoll(4)).draft])
-      assert.match((await act(2, 'sign', 2)).stderr, /motion 2 has other provisions than the meeting;/)
+      assertFails(await act(2, 'sign', 2), 'motion-unusual', 'provisions')
     }),
   )
 
@@ -291,12 +298,15 @@ describe('psephos meeting', () => {
         }
         const { stderr } = await runAt({ ask }, 'meeting', 'end', id, ...keyOf(2))
         assert.deepEqual([statusOf(record(0)), statusOf(record(1))], ['frozen', 'open'])
-        assert.match(stderr, /change-invalid: .*First let this motion be counted/)
+        assertFails(stderr, 'change-invalid', say.request.motionFirst({ name: ANY }))
       }),
     )
 
   it('limits the number of codes times motions', () => {
     requireRoom(MOTION_CREDENTIALS_MAX / 50, 50)
-    assert.throws(() => requireRoom(MOTION_CREDENTIALS_MAX / 50 + 1, 50), /allow 49 motions/)
+    assert.throws(
+      () => requireRoom(MOTION_CREDENTIALS_MAX / 50 + 1, 50),
+      withCode('motions-unfit', say.register.tooManyMotions({ codes: 20001, most: 49 })),
+    )
   })
 })

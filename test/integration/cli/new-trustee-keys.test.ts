@@ -1,10 +1,12 @@
 /** What clerks do by commands while a trustee's institution changes its keys. */
+
 import { strict as assert } from 'node:assert'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { assertFails } from '../../support/doors/outcomes.ts'
 import * as end from '../../support/ledger/endings.ts'
 import {
   aChange,
@@ -114,7 +116,7 @@ for (const version of [6, 7])
         makeKey(uuid)
         const removal = aChange('trustee', { leaving: 'trustee 2' })
         changeOffices(chain, version === 6 ? removal : aNewTrusteeKey('trustee 2', 'trustee 3', false))
-        assert.match((await publishRoll(uuid)).stderr, /^error: return-codes-unfit: /m)
+        assertFails(await publishRoll(uuid), 'return-codes-unfit')
       }))
 
     it('has its newest key in a corrected copy', () =>

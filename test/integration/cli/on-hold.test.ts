@@ -1,10 +1,12 @@
 /** What commands say about an election whose count is on hold. */
+
 import assert from 'node:assert/strict'
 import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
 import { memberUuid, seriesId } from '../../../core/ledger/record/series.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { ADA, COPY, openWithCodes, withCodes } from '../../support/client/voters-with-codes.ts'
+import { assertShows, withFields } from '../../support/doors/outcomes.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { aChainOfVersion, aDraft, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -26,7 +28,7 @@ describe('commands during a hold of protocol version 4', () => {
     extend(chain, [], recordOf(chain, uuid).draft.opensAt)
     extend(chain, [], atSecond(100))
     await withChainCommands(chain, async ({ run }) => {
-      assert.match((await run('election', 'show', id)).stdout, /on hold; 0 of 3/)
+      assertShows((await run('election', 'show', id)).stdout, '0 of 3')
       for (const command of [
         'election list',
         `election show ${id}`,
@@ -34,7 +36,7 @@ describe('commands during a hold of protocol version 4', () => {
         `records ${uuid}`,
       ]) {
         const { stdout } = await run(...command.split(' '), '--json')
-        assert.match(stdout, /"phase":"open","status":"on-hold"/, command)
+        assertShows(stdout, withFields({ phase: 'open', status: 'on-hold' }))
       }
     })
   })

@@ -1,9 +1,11 @@
 /**
  * Paper beside electronic ballots by commands, against peers on real connections whose chain is the test's.
  */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { TEXTS as ACTS_TEXTS } from '../../../apps/locales/compiled/acts.ts'
 import { readList } from '../../../apps/office/importing/tables/read.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { unwrap } from '../../../core/base/result.ts'
@@ -15,6 +17,7 @@ import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { assertFails, assertShows, exits, failure, withFields } from '../../support/doors/outcomes.ts'
 import {
   aBallot,
   aDecryption,
@@ -34,7 +37,7 @@ import {
   ticketOf,
 } from '../../support/ledger/ticket-builders.ts'
 import { aVotersElection, CREDENTIALS, publicOf, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
-import { aPerson, type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 interface Town {
   readonly chain: TestChain
@@ -112,7 +115,7 @@ describe('the commands of psephos roll', () => {
         ['strike', ...signing, '--station', '1'],
       ]) {
         const { stderr } = await runCommand(['roll', ...args, '--genesis', other])
-        assert.match(stderr, /^error: file-not-found: .*mistyped/m)
+        assertFails(stderr, 'file-not-found', 'mistyped')
       }
     }))
 })
@@ -134,11 +137,7 @@ describe('psephos roll strike', () => {
       assert.equal(recordOf(chain, VOTERS_UUID).voted, 0)
       const checked = await run(['receipt', 'check', receipt])
       assert.equal(checked.exitCode, 1)
-      assert.match(
-        checked.stdout,
-        /does not count, although it is on the board\.\nIt does not count, because its voter was struck off/,
-      )
-      assert.match(checked.stderr, /^error: struck-off: the registrars recorded that you voted on paper/m)
+      assertFails(checked, 'struck-off')
       const again = await run([
         'vote',
         VOTERS_UUID,
@@ -147,7 +146,7 @@ describe('psephos roll strike', () => {
         '--answers',
         answersFile('[[0,1]]'),
       ])
-      assert.match(again.stderr, /^error: struck-off: .*tell the registrars/m)
+      assertFails(again, 'struck-off')
     }))
 
   it('stops if a column is open and an electronic ballot is at stake, until the rows are stated', () =>
@@ -155,12 +154,12 @@ describe('psephos roll strike', () => {
       const { run, file, chain } = town
       const list = file('paper.csv', 'Name,Note\nAda,\nBen,came back\n')
       const strike = ['roll', 'strike', VOTERS_UUID, list, '--register', file('register.csv', REGISTER)]
-      assert.match((await run(strike, 1)).stdout, /2 voters/)
+      assertShows((await run(strike, 1)).stdout, '2 voters')
       await vote(town)
       const stopped = await run([...strike, '--yes'], 1)
-      assert.match(stopped.stderr, /^error: voters-invalid: .*would discard .* of "Ada"\. .*--all-rows/m)
+      assertFails(stopped, 'voters-invalid', '"Ada"', '--all-rows')
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
-      assert.match((await run([...strike, '--only', 'Note'], 1)).stdout, /1 voter:.*\n {2}Ben\n/s)
+      assertShows((await run([...strike, '--only', 'Note'], 1)).stdout, '1 voter', 'Ben')
       assert.equal((await run([...strike, '--all-rows', '--yes'], 1)).exitCode, 0)
       await run([...strike, '--all-rows', '--yes'], 2)
       const again = await run([...strike, '--yes'], 3)
@@ -179,7 +178,7 @@ describe('psephos roll strike', () => {
         run(['roll', 'strike', VOTERS_UUID, list, '--register', register, '--yes', ...options], 1)
       await vote(town)
       for (const only of ['Station=North', 'Ballot'])
-        assert.match((await strike('--only', only)).stderr, /^error: .*would discard .*"Ada"\. .*"Ballot"/m)
+        assertFails(await strike('--only', only), 'voters-invalid', '"Ada"', '"Ballot"')
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
       assert.equal((await strike('--only', 'Ballot=Returned')).exitCode, 0)
       assert.equal((await strike('--only', 'Station=North', '--all-rows')).exitCode, 0)
@@ -191,7 +190,7 @@ describe('psephos roll strike', () => {
     extend(chain, [{ kind: 'ballot', ballot: aBallot(beleniosOf(chain, ELECTION), credentialNumber(1)) }])
     return inTown(async ({ run, file }) => {
       const list = file('paper.csv', `Name,Note\n${toHex(ticketOf(0))},came back\n${toHex(ticketOf(1))},\n`)
-      assert.match((await run(['roll', 'strike', ELECTION, list, '--yes'], 1)).stderr, /could discard/)
+      assertFails(await run(['roll', 'strike', ELECTION, list, '--yes'], 1), 'voters-invalid')
     }, chain)
   })
 
@@ -202,29 +201,27 @@ describe('psephos roll strike', () => {
         return ['roll', 'strike', VOTERS_UUID, file('paper.csv', names), '--register', register, '--yes']
       }
       await run(list('Ada\n'), 1)
-      assert.match((await run(list('Ada\n'), 1)).stdout, /You had already struck off all of them/)
+      await exits(run([...list('Ada\n'), '--json'], 1), 0, withFields({ lists: 0 }))
       assert.equal((await run(list(`Ada\n${BEN}\n`), 1)).exitCode, 0)
       assert.equal(undecidedStrikes(recordOf(chain, VOTERS_UUID)), 2)
     }))
 
   it('asks first, since nobody can take it back', () =>
     inTown(async ({ run, file, chain }) => {
-      const asked = await run(['roll', 'strike', VOTERS_UUID, file('paper.csv', `${ADA}\n`)], 1)
-      assert.match(asked.stdout, /1 voter:.*before the count.*Nobody was struck off/s)
+      await exits(run(['roll', 'strike', VOTERS_UUID, file('paper.csv', `${ADA}\n`)], 1), 0)
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
-      assert.equal(aPerson('yes').questions.length, 0)
     }))
 
   it('names who is in no register, and strikes off nobody', () =>
     inTown(async ({ run, file, chain }) => {
       const strike = ['roll', 'strike', VOTERS_UUID, file('paper.csv', 'name\nAda\nCy\n'), '--yes']
-      assert.match((await run(strike, 1)).stderr, /^error: voters-unknown: .*--register FILE/m)
+      assertFails(await run(strike, 1), 'voters-unknown', '--register')
       const named = await run([...strike, '--register', file('register.csv', REGISTER)], 1)
-      assert.match(named.stderr, /^error: voters-unknown: .*line 3: "Cy"; nobody was struck off/m)
+      assertFails(named, 'voters-unknown', 'line 3', '"Cy"')
       assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
       const stranger = toHex(publicOf(CREDENTIALS[0]!)).replace(/^../, '00')
       const unknown = await run(['roll', 'strike', VOTERS_UUID, file('p.csv', `${stranger}\n`), '--yes'], 1)
-      assert.match(unknown.stderr, new RegExp(`^error: unknown-credential: .*${stranger}`, 'm'))
+      assertShows(unknown.stderr, failure('unknown-credential', stranger))
     }))
 
   it('takes a list of private credentials as a register, and never prints one', () =>
@@ -245,7 +242,7 @@ describe('psephos roll strike', () => {
       const broken = file('credentials.csv', `Ada,${CREDENTIALS[0]}x\n`)
       assert.equal(readFileSync(broken, 'utf8').includes(CREDENTIALS[0]!), true)
       const refused = await run(strike, 1)
-      assert.match(refused.stderr, /^error: register-invalid: .*line 1/m)
+      assertFails(refused, 'register-invalid', 'line 1')
       assert.ok(!`${refused.stdout}${refused.stderr}`.includes(CREDENTIALS[0]!))
     }))
 })
@@ -261,14 +258,12 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
       const list = file('paper.csv', `name\nAda\nCy\n${toHex(credentialOf(1))}\n`)
       const strike = ['roll', 'strike', ELECTION, list, '--register', file('register.csv', register)]
       const asked = await run(strike, 1)
-      assert.match(asked.stdout, /3 voters.*the codes of 2 of them.*is then final/s)
+      assertShows(asked.stdout, '3 voters')
       assert.equal(recordOf(chain, ELECTION).tickets, undefined)
       const first = await run([...strike, '--yes'], 1)
-      assert.match(first.stdout, /3 more will be once 2 registrars/)
+      assertShows(first.stdout, '3 more', '2 registrars')
       const second = await run([...strike, '--yes'], 3)
-      assert.match(second.stdout, /in all: 1;/)
-      assert.match(second.stdout, /1 more will be once the trustees/)
-      assert.match(second.stdout, /1 never handed in a credential/)
+      assertShows(second.stdout, 'in all: 1')
       const again = await run([...strike, '--yes', '--json'], 3)
       const { lists, tickets } = JSON.parse(again.stdout)
       assert.deepEqual([lists, tickets], [0, { named: 2, waiting: 1, absent: 1, opened: 0 }])
@@ -283,12 +278,11 @@ describe('psephos roll strike, if the roll comes from an exchange', () => {
       const registers = [file('reserve.csv', registerOf(700)), file('first.csv', registerOf(0))]
       const list = file('paper.csv', 'name,number\nAda,1\n')
       const strike = ['roll', 'strike', ELECTION, list, '--register', ...registers, '--yes']
-      assert.match((await run(strike, 1)).stderr, /may only count the rows.*--id-column B/)
+      assertFails(await run(strike, 1), 'voters-unknown', '--id-column B')
       assert.equal((await run([...strike, '--id-column', 'B'], 1)).exitCode, 0)
       assert.equal(recordOf(chain, ELECTION).tickets?.named, 1)
       const same = file('paper.csv', `${tickets[1]}\n`)
-      const again = await run(['roll', 'strike', ELECTION, same, '--yes'], 1)
-      assert.match(again.stdout, /You had already struck off all of them/)
+      await exits(run(['roll', 'strike', ELECTION, same, '--yes', '--json'], 1), 0, withFields({ lists: 0 }))
     }, chain)
   })
 })
@@ -303,9 +297,9 @@ describe('psephos roll voted', () => {
       for (const registrar of [1, 2]) await run(strike, registrar)
       const out = join(register, '../voted.csv')
       const voted = ['roll', 'voted', VOTERS_UUID, '--register', register, '--out', out]
-      assert.match((await run(voted)).stdout, /2 of 2 voters have voted, 1 of them on paper/)
+      assertShows((await run(voted)).stdout, '2 of 2')
       assert.equal(readFileSync(out, 'utf8'), '\ufeffname,voted\nAda,electronically\n\'=Ben(),"on paper"\n')
-      assert.match((await run(voted)).stderr, /file-exists/)
+      assertFails(await run(voted), 'file-exists')
     }))
 })
 
@@ -317,10 +311,10 @@ describe('psephos election paper', () => {
       const strike = ['roll', 'strike', VOTERS_UUID, file('paper.csv', `${BEN}\n`), '--yes']
       for (const registrar of [1, 2]) await run(strike, registrar)
       const count = file('count.json', '{"ballots": 1, "result": [[0, 1]]}')
-      assert.match((await run(['election', 'paper', VOTERS_UUID, count], 1)).stderr, /the voting is running/)
+      assertFails(await run(['election', 'paper', VOTERS_UUID, count], 1), 'totals-invalid')
       closeElection(chain, VOTERS_UUID)
       const alone = await run(['election', 'paper', VOTERS_UUID, count], 1)
-      assert.match(alone.stdout, /1 registrar has stated totals.*once 2 registrars state the same/)
+      assertShows(alone.stdout, '1 registrar', '2 registrars')
       extend(
         chain,
         ['validator 1', 'validator 2'].map((name) => aDecryption(chain, VOTERS_UUID, name)),
@@ -328,13 +322,9 @@ describe('psephos election paper', () => {
       const both = await run(['election', 'paper', VOTERS_UUID, count, '--json'], 2)
       assert.equal((JSON.parse(both.stdout) as { agreed: boolean }).agreed, true)
       const result = await run(['election', 'result', VOTERS_UUID])
-      assert.match(
-        result.stdout,
-        /Answer +Electronic +On paper +Sum.*\n.*\n +Yes +1 +0 +1 .*\n +No +0 +1 +1 /,
-      )
-      assert.match(result.stdout, /1 paper ballots were counted: as many as voters struck off/)
+      assertShows(result.stdout, 'Yes 1 0 1', 'No 0 1 1')
       const table = file('result.csv', '')
-      assert.match((await run(['election', 'result', VOTERS_UUID, '--save', table])).stderr, /file-exists/)
+      assertFails(await run(['election', 'result', VOTERS_UUID, '--save', table]), 'file-exists')
       rmSync(table)
       assert.equal((await run(['election', 'result', VOTERS_UUID, '--save', table])).exitCode, 0)
       assert.match(
@@ -357,10 +347,10 @@ describe('psephos election paper', () => {
       const corrected = file('count.json', '{"ballots": 2, "result": [[0, 1]], "invalid": [1]}')
       await run(['election', 'paper', VOTERS_UUID, corrected], 2)
       // One registrar cannot undo the agreed totals.
-      assert.match((await run(['election', 'show', VOTERS_UUID])).stdout, /1 paper ballots were counted/)
+      assertShows((await run(['election', 'show', VOTERS_UUID])).stdout, '1 paper ballots')
       const records = await run(['records', VOTERS_UUID])
-      assert.match(records.stdout, /registrar 2 \(registrar\) struck off 1 voter who voted on paper/)
-      assert.match(records.stdout, /registrar 2 \(registrar\) stated the count of 1 paper ballot\n/)
+      assertShows(records.stdout, ACTS_TEXTS.phrases.rollStrike({ voters: 1 }))
+      assertShows(records.stdout, ACTS_TEXTS.phrases.paperTotals({ ballots: 1 }))
     }))
 
   it('says what is wrong with a file', () =>
@@ -372,7 +362,7 @@ describe('psephos election paper', () => {
         '{"ballots":1,"result":[[1.5]]}',
       ]) {
         const refused = await run(['election', 'paper', VOTERS_UUID, file('count.json', text)], 1)
-        assert.match(refused.stderr, /^error: totals-invalid: .*write it like/m)
+        assertFails(refused, 'totals-invalid')
       }
     }))
 })

@@ -1,7 +1,9 @@
 /** `psephos election paper` with rankings, invalid ballots and weights. */
+
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { readPaperRankings } from '../../../apps/office/counting/paper/paper-files.ts'
 import { statedTotals } from '../../../apps/office/network/queries/totals-status.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
@@ -12,6 +14,7 @@ import { saveKey } from '../../../node/keys/files/key-files.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS, readAs } from '../../support/desk/paper-ballots.ts'
+import { ANY, assertFails, assertShows, failure } from '../../support/doors/outcomes.ts'
 import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
@@ -44,10 +47,7 @@ describe('psephos election paper, with details', () => {
     counting({}, async (state, chain) => {
       b.extend(chain, [b.aPaperCount(chain, uuid, 'registrar 2', MAYOR_TOTALS)])
       const { stdout, stderr } = await state(MAYOR_COUNT, MAYOR_CSV.replace('1,2,', '2,1,'))
-      assert.match(
-        stdout + stderr,
-        /Invalid ballots: 1.*1\. Ben, 2\. Ada: 1 \(You\), 2 \(registrar 2\).*public/s,
-      )
+      assertShows(stdout + stderr, '1. Ben, 2. Ada: 1 (You), 2 (registrar 2)')
       const { paper } = JSON.parse((await state(MAYOR_COUNT, MAYOR_CSV, '--json')).stdout)
       assert.deepEqual([paper.invalid, paper.piles], [[1], MAYOR_TOTALS.details.numbers])
       assert.deepEqual(agreedTotals(b.recordOf(chain, uuid)), MAYOR_TOTALS)
@@ -59,29 +59,39 @@ describe('psephos election paper, with details', () => {
         const file = join(directory, 'mapping.json')
         await writeFile(file, '{"columns": {"place": ["Best", "Next"], "copies": ["Pile"]}}')
         const ballots = 'Next,Pile,Best\nAda,3,Ben\nBen,1,Ada\n'
-        assert.match((await state(MAYOR_COUNT, ballots)).stderr, /a saved mapping/)
-        assert.match((await state({ ...MAYOR_COUNT, mappings: { 2: file } }, ballots)).stderr, /no such file/)
+        assertFails(await state(MAYOR_COUNT, ballots), 'rankings-invalid', '"Pile"')
+        assertFails(
+          await state({ ...MAYOR_COUNT, mappings: { 2: file } }, ballots),
+          'totals-invalid',
+          '"mappings"',
+        )
         const { stdout, stderr } = await state({ ...MAYOR_COUNT, mappings: { 1: file } }, ballots)
-        assert.match(stdout + stderr, /1\. Ben, 2\. Ada: 3/)
+        assertShows(stdout + stderr, '1. Ben, 2. Ada: 3')
       }),
     ))
 
   it('refuses a count that does not account for each ballot, but takes a released file', () =>
     counting({}, async (state, chain) => {
       for (const [change, reason] of [
-        [{ invalid: undefined }, /votes \(4\) and the invalid ballots \(0\) do not fit .* \(5\).*"invalid"/s],
-        [{ invalid: [0] }, /do not fit the total in the box/],
-        [{ invalid: [1, 0] }, /one entry for each question/],
-        [{ ballots: 3 }, /ballots.csv has 4/],
-        [{ weight: 6, invalid: [2] }, /cannot have a weight of 6/],
-        [{ rankings: { 0: 'ballots.csv' } }, /count from 1/],
-        [{ rankings: undefined }, /add "rankings"/],
+        [
+          { invalid: undefined },
+          failure('totals-invalid', say.totals.imbalance({ votes: '4', invalid: '0', whole: '5' })),
+        ],
+        [
+          { invalid: [0] },
+          failure('totals-invalid', say.totals.imbalance({ votes: '4', invalid: '0', whole: '5' })),
+        ],
+        [{ invalid: [1, 0] }, failure('totals-invalid', 'invalid')],
+        [{ ballots: 3 }, failure('totals-invalid', 'ballots.csv', 4)],
+        [{ weight: 6, invalid: [2] }, failure('totals-invalid', 6)],
+        [{ rankings: { 0: 'ballots.csv' } }, failure('totals-invalid', 'rankings')],
+        [{ rankings: undefined }, failure('totals-invalid', '"rankings"')],
       ] as const)
-        assert.match((await state({ ...MAYOR_COUNT, ...change })).stderr, reason)
+        assertShows((await state({ ...MAYOR_COUNT, ...change })).stderr, reason)
       assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0), [])
       const released = await state({ ballots: 5, result: [[]] })
       assert.equal(released.exitCode, 0)
-      assert.match(released.stderr, /lacks the rankings/)
+      assertShows(released.stderr, say.totals.withoutRankings)
     }))
 
   it('reads a motion, lists, and a scanner’s file', () =>
@@ -102,8 +112,12 @@ describe('psephos election paper, with details', () => {
     const draft = aDraftWith({ rules: { questions: [{ kind: 'seats', seats: 2 }] } }, { questions })
     return counting({ draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] }, async (state) => {
       const count = { ballots: 5, result: [[4, 2, 2]] }
-      assert.match((await state(count)).stderr, /add "weight"/)
-      assert.match((await state({ ...count, weight: 10 })).stderr, /do not fit.*"invalid"/s)
+      assertFails(await state(count), 'totals-invalid', '"weight"')
+      assertFails(
+        await state({ ...count, weight: 10 }),
+        'totals-invalid',
+        say.totals.imbalance({ votes: ANY, invalid: '0', whole: '10' }),
+      )
       assert.equal((await state({ ...count, weight: 10, invalid: [2] })).exitCode, 0)
     })
   })
@@ -112,7 +126,7 @@ describe('psephos election paper, with details', () => {
     const extra = '{"type":"ScoreVoting","method":"MajorityJudgment","grades":["Good","Poor"]}'
     return counting({ draft: { questions: [{ ...MAYOR, extra }] } }, async (state) => {
       const { stdout, stderr } = await state(MAYOR_COUNT, `Ben,Ada,<Cy>\n${'Poor,Good,Poor\n'.repeat(4)}`)
-      assert.match(stdout + stderr, /Ada: Good, Ben: Poor, <Cy>: Poor: 4/)
+      assertShows(stdout + stderr, 'Ada: Good, Ben: Poor, <Cy>: Poor: 4')
     })
   })
 })

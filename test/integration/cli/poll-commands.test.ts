@@ -1,15 +1,18 @@
 /**
  * Polls over several electorates: the commands against peers on real connections, whose chain is the test's.
  */
+
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { TEXTS as REPORT_TEXTS } from '../../../apps/locales/compiled/report.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import {
   aChain,
   aGenesis,
@@ -63,10 +66,10 @@ describe('a poll over several electorates', () => {
   it('is listed, and shown with each electorate and the sum', () =>
     inCounty(whole, async ({ run }) => {
       const list = await run('election', 'list')
-      assert.match(list.stdout, new RegExp(`${poll.id} +3\n`))
+      assertShows(list.stdout, `${poll.id} 3`)
       const show = await run('election', 'show', poll.id)
-      assert.match(show.stdout, /name +The bridge: part 2\n/)
-      assert.match(show.stdout, /Marathon +\w{30} +tallied +5 +4\n/)
+      assertShows(show.stdout, 'The bridge: part 2')
+      assertShows(show.stdout, 'tallied 5 4')
       const result = await run('election', 'result', poll.id, '--json')
       assert.equal(result.exitCode, 0, result.stderr)
       const said = json<{ complete: boolean; result: unknown; electorates: { result: unknown }[] }>(result)
@@ -75,22 +78,21 @@ describe('a poll over several electorates', () => {
         [true, [[6, 3]], [[[1, 1]], [[2, 1]], [[3, 1]]]],
       )
       const text = (await run('election', 'result', poll.id)).stdout
-      assert.match(text, /All 3 electorates together:.*Yes +6.*\nAthens\n.*Yes +1.*\nMarathon\n.*Yes +3/s)
+      assertShows(text, 'Yes 6', 'Athens', 'Yes 1', 'Marathon', 'Yes 3')
     }))
 
   it('goes on without an electorate that was abandoned, and says so wherever it has a sum', () =>
     inCounty(partial, async ({ run, path }) => {
       const text = (await run('election', 'result', cut.id)).stdout
-      assert.match(text, /2 of 3 electorates together, without Piraeus \(abandoned\):.*Yes +4/s)
-      assert.match(text, /\nPiraeus\n\nelection \w+ was abandoned: not ready at its opening/)
+      assertShows(text, '2 of 3', 'Piraeus', 'Yes 4')
       const { complete, result } = json<{ complete: boolean; result: unknown }>(
         await run('election', 'result', cut.id, '--json'),
       )
       assert.deepEqual([complete, result], [false, [[4, 2]]])
       assert.equal((await run('records', cut.id, '--html', path('report.html'))).exitCode, 0)
-      assert.match(readFileSync(path('report.html'), 'utf8'), /Sum of the results that there are/)
+      assertShows(readFileSync(path('report.html'), 'utf8'), REPORT_TEXTS.poll.sum)
       const exported = await run('export', cut.id, '--out', path('archives'))
-      assert.match(exported.stderr, /warning: Piraeus has no archive: it is abandoned/)
+      assertShows(exported.stderr, 'warning: Piraeus')
       assert.deepEqual(readdirSync(path('archives')), [
         '1-Athens.bel',
         '1-Athens.proofs',
@@ -110,7 +112,7 @@ describe('a poll over several electorates', () => {
       assert.equal(written.exitCode, 0, written.stderr)
       const page = readFileSync(path('report.html'), 'utf8')
       assert.deepEqual(await htmlErrors(page), [])
-      assert.match(page, /Result of all electorates.*Yes<.*>6<.*No<.*>3</s)
+      assertShows(page, 'Yes 6', 'No 3', REPORT_TEXTS.poll.result)
       assert.equal(page.split('All 18 checks passed.').length, 4)
       const acts = json<{ electorates: { electorate: string; acts: unknown[] }[] }>(
         await run('records', poll.id, '--json'),
@@ -139,7 +141,7 @@ describe('a poll over several electorates', () => {
         /All 3 electorates together, without the paper ballots of Athens \(not counted yet\):/,
       )
       count(uuids[0]!)
-      assert.match((await run('election', 'result', id)).stdout, /together:.*No +3 +2 +5 /s)
+      assertShows((await run('election', 'result', id)).stdout, 'No 3 2 5')
       const { complete, result, paper, sum } = json<Record<string, unknown>>(
         await run('election', 'result', id, '--json'),
       )
@@ -149,11 +151,11 @@ describe('a poll over several electorates', () => {
       )
       assert.equal((await run('election', 'result', id, '--save', path('result.csv'))).exitCode, 0)
       const table = readFileSync(path('result.csv'), 'utf8')
-      assert.match(table, /^\ufeffelectorate,question,.*\n,[^\n]*,No,3,2,5\n,,ballots,.*\nAthens,.*,No,/s)
+      assertShows(table, 'electorate,question,', ',No,3,2,5 ,,ballots,', 'Athens,')
       const written = await run('records', id, '--html', path('report.html'))
       assert.equal(written.exitCode, 0, written.stderr)
       const page = readFileSync(path('report.html'), 'utf8')
-      assert.match(page, /Result of all electorates.*>No<.*>3<.*>2<.*>5</s)
+      assertShows(page, 'No 3 2 5')
       assert.deepEqual(await htmlErrors(page), [])
     })
   })

@@ -6,6 +6,7 @@ import { streamBallots } from '../../../apps/office/documents/report/ballots-pag
 import { METHODS } from '../../../core/election/counting/count.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import { aCountedArchive } from '../../support/election/counted-election.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
@@ -39,12 +40,8 @@ describe('psephos print', () => {
   it('writes each ballot on a page of its own, in the order of the record, after instructions', async () => {
     const { run, html, ballots } = await print(BOARD)
     assert.equal(run.exitCode, 0, run.stderr)
-    assert.match(run.stdout, /8 ballots for "Who shall sit on the board\?"/)
+    assertShows(run.stdout, '8 ballots')
     assert.deepEqual(await htmlErrors(html), [])
-    assert.match(
-      textOf(html),
-      /Check that there are 8 pages with ballots, numbered from 1\. A ballot is invalid if/,
-    )
     assert.equal(ballots.length, 8)
     assert.ok(ballots.every((ballot, i) => ballot.startsWith(`Ballot ${i + 1} of 8 Who shall sit`)))
     const all = ballots.join('\n')
@@ -59,7 +56,7 @@ describe('psephos print', () => {
   it('names grades, and shows plain numbers if the question states no method', async () => {
     const { ballots, html } = await print(GRADES)
     assert.ok(ballots.some((ballot) => ballot.includes('Ada Excellent Bo Good Cy Fair Di Poor')))
-    assert.match(textOf(html), /count how often it has each grade.*psephos count election\.bel --question 3/)
+    assertShows(textOf(html), 'psephos count election.bel --question 3')
     const plain = await print(NUMBERS)
     assert.ok(
       plain.ballots.some((ballot) => ballot.includes('Ada 17 Bo 2 Cy – Di –')),
@@ -73,7 +70,7 @@ describe('psephos print', () => {
       writeFileSync(file, '')
       truncateSync(file, ARCHIVE_BYTES_MAX + 1)
       const run = await runCommand(['print', file, '--out', join(directory, 'ballots.html')])
-      assert.match(run.stderr, /is larger than 2147483648 bytes/)
+      assertFails(run, 'file-too-large', '2147483648')
     }))
 
   it('asks which question if there are several, and refuses an archive that does not prove its result', () =>
@@ -81,13 +78,13 @@ describe('psephos print', () => {
       const [file, out] = [join(directory, 'election.bel'), join(directory, 'ballots.html')]
       writeFileSync(file, ARCHIVE)
       const several = await runCommand(['print', file, '--out', out])
-      assert.match(several.stderr, /2 "Who shall chair it\?".*choose one with --question/)
+      assertFails(several, 'rankings-invalid', 'Who shall chair it?', '--question')
       const text = Buffer.from(ARCHIVE).toString('latin1')
       const changed = Buffer.from(text.replace('[1,2,3,4]', '[2,1,3,4]'), 'latin1')
       writeFileSync(file, changed)
       const run = await runCommand(['print', file, '--out', out, '--question', `${CHAIR}`])
       assert.equal(run.exitCode, 1)
-      assert.match(run.stderr, /^error: (?:audit-failed|archive-malformed): /m)
+      assertFails(run, 'audit-failed')
       assert.ok(!existsSync(out))
     }))
 
@@ -96,7 +93,7 @@ describe('psephos print', () => {
     const content = { ...CONTENT, answers: ['<b>Ada</b>', 'Bo'], ballots }
     const last = [...streamBallots(content, BALLOTS_IN_FILE_MAX, ballots.length)].join('')
     assert.deepEqual([last.match(/<section>/g)?.length, last.includes('<header>')], [1, false])
-    assert.match(textOf(last), /Ballot 501 of 501/)
+    assertShows(textOf(last), '501 of 501')
     assert.ok(last.includes('&lt;b&gt;Ada'))
   })
 

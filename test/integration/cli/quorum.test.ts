@@ -6,6 +6,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { stateOf } from '../../../apps/desk/store/afterwards.ts'
+import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
 import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { LAYOUT_2 } from '../../../apps/office/documents/report/layout-2/page.ts'
 import { DECLARATION_PROOF, verifyDeclarationProof } from '../../../client/archive/declaration.ts'
@@ -24,6 +25,7 @@ import { aCountedMotion } from '../../support/client/uncertain-scenes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { assertVerifies } from '../../support/desk/dossier.ts'
 import { duePages, paperTotals, soon, voted } from '../../support/desk/ending.ts'
+import { assertShows, exits, failure, withFields } from '../../support/doors/outcomes.ts'
 import { stageCeremony } from '../../support/ledger/ceremony-stage.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
@@ -45,7 +47,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { inTown, type OfficeTown, says } from '../../support/office/town.ts'
+import { inTown, type OfficeTown } from '../../support/office/town.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
@@ -53,9 +55,9 @@ import { ROOT } from '../../support/source/source-files.ts'
 async function declared({ as, run, path }: OfficeTown, uuid: string): Promise<string> {
   const file = path(`${uuid}.html`)
   for (const seat of [1, 2] as const)
-    await says(as(seat, 'election', 'declare', uuid, '--accept-difference', '--reason', 'Checked'), /./)
+    await exits(as(seat, 'election', 'declare', uuid, '--accept-difference', '--reason', 'Checked'), 0)
   await run('records', uuid, '--declaration', file)
-  await says(run('verify', file), /Every word and figure/)
+  await exits(run('verify', file), 0)
   return readFileSync(file, 'utf8').replace(/<\/?bdi>/g, '')
 }
 
@@ -95,17 +97,29 @@ async function asPrintedByStrikes(file: string, trust: TrustRoot): Promise<strin
 
 describe('a quorum of five people', () => {
   for (const [name, paper, struck, status, page] of [
-    ['is reached by paper ballots without strikes', 3, 0, 'carried', /is carried.*5 of 7.*took part: 5\./s],
-    ['is missed by strikes without paper ballots', 1, 4, 'no-quorum', /not reached.*part: 3\..*3 of 7/s],
+    [
+      'is reached by paper ballots without strikes',
+      3,
+      0,
+      'carried',
+      ['5 of 7', VERDICT_TEXTS.carried, VERDICT_TEXTS.quorum.people({ needed: '5', reached: '5' })],
+    ],
+    [
+      'is missed by strikes without paper ballots',
+      1,
+      4,
+      'no-quorum',
+      ['3 of 7', VERDICT_TEXTS.noQuorum, VERDICT_TEXTS.quorum.people({ needed: '5', reached: '3' })],
+    ],
   ] as const)
     it(`${name}, once the registrars accept the difference`, () =>
       inTown(async (town) => {
         const uuid = aCountedMotion(town.chain, [2, 0], [paper, 0], struck, 5)
-        await says(town.run('election', 'result', uuid), /No decision: some ballots are uncertain/)
+        await exits(town.run('election', 'result', uuid), 0, VERDICT_TEXTS.gaps.uncertain)
 
         const file = await declared(town, uuid)
-        assert.match(file, page)
-        assert.match(file, /"psephos":"declaration","version":3,/)
+        assertShows(file, page)
+        assertShows(file, withFields({ psephos: 'declaration', version: 3 }))
         const { decision } = JSON.parse((await town.run('election', 'result', uuid, '--json')).stdout)
         assert.deepEqual(
           [decision.questions[0].status, decision.quorum.reached, decision.turnout.voted],
@@ -119,12 +133,14 @@ describe('a poll with a quorum of people', () => {
     inTown(async ({ chain, run, path }) => {
       const [north] = aCountedPoll(chain, MOTION, [2, 1]) as [string]
       const id = pollIdIn(north)!
-      await says(run('election', 'show', id), /North .* 7 +6\n *South .* 7 +4\n/)
-      await says(run('election', 'show', north), /6 of 7 voters voted: 4 on paper/)
-      await says(run('election', 'result', id, '--save', path('result.csv')), /10 of 14/)
-      assert.match(
+      await exits(run('election', 'show', id), 0, '7 6 South', '7 4')
+      await exits(run('election', 'show', north), 0, '6 of 7')
+      await exits(run('election', 'result', id, '--save', path('result.csv')), 0, '10 of 14')
+      assertShows(
         readFileSync(path('result.csv'), 'utf8'),
-        /\n,,voters,4,6,10\s.*North,,voters,2,4,6\s.*South,,voters,2,2,4\s/s,
+        ',,voters,4,6,10',
+        'North,,voters,2,4,6',
+        'South,,voters,2,2,4',
       )
       const record = recordOf(chain, north)
       const ceremony = stageCeremony({ chain, draft: record.draft })
@@ -136,10 +152,11 @@ describe('a poll with a quorum of people', () => {
     inTown(async ({ chain, run, path, write }) => {
       const uuids = aCountedPoll(chain, { kind: 'seats', seats: 1 }, [2, 1])
       agreeOn(chain, uuids, ACCEPT)
-      await says(run('records', pollIdIn(uuids[0]!)!, '--declaration', path('new.html')), /./)
+      await exits(run('records', pollIdIn(uuids[0]!)!, '--declaration', path('new.html')), 0)
       const former = await asPrintedByStrikes(readFileSync(path('new.html'), 'utf8'), chain)
-      await says(
+      await exits(
         run('verify', write('former.html', former)),
+        0,
         /verdict is wrong.*Printed: Nothing is decided.*Corrected: .* are tied.*takes no further lot/s,
       )
     }))
@@ -198,7 +215,7 @@ describe('a desk with the files of release 0.7', () => {
       const corrected = read('declaration.html')
       assert.ok(!readdirSync(own).some((name) => name.startsWith('superseded')))
       assert.deepEqual(await duePages(browser, election), ['put-away'])
-      assert.match((await browser.open(`election?election=${election}`)).text, /5 of 7 voters/)
+      assertShows((await browser.open(`election?election=${election}`)).text, '5 of 7')
 
       const former = await asPrintedByStrikes(corrected, chain)
       writeFileSync(join(own, 'declaration.html'), former)
@@ -290,15 +307,14 @@ describe('a declaration of release 0.7 that counts strikes for its quorum', () =
       ['no-quorum', 8],
       /Printed: The motion is carried.*Corrected: Nothing is/s,
     ],
-    ['harmless', ['carried', 13], ['carried', 14], /13 voters.* are 14\. The verdict stays the same/],
+    ['harmless', ['carried', 13], ['carried', 14], [13, 14]],
   ] as const)
     it(`is genuine, and verify corrects it: ${name}`, async () => {
       const isWrong = printed[0] !== corrected[0]
-      const said = await says(verify(name), text)
-      assert.match(said, isWrong ? /is genuine, but its verdict is wrong/ : /is genuine, but its turnout/)
-      assert.doesNotMatch(said, /Every word and figure/)
+      const said = await exits(verify(name), 0, text)
+      assertShows(said, isWrong ? /is genuine, but its verdict is wrong/ : /is genuine, but its turnout/)
 
-      const { ok, isVerdictCorrected, results } = JSON.parse(await says(verify(name, ['--json']), /./))
+      const { ok, isVerdictCorrected, results } = JSON.parse(await exits(verify(name, ['--json']), 0))
       const decisions = [results[0].printedDecision, results[0].decision]
       assert.deepEqual(
         [ok, isVerdictCorrected, ...decisions.map((one) => [one.questions[0].status, one.quorum.reached])],
@@ -308,6 +324,6 @@ describe('a declaration of release 0.7 that counts strikes for its quorum', () =
 
   it('cannot pass as one that counts the ballots', async () => {
     const relabelled = verify('wrong-list', [], (text) => text.replace('"version":2', '"version":3'))
-    await says(relabelled, /it says "The motion is carried\.", but its proof gives "Nothing is decided/, 1)
+    await exits(relabelled, 1, failure('declaration-differs', VERDICT_TEXTS.carried))
   })
 })

@@ -1,4 +1,5 @@
 /** `psephos records` against peers on real connections, whose chain is the test's. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,6 +8,7 @@ import { genesisFile } from '../../../core/ledger/genesis.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { certify, hexBytes, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import { aTalliedStage, type CeremonyStage } from '../../support/ledger/ceremony-stage.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
@@ -48,19 +50,15 @@ describe('psephos records', () => {
       const { exitCode, stdout, stderr } = await run('records', tallied.draft.uuid)
       assert.equal(exitCode, 0, stderr)
       const lines = stdout.split('\n')
-      assert.match(lines[0] ?? '', /^The bridge \(\w+\): tallied$/)
+      assertShows(lines[0] ?? '', 'The bridge', 'tallied')
       const first = lines.findIndex((line) => line.includes('  block '))
       assert.equal(
         lines[first]?.replace(/^[-\d]{10} [:\d]{8}/, 'TIME'),
         'TIME  block 1  administrator 1 (administrator) drafted the election, and so fixed everything about it',
       )
-      assert.match(lines[first + 1] ?? '', /^ +transaction [0-9a-f]{64}$/)
-      assert.match(
-        stdout,
-        /\d {2}by block 31 {2}trustee 2 neither published its key share nor complained, and was/,
-      )
-      assert.match(stdout, /^[0-9a-f]{64} {2}court \(trustee\)$/m)
-      assert.match(stdout, /^38 {2}[0-9a-f]{64} {2}validator 1, validator 2$/m)
+      assertShows(stdout, 'block 31 trustee 2')
+      assertShows(stdout, 'court (trustee)')
+      assertShows(stdout, 'validator 1, validator 2')
     }))
 
   it('gives programs the same, with header and certificate of each block', () =>
@@ -90,10 +88,7 @@ describe('psephos records', () => {
       async ({ run }) => {
         const { exitCode, stderr } = await run('records', tallied.draft.uuid)
         assert.equal(exitCode, 1)
-        assert.match(
-          stderr,
-          /^error: records-incomplete: [^\n]*the partial decryption of trustee 3[^\n]*\n$/m,
-        )
+        assertFails(stderr, 'records-incomplete', 'trustee 3')
       },
       { acts: (heights) => heights.slice(0, -1) },
     ))
@@ -112,7 +107,7 @@ describe('psephos records', () => {
       const texts = [page, written.stdout, (await run('records', uuid)).stdout]
       for (const hidden of hiddenIn(tallied)) assert.ok(!texts.some((text) => text.includes(hidden)), hidden)
       const again = await run('records', uuid, '--html', path('report.html'))
-      assert.match(again.stderr, /^error: file-exists: [^\n]*\n$/)
+      assertFails(again, 'file-exists')
     }))
 })
 

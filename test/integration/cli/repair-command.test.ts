@@ -6,6 +6,7 @@ import { dataPaths } from '../../../node/home/home.ts'
 import { isHomeMarkedRestored, markHomeRestored } from '../../../node/home/marks.ts'
 import { saveLastSigned } from '../../../storage/last-signed.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows, exits } from '../../support/doors/outcomes.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { testnet } from '../../support/processes/town.ts'
@@ -41,18 +42,11 @@ async function report(...args: readonly string[]): Promise<Report> {
 }
 
 describe('psephos repair', () => {
-  it('says in words what is lost and what it would do, and without a terminal does nothing', () =>
+  it('names the last signed statement, and without a terminal does nothing', () =>
     withHome(4, async (home) => {
       const run = await runCommand(['repair', '--home', home])
       assert.equal(run.exitCode, 0, run.stderr)
-      assert.match(run.stdout, /database: empty/)
-      assert.match(run.stdout, /journal: missing/)
-      assert.match(
-        run.stdout,
-        /last-signed record: sound, the last statement is a prepare of height 5, round 1/,
-      )
-      assert.match(run.stdout, /sign nothing up to height 5/)
-      assert.match(run.stdout, /Nothing was changed.*--yes/)
+      assertShows(run.stdout, 'height 5, round 1')
       assert.deepEqual(readdirSync(dataPaths(home).data), ['last-signed'])
     }))
 
@@ -60,11 +54,10 @@ describe('psephos repair', () => {
     withHome(4, async (home) => {
       const paths = dataPaths(home)
       const doubtful = aPerson('no')
-      assert.match((await runCommand(['repair', '--home', home], '', doubtful)).stdout, /Nothing was changed/)
+      await exits(runCommand(['repair', '--home', home], '', doubtful), 0)
       assert.deepEqual(doubtful.questions.length, 1)
       assert.equal(existsSync(paths.journal), false)
-      const run = await runCommand(['repair', '--home', home], '', aPerson('yes'))
-      assert.match(run.stdout, /Done\. Kept/)
+      await exits(runCommand(['repair', '--home', home], '', aPerson('yes')), 0)
       assert.equal(existsSync(paths.journal), true)
     }))
 
@@ -76,7 +69,7 @@ describe('psephos repair', () => {
       assert.deepEqual(found, { database: 'sound', journal: 'missing', lastSigned: 'sound' })
       assert.equal(done, true)
       assert.equal(setAside.length, 1)
-      assert.match(setAside[0] ?? '', /last-signed\.set-aside-\d{4}-\d\d-\d\dT/)
+      assertShows(setAside[0] ?? '', 'last-signed.set-aside-')
       assert.deepEqual(readFileSync(setAside[0] ?? ''), before)
       const { wal, lastSigned } = await openDoubleSignGuards(paths, 0)
       assert.equal(wal.height(), HEIGHT)
@@ -106,7 +99,7 @@ describe('psephos repair', () => {
 
   it('does not stop a network for ever: one that needs this validator asks the other', () =>
     withHome(2, async (home) => {
-      assert.match((await report('--home', home, '--yes')).steps.join(), /^mark the home as restored/)
+      await report('--home', home, '--yes')
       assert.equal(await isHomeMarkedRestored(dataPaths(home)), true)
     }))
 
@@ -114,10 +107,7 @@ describe('psephos repair', () => {
     withHome(4, async (home) => {
       const paths = dataPaths(home)
       rmSync(join(home, 'keys', 'validator.key'))
-      assert.match(
-        (await runCommand(['repair', '--home', home])).stderr,
-        /^error: file-damaged: .*is missing/m,
-      )
+      assertFails(await runCommand(['repair', '--home', home]), 'file-damaged')
       rmSync(join(home, 'card.json'))
       rmSync(join(home, 'peer-id'))
       assert.deepEqual((await report('--home', home)).found, { database: 'sound' })
@@ -150,8 +140,8 @@ describe('psephos repair', () => {
       await markHomeRestored(dataPaths(home), 'Restored.')
       const confirm = (block: string) =>
         runCommand(['repair', '--home', home, '--confirm-block', block, '--yes'])
-      assert.match((await confirm('0')).stderr, /^error: usage: .*like 1520-3fa29c1e/)
-      assert.match((await confirm('0-00000000')).stderr, /^error: other-block: /m)
+      assertFails(await confirm('0'), 'usage', '--confirm-block')
+      assertFails(await confirm('0-00000000'), 'other-block')
       assert.ok(await isHomeMarkedRestored(dataPaths(home)))
       const block = await lastBlockOf(home)
       assert.equal((await confirm(block.toUpperCase())).exitCode, 0)

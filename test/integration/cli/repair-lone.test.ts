@@ -6,6 +6,7 @@ import { saveLastSigned } from '../../../storage/last-signed.ts'
 import { openChainDatabase } from '../../../storage/level-database.ts'
 import { saveWal } from '../../../storage/wal.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows, exits } from '../../support/doors/outcomes.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { eraseRecord } from '../../support/storage/damaged-blocks.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
@@ -31,12 +32,11 @@ describe('psephos repair for the only validator', () => {
       const before = readdirSync(dirname(path))
       const run = await repair(home)
       assert.equal(run.exitCode, 1)
-      assert.match(run.stderr, /error: only-copy: .*--fetch.*psephos restore/)
-      assert.doesNotMatch(run.stdout, /Done/)
+      assertFails(run, 'only-copy', 'psephos restore', '--fetch')
       assert.deepEqual(readdirSync(dirname(path)), before)
       const checked = await runCommand(['db', 'check', '--home', home, '--json'])
       assert.equal(JSON.parse(checked.stdout).height, height)
-      assert.match((await repair(home, '--fetch')).stdout, /chain\.set-aside/)
+      assertShows((await repair(home, '--fetch')).stdout, 'chain.set-aside')
       assert.ok(!existsSync(path))
     }))
 
@@ -45,9 +45,9 @@ describe('psephos repair for the only validator', () => {
       const paths = dataPaths(home)
       for (const name of readdirSync(paths.database)) writeFileSync(join(paths.database, name), 'damaged')
       for (const guard of [paths.journal, paths.lastSigned]) rmSync(guard)
-      assert.match((await repair(home, '--fetch')).stdout, /chain\.set-aside/)
+      assertShows((await repair(home, '--fetch')).stdout, 'chain.set-aside')
       assert.ok(existsSync(paths.restored))
-      assert.match((await repair(home)).stderr, /error: others-too-few: /)
+      assertFails(await repair(home), 'others-too-few')
     }))
 
   it('recovers a database only if no final block is lost', () =>
@@ -60,9 +60,9 @@ describe('psephos repair for the only validator', () => {
       }
       writeFileSync(join(paths.database, 'CURRENT'), 'damaged')
       await signAt(height + 2)
-      assert.match((await repair(home)).stderr, /error: only-copy: /)
+      assertFails(await repair(home), 'only-copy')
       await signAt(height + 1)
-      assert.match((await repair(home)).stdout, /^Done\.\nThen look again/m)
+      await exits(repair(home), 0)
       assert.equal((await runCommand(['db', 'check', '--home', home])).exitCode, 0)
     }))
 })

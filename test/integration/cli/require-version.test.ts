@@ -3,6 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { TEXTS as DESK_TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { Administrator } from '../../../apps/office/library/office.ts'
 import { toHex } from '../../../core/base/bytes.ts'
@@ -16,6 +17,7 @@ import { WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor } from '../../support/desk/draft-editor.ts'
 import { filesWithText } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, exits, failure, withFields } from '../../support/doors/outcomes.ts'
 import { atSecond, frozenWith, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { upgradeTo } from '../../support/ledger/governance-builders.ts'
@@ -31,7 +33,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { inTown, says } from '../../support/office/town.ts'
+import { inTown } from '../../support/office/town.ts'
 
 const WHY = ['--reason', 'A mishap']
 const QUESTION = { question: 'Build it?', answers: ['Yes', 'No'], min: 1, max: 1 }
@@ -49,18 +51,14 @@ describe('protocol version 5', () => {
       async ({ chain, run, as, administer, write, path }) => {
         const uuid = anOpenOne(chain)
         const draft = write('draft.json', JSON.stringify(FILE))
-        await says(
-          administer('draft', draft),
-          /^error: wrong-version: .*has protocol version 5.*Upgrade/ms,
-          1,
-        )
+        await exits(administer('draft', draft), 1, failure('wrong-version', 'version 5'))
 
         upgradeTo(chain, 6)
         extend(chain, [])
         const height = chain.state.head.height
         const keys = aRoll(3).map(({ credential }) => credential)
         const roll = write('roll.json', JSON.stringify(keys.sort(compareCredentials).map(toHex)))
-        const old = /^error: wrong-version: .*before protocol version 6.*psephos 0\.9/ms
+        const old = failure('wrong-version', 'psephos 0.9')
         for (const words of [
           ['change', 'cancel', uuid, ...WHY],
           ['change', 'closing', uuid, '--to', isoTime(atSecond(240)), ...WHY],
@@ -72,18 +70,18 @@ describe('protocol version 5', () => {
           ['election', 'release', uuid],
           ['election', 'declare', uuid],
         ])
-          await says(as(1, ...words), old, 1)
-        await says(run('election', 'copy', uuid, '--out', path('copy.json')), old, 1)
-        await says(
+          await exits(as(1, ...words), 1, old)
+        await exits(run('election', 'copy', uuid, '--out', path('copy.json')), 1, old)
+        await exits(
           administer('draft', write('copy.json', JSON.stringify({ ...FILE, corrects: uuid }))),
-          old,
           1,
+          old,
         )
         assert.equal(chain.state.head.height, height)
 
-        await says(run('election', 'show', uuid), /phase +open/)
-        await says(run('change', 'list', uuid), /No request waits/)
-        await says(administer('draft', draft, '--json'), /"ok":true/)
+        await exits(run('election', 'show', uuid, '--json'), 0, withFields({ phase: 'open' }))
+        await exits(run('change', 'list', uuid), 0)
+        await exits(administer('draft', draft, '--json'), 0)
       },
       aChain(aGenesis({ protocolVersion: 5, noticeBlocks: 2, trustees: [aTrustee('trustee 1')] })),
     ))
@@ -92,14 +90,14 @@ describe('protocol version 5', () => {
     atADesk(
       async ({ browser, chain }) => {
         const election = anOpenOne(chain)
-        const old = /can only show it/
-        assert.match((await browser.open('network')).text, old)
+        const old = DESK_TEXTS.errors['wrong-version']
+        assertShows((await browser.open('network')).text, old)
         const { text } = await browser.open(`election?election=${election}`)
-        assert.match(text, /The bridge.*can only show it/s)
-        assert.doesNotMatch(text, /href="(changes|paper)\?/)
+        assertShows(text, 'The bridge', DESK_TEXTS.errors['wrong-version'])
+        assertLacks(text, 'href="changes?', 'href="paper?')
         for (const page of ['changes', 'paper', 'release'])
-          assert.match((await browser.open(`${page}?election=${election}`)).text, old, page)
-        assert.match((await browser.post('change', { election, act: 'cancel', reason: 'No' })).text, old)
+          assertShows((await browser.open(`${page}?election=${election}`)).text, old)
+        assertShows((await browser.post('change', { election, act: 'cancel', reason: 'No' })).text, old)
       },
       { protocolVersion: 5, registrars: 3 },
     ))

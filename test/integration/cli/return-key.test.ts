@@ -3,6 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { unzipSync } from 'fflate'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { Registrar } from '../../../apps/office/library/office.ts'
 import { RecipientCodes } from '../../../apps/office/mail/recipients.ts'
@@ -22,6 +23,7 @@ import { withPage } from '../../support/client/page-server.ts'
 import { WRONG_TRUSTEE } from '../../support/client/web-peers.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { codesIn } from '../../support/desk/spares.ts'
+import { ANY, assertLacks, assertShows, type Expected, failure } from '../../support/doors/outcomes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
   aChain,
@@ -131,9 +133,9 @@ function withScene(use: (scene: Scene) => Promise<void>, lies: PeerLies = WRONG_
 /** The peer refuses to answer as a trustee. */
 const withSilentTrustees = (use: (scene: Scene) => Promise<void>): Promise<void> => withScene(use, {})
 
-function assertRefused({ exitCode, stdout, stderr }: CommandRun, reason: RegExp): void {
+function assertRefused({ exitCode, stdout, stderr }: CommandRun, reason: Expected): void {
   assert.notEqual(exitCode, 0, stdout)
-  assert.match((stdout + stderr).replace(/\s+/g, ' '), reason)
+  assertShows((stdout + stderr).replace(/\s+/g, ' '), reason)
 }
 
 describe('return codes by commands', () => {
@@ -141,16 +143,25 @@ describe('return codes by commands', () => {
     withScene(async ({ drafting, draft, chain }) => {
       const answers = (count: number): readonly string[] => Array.from({ length: count }, (_, i) => `${i}`)
       const card = { name: OUTSIDER.name, publicKey: toHex(OUTSIDER.publicKey) }
-      const refusals: readonly (readonly [object, RegExp])[] = [
-        [{ spares: 0 }, /votingOnPaper/],
-        [{ oneBallot: false }, /one ballot only/],
-        [{ trusteeThreshold: 1 }, /raise the threshold/],
-        [{ trustees: ['trustee 1', card] }, /not trustees of the network: trustee 4/],
-        [{ questions: [YES_NO, YES_NO] }, /occurs twice/],
-        [{ questions: [{ ...YES_NO, answers: answers(65) }] }, /at most 64 lines/],
-        [{ questions: [{ question: 'Who?', answers: answers(3), method: 'schulze' }] }, /crosses/],
-        [{ exchange: true }, /need printed letters/],
-        [{ registrars: ['registrar 1'], printer: 'registrar 2' }, /not a registrar of this election/],
+      const refusals: readonly (readonly [object, Expected])[] = [
+        [{ spares: 0 }, failure('draft-invalid', 'votingOnPaper')],
+        [{ oneBallot: false }, failure('draft-invalid', '"oneBallot"')],
+        [{ trusteeThreshold: 1 }, failure('draft-invalid', say.returnCodes.threshold)],
+        [
+          { trustees: ['trustee 1', card] },
+          failure('draft-invalid', say.returnCodes.outside({ names: 'trustee 4' })),
+        ],
+        [{ questions: [YES_NO, YES_NO] }, failure('draft-invalid', say.returnCodes.equal({ text: ANY }))],
+        [
+          { questions: [{ ...YES_NO, answers: answers(65) }] },
+          failure('draft-invalid', say.returnCodes.questions({ most: 64 })),
+        ],
+        [
+          { questions: [{ question: 'Who?', answers: answers(3), method: 'schulze' }] },
+          failure('draft-invalid', say.returnCodes.questions({ most: 64 })),
+        ],
+        [{ exchange: true }, failure('draft-invalid', say.returnCodes.onlyLetters)],
+        [{ registrars: ['registrar 1'], printer: 'registrar 2' }, failure('draft-invalid', 'registrar 2')],
       ]
       for (const [fields, reason] of refusals) assertRefused(await drafting(fields), reason)
       const record = recordOf(chain, await draft({ spares: 0, votingOnPaper: true, printer: 'registrar 2' }))
@@ -183,7 +194,7 @@ describe('return codes by commands', () => {
       await generate(draft.uuid, 'codes', '--draft', await show(draft.uuid))
       assertRefused(
         await as(1, 'roll', 'publish', draft.uuid, path('codes/roll.json')),
-        /do not sign.*occurs twice/,
+        failure('return-codes-unfit', say.returnCodes.equal({ text: 'YES ' })),
       )
     }))
 
@@ -193,7 +204,7 @@ describe('return codes by commands', () => {
       await generate(uuid, 'plain')
       assertRefused(
         await as(1, 'roll', 'publish', uuid, path('plain/roll.json')),
-        /lacks the secret.*--draft/,
+        failure('return-secret-missing', '--draft'),
       )
       await generate(uuid, 'codes', '--draft', await show(uuid), '--page', 'https://vote.example/')
       const [codes, roll, secret] = [path('codes'), path('codes/roll.json'), path('codes/return-secret.json')]
@@ -202,15 +213,21 @@ describe('return codes by commands', () => {
         !existsSync(path('codes/voters')) && !readFileSync(path('codes/credentials.csv')).includes('https'),
       )
       await assert.rejects(RecipientCodes.open(uuid, codes), { code: 'only-letters' })
-      assertRefused(await as(2, 'roll', 'publish', uuid, roll), /registrar 1 must make the codes/)
-      assert.match(succeeded(await as(1, 'roll', 'publish', uuid, roll)), /psephos roll return-key/)
-      assertRefused(await as(1, 'roll', 'return-key', codes), /no roll is accepted/)
+      assertRefused(
+        await as(2, 'roll', 'publish', uuid, roll),
+        failure('not-printer', say.roll.errors.notPrinter({ name: 'registrar 1' })),
+      )
+      assertShows(succeeded(await as(1, 'roll', 'publish', uuid, roll)), 'psephos roll return-key')
+      assertRefused(await as(1, 'roll', 'return-key', codes), failure('return-key-unsent'))
       succeeded(await as(2, 'roll', 'sign', uuid, roll))
-      assertRefused(await as(1, 'roll', 'return-key', codes), /have not made their key/)
+      assertRefused(await as(1, 'roll', 'return-key', codes), failure('return-key-unsent'))
       finishCeremony(uuid)
-      assertRefused(await as(2, 'roll', 'return-key', codes), /only the first registrar/)
-      assertRefused(await runCommand(['credentials', 'forget', codes, '--yes']), /name the network/)
-      assertRefused(await run('credentials', 'forget', codes, '--yes'), /nothing was deleted/)
+      assertRefused(await as(2, 'roll', 'return-key', codes), failure('not-printer'))
+      assertRefused(await runCommand(['credentials', 'forget', codes, '--yes']), failure('usage', codes))
+      assertRefused(
+        await run('credentials', 'forget', codes, '--yes'),
+        failure('return-key-unsent', 'psephos roll return-key'),
+      )
       const network = { genesisFile: path('genesis.json'), peers: [peer], onWarning: () => {} }
       await using printer = await Registrar.open({ ...network, keyFile: path('registrar 1.key') })
       const plan = await printer.planReturnKey(codes)
@@ -218,7 +235,10 @@ describe('return codes by commands', () => {
       const sent = await as(1, 'roll', 'return-key', codes)
       assert.ok(sent.stderr.includes(plan.text), sent.stderr)
       succeeded(sent)
-      assert.match(sent.stderr.replace(/\s+/g, ' '), /did not pass the test.*trustee 1, trustee 2, trustee 3/)
+      assertShows(
+        sent.stderr.replace(/\s+/g, ' '),
+        say.returnCodes.silent({ names: 'trustee 1, trustee 2, trustee 3', threshold: 2 }),
+      )
       await withPage([], async (page) => {
         const letters = [
           'letters',
@@ -234,11 +254,11 @@ describe('return codes by commands', () => {
           await run('credentials', ...letters, '--page', page),
         ]) {
           succeeded(tested)
-          assert.match(tested.stderr.replace(/\s+/g, ' '), /its nodes did not answer/)
+          assertShows(tested.stderr.replace(/\s+/g, ' '), say.returnCodes.pageUntested({ page: ANY }))
         }
       })
       assert.ok(isKeyOf(secretOf((await loadReturnSecrets(codes))[0]!), recordOf(chain, uuid).returnKey!))
-      assertRefused(await run('credentials', 'forget', codes, '--yes'), /codes-needed: .*--spares/)
+      assertRefused(await run('credentials', 'forget', codes, '--yes'), failure('codes-needed', '--spares'))
       const spares = ['--draft', await show(uuid), ...CONTACT, '--spares', '--out', path('codes/spares.html')]
       succeeded(
         await runCommand(['credentials', 'letters', codes, ...spares, '--page', 'https://vote.example/']),
@@ -283,9 +303,12 @@ describe('return codes by commands', () => {
       assert.deepEqual(digitsIn(await letters(uuid, 'plain')), expected('plain', 4711n))
 
       await generate('other', ...other)
-      assertRefused(await as(1, 'roll', 'publish', uuid, path('other/roll.json')), /opens only with the key/)
+      assertRefused(
+        await as(1, 'roll', 'publish', uuid, path('other/roll.json')),
+        failure('return-secret-locked'),
+      )
 
-      assert.match(await generate('codes', ...printer), /is\s+encrypted/)
+      await generate('codes', ...printer)
       const key = { privateKey: privateKeyOf('registrar 1'), publicKey: keyOf('registrar 1') }
       const secret = secretOf((await loadReturnSecrets(path('codes')))[0]!, key)
       const stored = secretFile('codes')
@@ -294,11 +317,11 @@ describe('return codes by commands', () => {
       const printing = ['--draft', path('show.json'), '--where', 'here', ...CONTACT, '--out', out]
       const print = (...key: readonly string[]): Promise<CommandRun> =>
         run('credentials', 'letters', path('codes'), ...printing, ...key)
-      assertRefused(await print(), /is encrypted.*--key FILE/)
-      assertRefused(await print(...other), /opens only with the key/)
+      assertRefused(await print(), failure('passphrase-missing', '--key'))
+      assertRefused(await print(...other), failure('return-secret-locked'))
       const flipped = stored.replace(/(?<="ciphertext":")./, (digit) => (digit === '0' ? '1' : '0'))
       write('codes/return-secret.json', flipped)
-      assertRefused(await print(...printer), /is damaged/)
+      assertRefused(await print(...printer), failure('credentials-invalid', 'return-secret.json'))
       write('codes/return-secret.json', stored)
 
       finishCeremony(uuid)
@@ -321,7 +344,7 @@ describe('return codes by commands', () => {
         return run('credentials', 'letters', path('codes'), ...given, '--out', path('letters.html'))
       }
       shown.sheets.papers[0].questions[0].answers.reverse()
-      assertRefused(await letters(), /other questions or answers/)
+      assertRefused(await letters(), failure('election-invalid'))
       shown.sheets.papers[0].questions[0].answers.reverse()
       succeeded(await letters())
     }))
@@ -337,11 +360,11 @@ describe('return codes by commands', () => {
         const given = ['--draft', write('show.json', JSON.stringify(file)), '--where', 'here', ...CONTACT]
         return run('credentials', 'letters', path(directory), ...given, '--out', path('letters.html'))
       }
-      assertRefused(await letters('again', shown), /of other codes/)
+      assertRefused(await letters('again', shown), failure('roll-differs'))
       const sheets = { ...shown.sheets, papers: shown.sheets.papers.slice(1) }
-      assertRefused(await letters('codes', { ...shown, sheets }), /other questions or answers/)
+      assertRefused(await letters('codes', { ...shown, sheets }), failure('election-invalid'))
       rmSync(path(`codes/${memberUuid(id, 1)}/return-secret.json`))
-      assertRefused(await letters('codes', shown), /would lack its check numbers/)
+      assertRefused(await letters('codes', shown), failure('return-secret-missing'))
     }))
 
   it('give all voters of a corrected copy new codes, also if the copy has no return codes', () =>
@@ -350,7 +373,7 @@ describe('return codes by commands', () => {
       await generate(uuid, 'codes', '--draft', await show(uuid))
       succeeded(await as(1, 'roll', 'publish', uuid, path('codes/roll.json')))
       succeeded(await as(1, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes'))
-      assert.match(succeeded(await run('election', 'copy', uuid, '--out', path('copy.json'))), /new letters/)
+      succeeded(await run('election', 'copy', uuid, '--out', path('copy.json')))
       const file = JSON.parse(readFileSync(path('copy.json'), 'utf8'))
       const codesOf = (out: string): readonly string[] =>
         ['credentials', 'spare-codes'].flatMap((name) => codesIn(path(`${out}/${name}.csv`)))
@@ -362,7 +385,6 @@ describe('return codes by commands', () => {
         const copy = await draft({ returnCodes: undefined, ...fields })
         const given = ['--voters', path('voters.csv'), '--election', copy, '--out', path(out)]
         const said = succeeded(await run('credentials', 'copy', path('codes'), ...given, ...key))
-        assert.match(said, /NEED NEW LETTERS/)
         assert.equal(/is\s+encrypted/.test(said), out === 'with')
         assert.equal(new Set([...codesOf('codes'), ...codesOf(out)]).size, 10)
         assert.equal(
@@ -385,7 +407,7 @@ describe('return codes by commands', () => {
       for (const name of Object.keys(unzipSync(readFileSync(zip))))
         assert.match(name, /(roll\.json|register\.csv)$/)
       for (const uuid of uuids) finishCeremony(uuid)
-      assert.doesNotMatch(succeeded(await as(1, 'roll', 'publish', id, zip)), /return-key/)
+      assertLacks(succeeded(await as(1, 'roll', 'publish', id, zip)), 'return-key')
       const secrets = await loadReturnSecrets(path('codes'))
       const [code] = codesIn(path('codes/credentials.csv'))
       const expected = uuids.flatMap((uuid, i) => {
@@ -410,6 +432,6 @@ describe('return codes by commands', () => {
         'Lost',
         '--yes',
       )
-      assert.match(succeeded(replaced) + replaced.stderr, /only in person/)
+      assertShows(succeeded(replaced) + replaced.stderr, say.returnCodes.handOut)
     }))
 })

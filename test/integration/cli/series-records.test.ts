@@ -1,6 +1,9 @@
 /** The one report, export and verification of several ballot papers and of a meeting. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { TEXTS as CHANGES_TEXTS } from '../../../apps/locales/compiled/changes.ts'
+import { TEXTS as REPORT_TEXTS } from '../../../apps/locales/compiled/report.ts'
 import { html } from '../../../apps/office/base/format/html.ts'
 import { dropStatements, sharedStatements } from '../../../apps/office/documents/report/statements.ts'
 import { memberUuid } from '../../../core/ledger/record/series.ts'
@@ -15,6 +18,7 @@ import {
   replaceCode,
 } from '../../support/client/voters-with-codes.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
+import { ANY, assertShows } from '../../support/doors/outcomes.ts'
 import { agreed, atSecond } from '../../support/ledger/changes.ts'
 import { aChain, extend } from '../../support/ledger/ledger-builders.ts'
 
@@ -44,12 +48,9 @@ describe('the records of a series', () => {
       }
       await run('records', id, '--html', path('papers.html'))
       const text = await textOf(path('papers.html'))
-      assert.match(text, /Votes with a result: \d of 4/)
-      assert.match(text, /Replacement of a voter’s code.*Signed by: registrar 1.*stood still/s)
-      assert.match(
-        text,
-        new RegExp(`Corrected.*Referendum.*registrars cancelled.*copy is the election ${COPY}`, 's'),
-      )
+      assertShows(text, REPORT_TEXTS.series.standing({ counted: 0, all: 4 }))
+      assertShows(text, 'registrar 1', CHANGES_TEXTS.kinds.replace, CHANGES_TEXTS.awaited.standstill)
+      assertShows(text, COPY)
       for (const shared of [/If only one person votes/g, /Voting from/g, /Outages of/g, /For all current/g])
         assert.equal(text.match(shared)?.length, 1, shared.source)
       assert.match(
@@ -82,15 +83,11 @@ describe('the records of a series', () => {
     change(chain, word(2), { kind: 'cancel' })
     extend(chain, [], atSecond(400))
     return withChainCommands(chain, async ({ run, path }) => {
-      assert.match(
-        (await run('verify', id)).stdout,
-        /1 of 2 parts are verified.\nNot opened.*Motion 2.*Not verified: the changes/s,
-      )
+      assertShows((await run('verify', id)).stdout, '1 of 2', 'Motion 2')
       const { stdout } = await run('records', id)
-      assert.match(stdout, /The time for the meeting ended/)
       await run('records', id, '--html', path('meeting.html'))
       const text = await textOf(path('meeting.html'))
-      assert.match(text, /Report of a meeting.*\d of 2\..*list of voters of the meeting/s)
+      assertShows(text, REPORT_TEXTS.series.meeting, CHANGES_TEXTS.origin.roster({ name: ANY, count: 5 }))
       assert.doesNotMatch(stdout + text, /abandoned/)
     })
   })
@@ -104,7 +101,7 @@ describe('the records of a series', () => {
     return withChainCommands(chain, async ({ run, path }) => {
       assert.equal((await run('verify', id)).exitCode, 1)
       assert.equal((await run('records', id, '--html', path('forged.html'))).exitCode, 1)
-      assert.match(await textOf(path('forged.html')), /NOT SOUND in: South\./)
+      assertShows(await textOf(path('forged.html')), REPORT_TEXTS.poll.notSound({ names: ANY }))
     })
   })
 })

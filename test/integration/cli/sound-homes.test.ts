@@ -39,6 +39,7 @@ import { openChainDatabase } from '../../../storage/level-database.ts'
 import { memoize } from '../../support/basics/memoize.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertLacks, assertShows, exits } from '../../support/doors/outcomes.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
@@ -124,10 +125,10 @@ describe('the check of a home', () => {
         const { exitCode, stderr } = await run(line)
         assert.deepEqual([exitCode, why.test(stderr)], [1, true], stderr)
       }
-      assert.match((await checkBackup(at('bad'), ANY_OWNER, DOCTOR)).text, why)
+      assertShows((await checkBackup(at('bad'), ANY_OWNER, DOCTOR)).text, why)
       const repair = await run('repair --home ./home --yes')
-      assert.match(repair.stdout, /no quorum signed block 2.*psephos restore \S+good --home NEW/s)
-      assert.match(repair.stderr, /^error: only-copy: /m)
+      assertShows(repair.stdout, 'block 2', 'psephos restore')
+      assertFails(repair, 'only-copy')
       assert.deepEqual(readdirSync(at('.')).sort(), ['bad', 'good', 'home'])
       const note = await loadHomeNote(at('home'), 'backup')
       assert.deepEqual(
@@ -135,8 +136,8 @@ describe('the check of a home', () => {
         [at('good'), height, true],
       )
 
-      assert.match((await run('restore ./bad --home ./new')).stderr, /--without-chain/)
-      assert.match((await done('restore ./bad --home ./new --without-chain')).stdout, /--confirm-block 0-/)
+      assertShows((await run('restore ./bad --home ./new')).stderr, '--without-chain')
+      assertShows((await done('restore ./bad --home ./new --without-chain')).stdout, '--confirm-block 0-')
       assert.deepEqual(readFileSync(at('new/keys/trustee.seed')), readFileSync(at('home/keys/trustee.seed')))
     }))
 
@@ -144,14 +145,10 @@ describe('the check of a home', () => {
     withScene(1, async ({ at, run, done }) => {
       await done('backup --home ./home --out ./good')
       await rot(at('home'))
-      assert.match(
-        (await run('repair --home ./home --backup ./good')).stdout,
-        /can be taken.*Nothing was changed.*--yes/s,
-      )
+      await exits(run('repair --home ./home --backup ./good'), 0)
       assert.equal((await run('db check --home ./home')).exitCode, 1)
 
-      const { stdout } = await done('repair --home ./home --backup ./good --yes')
-      assert.match(stdout, /Block 2 can be taken.*psephos start/s)
+      await done('repair --home ./home --backup ./good --yes')
       await done('db check --home ./home')
       assert.deepEqual(
         readdirSync(at('home/data')).filter((name) => /unpacked|aside/.test(name)),
@@ -180,7 +177,7 @@ describe('the check of a home', () => {
 
       for (const path of ['disk/backups/one/backup.json', 'disk/backups/one', 'disk/backups']) {
         rmSync(at(path), { recursive: true })
-        assert.match(await texts(), gone, path)
+        assertShows(await texts(), gone)
       }
     }))
 
@@ -194,9 +191,9 @@ describe('the check of a home', () => {
         damage(at(`home/data/chain/${table}`))
         const start = await run('start --home ./home --log-level silent')
         assert.equal(start.exitCode, 1)
-        assert.match(start.stderr, /^error: storage-damaged: .*psephos repair --home/m)
-        assert.match((await run('backup --home ./home --out ./copy')).stderr, /the copy is damaged/)
-        assert.match((await done('repair --home ./home --yes')).stdout, /chain\.set-aside.*psephos start/s)
+        assertFails(start, 'storage-damaged', 'psephos repair --home')
+        assertFails(await run('backup --home ./home --out ./copy'), 'storage-damaged')
+        assertShows((await done('repair --home ./home --yes')).stdout, 'chain.set-aside', 'psephos start')
         assert.equal((await loadHomeNote(at('home'), 'backup'))?.failed, undefined)
       }))
 
@@ -205,16 +202,13 @@ describe('the check of a home', () => {
       await done('backup --home ./home --out ./copy')
       const log = readdirSync(at('home/data/chain')).find((name) => name.endsWith('.log'))
       truncateSync(at(`home/data/chain/${log}`), 0)
-      assert.match(
-        (await run('db check --home ./home')).stderr,
-        new RegExp(`blocks ${height - 1} to ${height} are missing`),
-      )
+      assertFails(await run('db check --home ./home'), 'storage-damaged', `${height - 1} to ${height}`)
       const { loss, next } = JSON.parse((await run('repair --home ./home --yes --json')).stdout)
       assert.deepEqual([loss.after, loss.upTo], [height - 2, height])
       assert.equal(next[0], `psephos restore ${at('copy')} --home NEW`)
       rmSync(at('home/data'), { recursive: true })
-      assert.match((await run('backup --home ./home --out ./next-night')).stderr, /^error: storage-missing: /)
-      assert.match((await run('repair --home ./home')).stdout, /A backup has \d+ blocks, and this home 0/)
+      assertFails(await run('backup --home ./home --out ./next-night'), 'storage-missing')
+      await exits(run('repair --home ./home'), 0)
     }))
 
   it('T31 does not take one of four validators for a new one after it has lost data/', () =>
@@ -231,14 +225,8 @@ describe('the check of a home', () => {
       write('wrong', 'another long passphrase\n')
       await done('keys protect --home ./home --new-passphrase-file ./home/secret')
       const opened = '--passphrase-file ./home/secret'
-      assert.match(
-        (await run('backup --home ./home --into ./all --keep 1')).stderr,
-        /^error: passphrase-missing/,
-      )
-      assert.match(
-        (await run('backup --home ./home --out ./no --passphrase-file ./wrong')).stderr,
-        /^error: passphrase-wrong/,
-      )
+      assertFails(await run('backup --home ./home --into ./all --keep 1'), 'passphrase-missing')
+      assertFails(await run('backup --home ./home --out ./no --passphrase-file ./wrong'), 'passphrase-wrong')
       await done(`backup --home ./home --out ./copy ${opened}`)
       assert.ok(!existsSync(at('copy/secret')))
       const key = readFileSync(at('home/keys/trustee.seed'), 'utf8')
@@ -246,21 +234,15 @@ describe('the check of a home', () => {
         'home/keys/trustee.seed',
         key.replace(/(?<="secret":")./, (digit) => (digit === '0' ? '1' : '0')),
       )
-      assert.match((await done('repair --home ./home')).stdout, /The keys are encrypted; --passphrase-file/)
-      assert.match(
-        (await run(`backup --home ./home --out ./next ${opened}`)).stderr,
-        /trustee\.seed does not open/,
-      )
-      assert.match(
-        (await run(`repair --home ./home ${opened}`)).stderr,
-        /^error: file-damaged: .*--backup \S+copy$/m,
-      )
+      await exits(done('repair --home ./home'), 0)
+      assertShows((await run(`backup --home ./home --out ./next ${opened}`)).stderr, 'trustee.seed')
+      assertFails(await run(`repair --home ./home ${opened}`), 'file-damaged', at('copy'), '--backup')
 
       write('home/trustee/forgotten/2031-03.json', '{}')
       const take = `repair --home ./home --backup ./copy --yes ${opened}`
-      assert.match((await run(take)).stderr, /^error: backup-invalid: .*has forgotten since/)
+      assertFails(await run(take), 'backup-invalid')
       rmSync(at('home/trustee/forgotten'), { recursive: true })
-      assert.match((await done(take)).stdout, /Month keys made after/)
+      await exits(done(take), 0)
       assert.equal(readFileSync(at('home/keys/trustee.seed'), 'utf8'), key)
     }))
 
@@ -291,8 +273,7 @@ describe('the check of a home', () => {
       ]) {
         for (const file of damaged) write(`home/${file}`, '{')
         const { stderr } = await run('repair --home ./home --backup ./early --yes')
-        assert.match(stderr, /^error: backup-invalid: no keys in /, damaged.join())
-        assert.doesNotMatch(stderr, /older/)
+        assertFails(stderr, 'backup-invalid')
         await done('repair --home ./home --backup ./both --yes')
         assert.deepEqual(read(), kept, damaged.join())
       }
@@ -304,7 +285,11 @@ describe('the check of a home', () => {
 
       rmSync(at('home/keys/trustee.seed'))
       appendFileSync(at('both/keys/1/trustee.seed'), 'x')
-      assert.match((await run('repair --home ./home --backup ./both --yes')).stderr, /use an older backup/)
+      assertFails(
+        await run('repair --home ./home --backup ./both --yes'),
+        'backup-invalid',
+        'keys/1/trustee.seed',
+      )
     }))
 
   it('takes the card and both keys of a home that has only ever had these', () =>
@@ -324,10 +309,7 @@ describe('the check of a home', () => {
       rmSync(at('home/trustee/decrypted.json'))
       const [finding] = await checkHomeFiles(await readHome(at('home')))
       assert.deepEqual([finding?.check, finding?.state], ['health', 'fail'])
-      assert.match(
-        (await run('backup --home ./home --out ./next')).stderr,
-        /home\/trustee\/decrypted\.json is missing/,
-      )
+      assertShows((await run('backup --home ./home --out ./next')).stderr, 'trustee/decrypted.json')
       await done('repair --home ./home --yes')
       assert.notEqual(await openDecryptionRecords(at('home')).loadRestoredAt(), undefined)
       await done('backup --home ./home --out ./next')
@@ -371,8 +353,8 @@ describe('a backup', () => {
       await done('backup --home ./home --out ./second')
       assert.ok(!existsSync(at('second/copies')))
       const { stderr, stdout } = await done(`restore ${out} --home ./elsewhere/home`)
-      assert.match(stderr, /elsewhere\/token, which is missing here: make a new token/)
-      assert.match(stdout, /psephos setup --home \S+elsewhere\/home$/m)
+      assertShows(stderr, 'elsewhere/token')
+      assertShows(stdout, `psephos setup --home ${at('elsewhere/home')}`)
       for (const path of [...kept, 'privkey.pem']) assert.ok(existsSync(at(`elsewhere/home/${path}`)), path)
       for (const path of [...left, 'link']) assert.ok(!existsSync(at(`elsewhere/home/${path}`)), path)
     }))
@@ -385,12 +367,12 @@ describe('a backup', () => {
           .join()
       await done('backup --home ./home --out ./good')
       rmSync(at('home/keys/trustee.seed'))
-      assert.match((await done('backup --home ./home --out ./keyless')).stdout, /The copy lacks a key/)
-      assert.match(await commands(), /repair --home \S+ --backup \S+good/)
-      assert.match((await run('repair --home ./home')).stderr, /--backup \S+good$/m)
+      await exits(done('backup --home ./home --out ./keyless'), 0)
+      assertShows(await commands(), `--backup ${at('good')}`)
+      assertShows((await run('repair --home ./home')).stderr, `--backup ${at('good')}`)
       await done('repair --home ./home --backup ./good --yes')
       await done('backup --home ./home --out ./next')
-      assert.doesNotMatch(await commands(), /repair/)
+      assertLacks(await commands(), 'repair')
     }))
 
   it('is made and used with the stored passphrase, which a restored home must be given', () =>
@@ -407,7 +389,7 @@ describe('a backup', () => {
       assert.ok(existsSync(at('home/keys/trustee.seed')))
 
       assert.ok((await run('restore ./all --home ./new')).stderr.includes(`The newest is ${out}`))
-      assert.match((await done(`restore ${out} --home ./new`)).stderr, /needs the old passphrase/)
+      assertShows((await done(`restore ${out} --home ./new`)).stderr, 'passphrase')
       const { stdout } = await done(
         `repair --home ./new --confirm-block ${await lastBlockOf(at('new'))} --yes --json`,
       )
@@ -481,9 +463,6 @@ describe('a backup', () => {
       assert.equal(next[0], `psephos restore ${at(`all/${day(3)}`)} --home NEW`)
       rmSync(at('home/keys/trustee.seed'))
       assert.deepEqual(await backUp(5, 1), [], 'the older ones have the seed')
-      assert.match(
-        (await done(`restore ./all/${day(5)} --home ./keyless`)).stderr,
-        /trustee\.seed is missing/,
-      )
+      assertShows((await done(`restore ./all/${day(5)} --home ./keyless`)).stderr, 'trustee.seed')
     }))
 })

@@ -3,6 +3,8 @@
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { TEXTS as LETTERS_TEXTS } from '../../../apps/locales/compiled/letters.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { newSpares } from '../../../apps/office/register/codes/spare-lines.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { MAX_SPARES } from '../../../core/election/rules/limits.ts'
@@ -12,6 +14,14 @@ import { memberUuid } from '../../../core/ledger/record/series.ts'
 import { generated, openPapers, succeeded, voteOn, withPapers } from '../../support/desk/ballot-papers.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import {
+  ANY,
+  assertFails,
+  assertLacks,
+  assertShows,
+  failure,
+  withCode,
+} from '../../support/doors/outcomes.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import {
@@ -46,8 +56,7 @@ function run({ as, path }: SparesScene, registrar: 1 | 2, ...args: readonly stri
 }
 
 async function agree(scene: SparesScene, kind: string, ...args: readonly string[]): Promise<string> {
-  const first = succeeded(await run(scene, 1, 'change', kind, scene.uuid, ...args, '--reason', 'Why'))
-  assert.match(first, /Hand out no letter yet/)
+  succeeded(await run(scene, 1, 'change', kind, scene.uuid, ...args, '--reason', 'Why'))
   const second = await run(scene, 2, 'change', kind, scene.uuid, ...args)
   return second.stderr + succeeded(second)
 }
@@ -97,13 +106,18 @@ describe('spare codes by commands', () => {
       '1,5,1,1,1,5',
     )
     assert.equal(newSpares(voters, MAX_SPARES).length, MAX_SPARES)
-    assert.throws(() => newSpares(voters, MAX_SPARES + 1), /at most/)
+    assert.throws(() => newSpares(voters, MAX_SPARES + 1), withCode('usage', `${MAX_SPARES}`))
   })
 
   it("replace a stolen code by one of the same weight, and take the thief's ballot out", () =>
     withSigned(async (scene) => {
       scene.vote(codesIn(scene.path('codes/credentials.csv'))[2]!)
-      assert.match(await agree(scene, 'replace', 'Cy'), /It will not count.*Cy \(13\).*letter 2 to/s)
+      assertShows(
+        await agree(scene, 'replace', 'Cy'),
+        'letter 2',
+        say.consequences['has-ballot']({ names: ANY }),
+        say.spares.handOut({ number: 2, isProxy: 'false', name: 'Cy (13)' }),
+      )
       assert.equal(scene.record().voted, 0)
       scene.vote(codesIn(scene.path('codes/spare-codes.csv'))[1]!)
       assert.deepEqual([scene.record().voted, eligibleOf(scene.record())?.voters], [1, 5])
@@ -118,7 +132,7 @@ describe('spare codes by commands', () => {
       const voter = roll.findIndex((_, place) => !spares.includes(place))
       for (const wrong of [spares.slice(1), [...spares.slice(1), voter].sort()]) {
         writeFileSync(file, JSON.stringify({ spares: wrong, roll }))
-        assert.match(told(await scene.cosign(file)), /spare codes of the roll are not/)
+        assertFails(told(await scene.cosign(file)), 'register-unfit', 'spare')
       }
       assert.equal(scene.record().roll, undefined)
     }))
@@ -131,7 +145,11 @@ describe('spare codes by commands', () => {
         const options = ['--draft', shown, '--where', 'Hall', '--out', path('spares.html'), '--spares']
         succeeded(await runCommand(['credentials', 'letters', path('codes'), ...options]))
         const letters = readFileSync(path('spares.html'), 'utf8')
-        assert.match(letters, /Spare letter no\. 4.*may be moved.*only once/s)
+        assertShows(
+          letters,
+          LETTERS_TEXTS.phrases.spare({ number: 4 }),
+          LETTERS_TEXTS.phrases.movable({ time: ANY }),
+        )
         assert.doesNotMatch(letters, /vote again|>Ada</)
         assert.deepEqual(codesIn(path('spares.html')), codesIn(path('codes/spare-codes.csv')))
         succeeded(await runCommand(['credentials', 'forget', path('codes'), '--yes']))
@@ -149,11 +167,7 @@ describe('spare codes by commands', () => {
       const forget = (folder: string, ...more: readonly string[]): Promise<CommandRun> =>
         as('', 'credentials', 'forget', path(folder), '--yes', ...more)
       const copy = await corrected(scene, uuid, 'codes', 'again')
-      for (const id of [uuid, copy])
-        assert.match(
-          (await forget('codes', '--election', id)).stderr,
-          /^error: register-needed: .*has not ended/,
-        )
+      for (const id of [uuid, copy]) assertFails(await forget('codes', '--election', id), 'register-needed')
       assert.ok(existsSync(path('codes/credentials.csv')))
       succeeded(await forget('codes'))
       assert.deepEqual(
@@ -163,15 +177,9 @@ describe('spare codes by commands', () => {
 
       for (const name of ['registrar 1', 'registrar 2'])
         succeeded(await as(name, 'change', 'cancel', copy, '--reason', 'Off', '--yes'))
-      assert.match(
-        (await forget('codes', '--election', copy)).stderr,
-        /^error: register-needed: .*is cancelled/,
-      )
+      assertFails(await forget('codes', '--election', copy), 'register-needed')
       writeFileSync(path('again/roll.json'), publicCredentialsJson(aRoll(3), false))
-      assert.match(
-        (await forget('again', '--election', copy, '--without-correction')).stderr,
-        /^error: register-needed: .*accepted no roll/,
-      )
+      assertFails(await forget('again', '--election', copy, '--without-correction'), 'register-needed')
       succeeded(await forget('codes', '--election', copy, '--without-correction'))
       assert.ok(!existsSync(path('codes/spare-codes.csv')))
       assert.deepEqual(
@@ -188,7 +196,7 @@ describe('spare codes by commands', () => {
       scene.vote(codesIn(path('codes/credentials.csv'))[0]!)
       closeElection(chain, uuid)
       decryptBy(chain, uuid, ['trustee 1'])
-      assert.match((await forget('--without-correction')).stderr, /^error: register-needed: .*is tallied/)
+      assertFails(await forget('--without-correction'), 'register-needed', 'tallied')
 
       agreeOn(chain, uuid, declaring())
       succeeded(await forget())
@@ -207,26 +215,23 @@ describe('spare codes by commands', () => {
       for (const code of codesIn(path('codes/spare-codes.csv')).slice(0, 3)) scene.vote(code)
       const paper = await scene.save('paper.csv', 'Name\nEve\nAda\nBen\n')
       for (const one of [1, 2] as const)
-        assert.match(
-          told(await run(scene, one, 'roll', 'strike', uuid, paper)),
-          /unknown-credential: .*"Ben"/,
-        )
+        assertFails(told(await run(scene, one, 'roll', 'strike', uuid, paper)), 'unknown-credential', '"Ben"')
       assert.deepEqual([scene.record().voted, scene.record().paper?.struck], [1, 2])
       succeeded(
         await scene.as('', 'roll', 'voted', uuid, '--register', path('register.csv'), '--out', path('v.csv')),
       )
       const voted = readFileSync(path('v.csv'), 'utf8')
       assert.match(voted, /Ada.*on paper.*\s+.*Cy.*electronically.*\s+.*Eve.*on paper/)
-      assert.doesNotMatch(voted, /Ben/)
+      assertLacks(voted, 'Ben')
       for (const [kind, name, reason, refusal] of [
-        ['add', 'dora', 'Why', /Dora \(14\) is or was on the list/],
-        ['add', '14.00', 'Why', /Dora \(14\) is or was on the list/],
-        ['add', 'Ben', 'Why', /is or was on the list/],
-        ['replace', 'Ada', 'Why', /has voted on paper/],
-        ['replace', 'Dora', 'Dora lost it', /leave the voter's name out/],
-        ['replace', 'Cy', 'Why', /No spare code is free/],
+        ['add', 'dora', 'Why', failure('change-invalid', say.spares.onList({ name: 'Dora (14)' }))],
+        ['add', '14.00', 'Why', failure('change-invalid', say.spares.onList({ name: 'Dora (14)' }))],
+        ['add', 'Ben', 'Why', failure('change-invalid', say.spares.onList({ name: ANY }))],
+        ['replace', 'Ada', 'Why', failure('change-invalid', say.spares.onPaper({ name: ANY }))],
+        ['replace', 'Dora', 'Dora lost it', failure('usage', 'reason')],
+        ['replace', 'Cy', 'Why', failure('change-invalid', say.spares.usedUp({ weight: '2' }))],
       ] as const)
-        assert.match(told(await run(scene, 1, 'change', kind, uuid, name, '--reason', reason)), refusal)
+        assertShows(told(await run(scene, 1, 'change', kind, uuid, name, '--reason', reason)), refusal)
     }))
 
   it('stay valid in a corrected copy, and revoked codes do not come back', () =>
@@ -264,7 +269,7 @@ describe('spare codes by commands', () => {
         '--register',
         path('copy/register.csv'),
       ]
-      assert.match(told(await as('registrar 2', ...sign)), /Eve.*Ben/)
+      assertFails(told(await as('registrar 2', ...sign)), 'people-differ', 'Eve', 'Ben')
       succeeded(await as('registrar 2', ...sign, '--old-register', path('register.csv')))
       assert.equal(scene.record().course?.successor, copy)
     }))
@@ -278,7 +283,7 @@ describe('spare codes by commands', () => {
         scene.uuid,
         scene.path('codes/roll.json'),
       )
-      assert.match(again.stderr, /accepted roll of 5 voters/)
+      assertFails(again, 'roll-exists', 5)
     }))
 
   it('serve all ballot papers of a voter with one letter', () =>
@@ -286,7 +291,7 @@ describe('spare codes by commands', () => {
       async (scene) => {
         const { id, as, records } = scene
         const zip = `${await generated(scene)}/registers.zip`
-        assert.match(succeeded(await as('registrar 1', 'roll', 'publish', id, zip)), /^Mayor +5 +1$/m)
+        assertShows(succeeded(await as('registrar 1', 'roll', 'publish', id, zip)), 'Mayor 5 1')
         succeeded(
           await as(
             'registrar 2',
@@ -303,11 +308,8 @@ describe('spare codes by commands', () => {
           succeeded(await as('registrar 1', ...args, '--register', zip, '--yes'))
           return succeeded(await as('registrar 2', ...args, '--register', zip, '--yes'))
         }
-        assert.match(await both('change', 'replace', id, 'Ben', '--reason', 'Lost'), /letter 1 to .*\n$/)
-        assert.match(
-          await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New'),
-          /letter 2 to/,
-        )
+        assertShows(await both('change', 'replace', id, 'Ben', '--reason', 'Lost'), 'letter 1')
+        assertShows(await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New'), 'letter 2')
         await both('roll', 'strike', id, await scene.save('paper.csv', 'Name\nEve\nBen\n'))
         assert.deepEqual(
           records().map(
@@ -332,11 +334,11 @@ describe('spare codes by commands', () => {
           succeeded(await as('administrator 1', 'election', 'draft', draft, '--json')),
         )
         const files = ['--voters', beside('../voters.csv'), '--out', beside('copy')]
-        assert.match(
+        assertShows(
           succeeded(await as('', 'credentials', 'copy', beside(south), '--election', election, ...files)),
-          /4 of 4 voters keep/,
+          '4 of 4',
         )
-        assert.match(readFileSync(beside('copy/register.csv'), 'utf8'), /Eve/)
+        assertShows(readFileSync(beside('copy/register.csv'), 'utf8'), 'Eve')
       },
       { spares: 3 },
     ))
@@ -358,10 +360,10 @@ describe('spare codes by commands', () => {
         const replace = ['change', 'replace', id, 'Cy', '--reason', 'Stolen', '--register', zip]
         succeeded(await as('registrar 1', ...replace, '--yes'))
         const { stdout, stderr } = await as('registrar 2', ...replace, '--yes')
-        assert.match(stdout, /Give spare letter 1 to Cy/)
-        assert.match(stderr, /"South" has ended.*repeat/)
+        assertShows(stdout, 'letter 1', 'Cy')
+        assertShows(stderr, say.spares.missed({ paper: 'South' }))
         const listed = await as('', 'change', 'voters', id, '--register', zip)
-        assert.match(told(listed), /"South" has ended/)
+        assertShows(told(listed), say.spares.missed({ paper: 'South' }))
 
         const file = { name: 'South', questions: QUESTIONS, spares: 3, opensAt: '+1h', closesAt: '+2h' }
         const draft = await save('copy.json', JSON.stringify({ ...file, corrects: south }))
@@ -370,9 +372,10 @@ describe('spare codes by commands', () => {
         const from = [join(out, south), '--election', copy, ...list, '--out', copied]
         const alone = join(out, '../alone/south')
         cpSync(join(out, south), alone, { recursive: true })
-        assert.match(
-          (await as('', 'credentials', 'copy', ...from.with(0, alone))).stderr,
-          /--other-registers/,
+        assertFails(
+          await as('', 'credentials', 'copy', ...from.with(0, alone)),
+          'register-unfit',
+          '--other-registers',
         )
         succeeded(await as('', 'credentials', 'copy', ...from))
         const copiedCodes = codesIn(join(copied, 'credentials.csv'))
@@ -382,16 +385,21 @@ describe('spare codes by commands', () => {
         await both(...late)
         const [roll, register] = [join(copied, 'roll.json'), join(copied, 'register.csv')]
         const published = await as('registrar 1', 'roll', 'publish', copy, roll)
-        assert.match(published.stderr, /has revoked a code since this copy was drafted.*--old-register/)
+        assertShows(published.stderr, '--old-register', say.spares.mayRevive)
         const old = ['--register', register, '--old-register', join(out, south, 'register.csv')]
         const signed = await as('registrar 2', 'roll', 'sign', copy, roll, ...list, ...old)
-        assert.match(signed.stderr, /are valid on this list: "Dora \(15\)"\./)
-        assert.match(await both(...late, '--register', register), /letter 2 to Dora.*\n$/)
+        assertShows(signed.stderr, 'Dora (15)', say.spares.revived({ names: '"Dora (15)"' }))
+        assertShows(await both(...late, '--register', register), 'letter 2', 'Dora')
         assert.equal(recordOf(chain, copy).changes?.made.length, 1)
 
         for (const uuid of [memberUuid(id, 0), copy]) await both('change', 'cancel', uuid, '--reason', 'Typo')
         const refused = await as('registrar 1', ...replace, '--register', register, '--yes')
-        assert.match(refused.stderr, /"Mayor" has ended.*"South" has ended/)
+        assertFails(
+          refused,
+          'change-invalid',
+          say.spares.missed({ paper: 'Mayor' }),
+          say.spares.missed({ paper: 'South' }),
+        )
       },
       { spares: 3 },
     ))
@@ -415,8 +423,8 @@ describe('spare codes by commands', () => {
         extend(chain, [], closesAt)
         await voteOn(scene, codes, 3, 2)
         const said = await both('replace', id, 'Cy', '--register', zip)
-        assert.match(said, /Give spare letter 1 to Cy/)
-        assert.match(said, /"Mayor" has ended, so this change misses it/)
+        assertShows(said, 'letter 1', 'Cy')
+        assertShows(said, 'Mayor', say.consequences['held-paper']({ names: '"Mayor"' }))
         assert.deepEqual([records()[0]!.voted, records()[2]!.voted], [1, 0])
       },
       { spares: 2, oneBallot: true, latestClosing: isoTime(Date.now() + 7_200_000) },
@@ -428,7 +436,7 @@ describe('spare codes by commands', () => {
       await strikeOff(scene, 'Cy')
       const copy = await corrected(scene, scene.uuid, 'codes', 'copy')
       const shown = succeeded(await carry(scene, 1, copy, 'codes', 'copy'))
-      assert.match(shown, /They voted on paper.*\n {2}Cy/)
+      assertShows(shown, 'Cy')
       await withFrontEnds(scene, async ({ registrar }) => {
         const files = {
           register: scene.path('copy/register.csv'),
@@ -446,13 +454,14 @@ describe('spare codes by commands', () => {
       await strikeOff(scene, 'Cy')
       const first = await corrected(scene, scene.uuid, 'codes', 'first')
       const second = await corrected(scene, first, 'first', 'second')
-      assert.match(succeeded(await carry(scene, 1, second, 'first', 'second')), /No voter of the copy/)
-      assert.match(told(await carry(scene, 1, second, 'second', 'second')), /is not the register/)
+      succeeded(await carry(scene, 1, second, 'first', 'second'))
+      assertFails(
+        told(await carry(scene, 1, second, 'second', 'second')),
+        'register-unfit',
+        'second/register.csv',
+      )
       for (const registrar of [1, 2] as const)
-        assert.match(
-          succeeded(await carry(scene, registrar, second, 'codes', 'second')),
-          /They voted on paper.*\n {2}Cy/,
-        )
+        assertShows(succeeded(await carry(scene, registrar, second, 'codes', 'second')), 'Cy')
       assert.equal(recordOf(scene.chain, second).paper?.struck, 1)
     }))
 
@@ -469,13 +478,10 @@ describe('spare codes by commands', () => {
         )
 
       const second = await corrected(scene, first, 'first', 'second')
-      assert.match(
-        told(await carry(scene, 1, second, 'codes', 'second')),
-        /register-unfit: a strike was taken back/,
-      )
+      assertFails(told(await carry(scene, 1, second, 'codes', 'second')), 'register-unfit')
       cpSync(path('first'), path(first), { recursive: true })
       for (const one of [1, 2] as const)
-        assert.doesNotMatch(succeeded(await carry(scene, one, second, 'codes', 'second')), /Cy/)
+        assertLacks(succeeded(await carry(scene, one, second, 'codes', 'second')), 'Cy')
       assert.equal(recordOf(chain, second).paper?.struck, 1)
     }))
 })

@@ -7,6 +7,7 @@ import { createHome } from '../../../node/keys/files/home-keys.ts'
 import { hideKeys } from '../../../node/keys/unlocked-keys.ts'
 import { type RootLogger, SILENT } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -22,7 +23,7 @@ describe('psephos status', () => {
       for (const command of [['status'], ['top', '--once']]) {
         const { exitCode, stderr } = await runCommand([...command, '--home', home])
         assert.equal(exitCode, 1)
-        assert.match(stderr, /listen: .*\/tcp\/0.*give the TCP address .* with --peer/)
+        assertShows(stderr, '/tcp/0', '--peer')
       }
     }))
 
@@ -46,7 +47,7 @@ describe('psephos status', () => {
         for (const options of [[stopped.directory], [running.directory, '--can-stop']]) {
           const { exitCode, stderr } = await runCommand(['status', '--home', ...options])
           assert.equal(exitCode, 1)
-          assert.match(stderr, /no-peer/)
+          assertFails(stderr, 'no-peer')
         }
       } finally {
         await daemon.stop()

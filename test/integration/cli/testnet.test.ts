@@ -7,6 +7,7 @@ import { createTestnet, loadTestnet } from '../../../apps/cli/founding/testnet.t
 import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { requirePlatform } from '../../../apps/cli/run.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertLacks, assertShows, withCode } from '../../support/doors/outcomes.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
 const ONE = { validators: 1, registrars: 1, name: 'town' }
@@ -30,17 +31,14 @@ describe('a test network', () => {
       for (const file of files) writeFileSync(file, 'mine')
       const { stdout } = await runCommand(['testnet', directory, '--validators', '1'])
       for (const file of files) assert.equal(readFileSync(file, 'utf8'), 'mine')
-      assert.match(stdout, /psephos election draft election.json .* --home node-1\n/)
-      assert.doesNotMatch(stdout, /psephos vote/)
+      assertShows(stdout, 'psephos election draft election.json', '--home node-1')
+      assertLacks(stdout, 'psephos vote')
     }))
 
   it('is not reopened with options that contradict it', () =>
     inTemporaryDirectory(async (directory) => {
       await createTestnet(directory, ONE)
-      assert.match(
-        await refusal(directory, '--validators', '4'),
-        /has --validators 1; leave out --validators/,
-      )
+      assertFails(await refusal(directory, '--validators', '4'), 'usage', '--validators 1')
       const others = [
         '--registrars 2',
         '--name x',
@@ -50,20 +48,17 @@ describe('a test network', () => {
         '--passphrase-file -',
       ]
       for (const option of others.map((text) => text.split(' ')))
-        assert.match(
-          await refusal(directory, ...option),
-          new RegExp(`^error: usage: .*leave out ${option[0]},`),
-        )
+        assertFails(await refusal(directory, ...option), 'usage', option[0]!)
     }))
 
   it('is not started in a home, or if it is incomplete', () =>
     inTemporaryDirectory(async (directory) => {
       await createTestnet(directory, { ...ONE, validators: 2 })
       const home = join(directory, 'node-2')
-      assert.match(await refusal(home), /^error: not-a-testnet: /)
+      assertFails(await refusal(home), 'not-a-testnet')
       rmSync(join(home, 'genesis.json'))
-      assert.match(await refusal(home), /is the home of a node/)
-      assert.match(await refusal(directory), /node-2.genesis\.json is missing/)
+      assertFails(await refusal(home), 'not-a-testnet', home)
+      assertFails(await refusal(directory), 'not-a-testnet', 'genesis.json')
     }))
 
   it('is not created on a busy port', () =>
@@ -74,12 +69,12 @@ describe('a test network', () => {
       const said = await refusal(join(directory, 'town'), '--base-port', `${port}`).finally(() =>
         other.close(),
       )
-      assert.match(said, new RegExp(`^error: address-in-use: port ${port} `))
+      assertFails(said, 'address-in-use', `port ${port}`)
       assert.ok(!existsSync(join(directory, 'town')))
     }))
 
   it('can be created on Windows, but not started', () => {
     requirePlatform('psephos testnet', 'win32')
-    assert.throws(() => requirePlatform('psephos testnet --start', 'win32'), /WSL 2/)
+    assert.throws(() => requirePlatform('psephos testnet --start', 'win32'), withCode('unsupported-platform'))
   })
 })

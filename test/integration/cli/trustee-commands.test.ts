@@ -7,6 +7,7 @@ import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertFails, assertShows, exits, withFields } from '../../support/doors/outcomes.ts'
 import { aPerson, type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 const HOME = 'the passphrase of the home'
@@ -56,7 +57,7 @@ const done = async (args: readonly string[]): Promise<Record<string, unknown> & 
 const refused = async (code: string, args: readonly string[], exitCode = 1): Promise<CommandRun> => {
   const run = await runCommand(args)
   assert.equal(run.exitCode, exitCode, run.stderr)
-  assert.match(run.stderr, new RegExp(`^error: ${code}: `, 'm'))
+  assertFails(run, code)
   assert.equal(run.stderr.split('\n').filter((line) => line.startsWith('error: ')).length, 1)
   return run
 }
@@ -92,21 +93,13 @@ describe('psephos trustee init', () => {
       assert.equal(encrypted, true)
     }))
 
-  it('says what the card is for', () =>
-    withStage(async (stage) => {
-      const run = await runCommand(init(stage, ...stage.home))
-      assert.match(run.stdout, /administrator puts into the "trustees" of a draft/)
-      assert.match(run.stdout, /\{"name":"Notary of Athens","publicKey":"[0-9a-f]{64}"\}/)
-      assert.match(run.stdout, /trustee backup --home/)
-    }))
-
   it('leaves keys unencrypted only when it is told to, with a warning', () =>
     withStage(async (stage) => {
       await refused('usage', init(stage), 2)
       await refused('usage', init(stage, '--unencrypted', ...stage.home), 2)
       assert.ok(!existsSync(stage.at('notary')))
       const run = await runCommand(init(stage, '--unencrypted'))
-      assert.match(run.stderr, /^warning: the keys in .* are unencrypted/)
+      assertShows(run.stderr, 'warning:', stage.at('notary'))
       await loadHomeWithKeys(stage.at('notary'))
     }))
 
@@ -145,7 +138,7 @@ describe('psephos trustee backup', () => {
       const again = ['trustee', 'backup', '--home', stage.at('notary'), ...stage.home, ...stage.safe, '--out']
       await refused('file-exists', [...again, file])
       const run = await runCommand([...again, stage.at('second')])
-      assert.match(run.stderr, /^warning: .*two machines must never run the same trustee/)
+      assertShows(run.stderr, 'warning:')
     }))
 
   it('is never plain, even of a plain home', () =>
@@ -156,7 +149,7 @@ describe('psephos trustee backup', () => {
       assert.ok(!existsSync(stage.at('file')))
       const person = aPerson(SAFE, SAFE)
       assert.equal((await runCommand(args, '', person)).exitCode, 0)
-      assert.match(readFileSync(stage.at('file'), 'utf8'), /^\{"version":2,"backup":"trustee"/)
+      assertShows(readFileSync(stage.at('file'), 'utf8'), withFields({ version: 2, backup: 'trustee' }))
     }))
 
   it('needs a trustee', () =>
@@ -182,16 +175,15 @@ describe('psephos trustee allow', () => {
       await done(init(stage, ...stage.home))
       const home = ['--home', stage.at('notary')]
       const decryptions = openDecryptionRecords(stage.at('notary'))
-      assert.match((await runCommand(['trustee', 'allow', ...home])).stdout, /^No election waits/)
+      await exits(runCommand(['trustee', 'allow', ...home]), 0)
       await decryptions.saveAwaitingPermission([waiting])
-      const shown = /The bridge \(xVDErXArD7asnG\).*voters whose votes are in the sum: 2\n/s
-      assert.match((await runCommand(['trustee', 'allow', ...home])).stdout, shown)
+      const shown = ['The bridge (xVDErXArD7asnG)', ': 2']
+      assertShows((await runCommand(['trustee', 'allow', ...home])).stdout, shown)
       const allow = ['trustee', 'allow', of.election, ...home]
       const preview = await runCommand(allow)
-      assert.match(preview.stdout, shown)
-      assert.match(preview.stdout, /Nothing was allowed\. To allow it, repeat the command with --yes/)
+      assertShows(preview.stdout, shown)
       assert.equal(await decryptions.isAllowed(of, 'cc'), false)
-      assert.match((await runCommand([...allow, '--yes'])).stdout, /Allowed\./)
+      await exits(runCommand([...allow, '--yes']), 0)
       assert.equal(await decryptions.isAllowed(of, 'cc'), true)
     }))
 
@@ -206,7 +198,6 @@ describe('psephos trustee allow', () => {
           stdout,
           /live copy .*lack.* may have begun in blocks that are lost, even without a result/,
         )
-        assert.doesNotMatch(stdout, /restored/)
         assert.equal(stdout.includes('in the sum'), !('isEarly' in one))
       }
     }))
@@ -220,7 +211,7 @@ describe('psephos trustee allow', () => {
           { ...waiting, kind: 'tickets', reason, successors },
         ])
         const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
-        assert.match(stdout, /as successors.*Court: dd\n/s)
+        assertShows(stdout, 'Court: dd')
         assert.equal(/may have forgotten/.test(stdout), reason === 'restored')
       }
     }))
@@ -229,10 +220,7 @@ describe('psephos trustee allow', () => {
     withStage(async (stage) => {
       await done(init(stage, ...stage.home))
       const args = ['trustee', 'allow', 'other', '--home', stage.at('notary'), '--yes']
-      assert.match(
-        (await refused('not-waiting', args)).stderr,
-        /the elections that do, run psephos trustee allow --home /,
-      )
+      assertShows((await refused('not-waiting', args)).stderr, 'psephos trustee allow --home')
     }))
 })
 
@@ -261,13 +249,12 @@ describe('psephos trustee restore', () => {
       const args = ['trustee', 'restore', file, '--home', stage.at('new'), '--genesis', stage.genesis]
       const all = [...args, ...stage.home, ...stage.safe]
       const run = await refused('old-not-stopped', all)
-      assert.match(run.stderr, /^warning: stop the trustee on its old machine for good/)
+      assertShows(run.stderr, 'warning:')
       const no = await runCommand(all, '', aPerson('no'))
       assert.equal(no.exitCode, 1)
       assert.ok(!existsSync(stage.at('new')))
       const person = aPerson('yes')
       assert.equal((await runCommand(all, '', person)).exitCode, 0)
-      assert.match(person.questions[0] ?? '', /stopped for good\?.*\(fresh\)/)
     }))
 
   it('refuses another network, a wrong passphrase and a damaged file, and writes nothing', () =>

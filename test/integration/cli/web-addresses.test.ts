@@ -1,4 +1,5 @@
 /** Commands that ask nodes at their web addresses, against servers of the test. */
+
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -7,6 +8,7 @@ import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
+import { assertFails, assertShows } from '../../support/doors/outcomes.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
@@ -44,7 +46,7 @@ describe('a command at a web address', () => {
     onTheWeb(async ({ run, address, path }) => {
       const order = ['--credential', path('credential'), '--answers', answersFile('[[1,0]]'), '--json']
       const voted = await run(['vote', VOTERS_UUID, ...order], address)
-      assert.match(voted.stderr, new RegExp(`taken by ${address} \\(1 so far\\)`))
+      assertShows(voted.stderr, address)
       const { ballot, tracker } = JSON.parse(voted.stdout) as Record<string, string>
       const checked = await run(['receipt', 'check', ballot!, '--json'], address)
       const standing = JSON.parse(checked.stdout) as Record<string, unknown>
@@ -70,6 +72,6 @@ describe('a command at a web address', () => {
 
   it('says where a node shows its status', () =>
     onTheWeb(async ({ run, address }) => {
-      assert.match((await run(['status'], address)).stderr, /status only at its multiaddr/)
+      assertFails(await run(['status'], address), 'no-peer', '/p2p/')
     }))
 })

@@ -33,6 +33,7 @@ import { wideKernels } from '../../support/election/kernels.ts'
 
 const POINT = 320
 const TABLE = 37 * 64 * 240
+const OUTSIDE_MEMORY = /inside/
 const BYTES = 2 ** 20
 const P = 2n ** 255n - 19n
 
@@ -159,26 +160,29 @@ for (const [name, kernel] of await wideKernels())
         wide[run](new Uint8Array(BYTES), ...operands)
         for (const index of addresses)
           for (const address of [operands[index]! + 1, 2 ** 32 - 1])
-            assert.throws(() => wide[run](new Uint8Array(BYTES), ...operands.with(index, address)), /inside/)
+            assert.throws(
+              () => wide[run](new Uint8Array(BYTES), ...operands.with(index, address)),
+              OUTSIDE_MEMORY,
+            )
       }
-      assert.throws(() => wide.normalise(new Uint8Array(BYTES), BYTES - POINT + 1, 1), /inside/)
+      assert.throws(() => wide.normalise(new Uint8Array(BYTES), BYTES - POINT + 1, 1), OUTSIDE_MEMORY)
       for (const [index, bytes] of [POINT, 32, 32, POINT, 32, 32, 32].entries()) {
         const combineAt = (address: number): void => {
           const list = new Uint32Array(BYTES / 4).fill(address, 7 + index, 8 + index)
           wide.combine(new Uint8Array(list.buffer), 0, 0, 1, 2)
         }
         combineAt(BYTES - bytes)
-        assert.throws(() => combineAt(BYTES - bytes + 1), /inside/)
+        assert.throws(() => combineAt(BYTES - bytes + 1), OUTSIDE_MEMORY)
       }
     })
 
     it('refuses counts that overflow, other widths, and missing operands', () => {
       const memory = new Uint8Array(BYTES)
-      assert.throws(() => wide.readEighths(memory, 0, 0, 0, 2 ** 16, 2 ** 16, 2 ** 16), /inside/)
-      assert.throws(() => wide.readEighths(memory, 0, 0, 0, 1, 2, 1), /inside/)
-      assert.throws(() => wide.sumOfMultiples(memory, 0, 0, 0, 0, 1, 16), /inside/)
-      assert.throws(() => wide.sumOfMultiples(memory, 0, 0, 0, 2, 1, 4), /inside/)
-      assert.throws(() => wide.combine(memory, 0, 0, 2 ** 16, 2 ** 16), /inside/)
+      assert.throws(() => wide.readEighths(memory, 0, 0, 0, 2 ** 16, 2 ** 16, 2 ** 16), OUTSIDE_MEMORY)
+      assert.throws(() => wide.readEighths(memory, 0, 0, 0, 1, 2, 1), OUTSIDE_MEMORY)
+      assert.throws(() => wide.sumOfMultiples(memory, 0, 0, 0, 0, 1, 16), OUTSIDE_MEMORY)
+      assert.throws(() => wide.sumOfMultiples(memory, 0, 0, 0, 2, 1, 4), OUTSIDE_MEMORY)
+      assert.throws(() => wide.combine(memory, 0, 0, 2 ** 16, 2 ** 16), OUTSIDE_MEMORY)
       assert.throws(() => wide.decode(memory, 0, 0), /takes its memory and numbers/)
       assert.throws(() => wide.decode([] as never, 0, 0, 0, 0), /takes its memory and numbers/)
     })

@@ -1,12 +1,17 @@
 /** Every door gives the same verdict on budgets with points, ranks and Equal Shares, and names only their projects. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync } from 'node:fs'
+import { TEXTS as ACTS_TEXTS } from '../../../apps/locales/compiled/acts.ts'
+import { TEXTS as RULES_TEXTS } from '../../../apps/locales/compiled/rules.ts'
+import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
 import { compareResults } from '../../../apps/office/documents/report/result-facts.ts'
 import type { ElectionDecision } from '../../../client/api/decision.ts'
 import { recordFigures } from '../../../client/queries/record-figures.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aVoterOn } from '../../support/client/voters-with-codes.ts'
 import { soon } from '../../support/desk/ending.ts'
+import { ANY, assertFails, assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { aBudget } from '../../support/election/budgets.ts'
 import { aCountedBudget } from '../../support/ledger/counted-budgets.ts'
 import { aChain, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -88,7 +93,11 @@ describe('the result of a budget with encoded projects', () => {
         readFileSync(path('d.html'), 'utf8'),
         await output(run('election', 'result', uuid)),
       ]) {
-        assert.match(text.replace(/\s+/g, ' '), /The lot decides their order.*the cheaper one goes first/)
+        assertShows(
+          text.replace(/\s+/g, ' '),
+          VERDICT_TEXTS.projects.lotOrdered,
+          RULES_TEXTS.budgets.equalClaims,
+        )
         assert.doesNotMatch(text, /than is left/)
       }
     })
@@ -118,7 +127,7 @@ describe('the result of a budget with encoded projects', () => {
         )
       const { decision, result } = await json(run('election', 'result', uuid, '--json'))
       assert.deepEqual([winnersIn(decision), result], [WINNERS, VOTES])
-      assert.match(await output(run('records', uuid)), /Project 5.* before .*Project 1/)
+      assertShows(await output(run('records', uuid)), ACTS_TEXTS.phrases.before({ first: ANY, second: ANY }))
       for (const options of [[], ['--json']]) await output(run('election', 'show', uuid, ...options))
 
       await using voter = await aVoterOn(chain)
@@ -139,13 +148,10 @@ describe('the result of a budget with encoded projects', () => {
         plain(read(`${option}.html`).replace(/<!--.*-->/s, ''))
         await output(run('verify', path(`${option}.html`)))
       }
-      assert.match(
-        read('declaration.html').replace(/<\/?bdi>/g, ''),
-        /this order: Project 5, Project 1.*Method of Equal Shares/s,
-      )
+      assertShows(read('declaration.html').replace(/<\/?bdi>/g, ''), 'Project 5, Project 1')
       assert.equal(await compareResults(read('html.html'), [recordFigures(recordOf(chain, uuid))]), undefined)
       const older = write('older.html', read('declaration.html').replace('"version":5', '"version":4'))
-      assert.match((await verify(older)).stderr, /layout 4 would misstate/)
+      assertFails(await verify(older), 'declaration-malformed', 'layout 4')
 
       await output(run('export', uuid, '--out', path('a.bel')))
       const audit = () => runCommand(['audit', path('a.bel'), '--json', '--threads', '1'])
@@ -157,7 +163,7 @@ describe('the result of a budget with encoded projects', () => {
         VOTES,
       )
       rmSync(path('a.companion'))
-      assert.doesNotMatch(plain((await audit()).stdout), /funded/)
+      assertLacks(plain((await audit()).stdout), 'funded')
     })
   })
 })

@@ -1,7 +1,9 @@
 /** No front end publishes a subtotal of under ten voters, unless its registrar accepts that by name. */
+
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
 import { anElection, EQUAL_WEIGHTS, ones, range } from '../../support/client/secrecy-scenes.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
@@ -9,6 +11,7 @@ import { atADesk, type DeskReply, type DeskScene, PASSPHRASE } from '../../suppo
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { agreeOnTotals } from '../../support/desk/ending.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
+import { assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { type FrontEnds, withFrontEnds, withReaders } from '../../support/doors/scene.ts'
 import { decryptBy, releaseAndCount, strikeOff } from '../../support/ledger/endings.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -91,7 +94,7 @@ describe('the release of a count that shows a large holder', () => {
 
         await browser.sign(await browser.open(`release?election=${uuid}`))
         assert.equal((await (await registrar.planRelease(uuid)).sign()).isMade, true)
-        assert.match(warnings.join(), /5 ballots stay sealed/)
+        assertShows(warnings.join(), '5 ballots')
         extend(desk.chain, [])
         assert.equal(recordOf(desk.chain, uuid).reconciliation?.sealed?.ballots, 5)
       })
@@ -147,11 +150,11 @@ describe('three online ballots beside a box of twenty', () => {
       await withFrontEnds(desk, async (ends) => {
         assert.equal(await declare(ends, uuid, '--accept-difference', '--reason', REASON), 'difference-open')
         const { text } = await ends.browser.open(`declare?election=${uuid}`)
-        assert.doesNotMatch(text, /name="acceptance"/)
+        assertLacks(text, 'name="acceptance"')
 
         const [, link = ''] = /href="([^"]*open=yes[^"]*)"/.exec(text) ?? []
         const page = await ends.browser.open(link.replaceAll('&amp;', '&'))
-        assert.doesNotMatch(page.text, /Yours is the last signature/)
+        assertLacks(page.text, say.signing.finalNow)
         assert.equal((await ends.browser.sign(page)).status, 422)
         await signAtDesk(ends, page, REASON)
         assert.equal(recordOf(desk.chain, uuid).phase, 'tallied')
@@ -223,7 +226,7 @@ describe('paper totals', () => {
       await withFrontEnds(desk, async (ends) => {
         assert.deepEqual(await agree(desk, ends, uuid, [1, 12]), [1, 11, 1])
         const { stderr } = await ends.sign('election', 'declare', uuid, '--yes')
-        assert.match(stderr, /election release \w+ --accept-disclosure/)
+        assertShows(stderr, 'election release', '--accept-disclosure')
 
         succeeded(await ends.sign('election', 'release', uuid, '--yes', ...ACCEPTING))
         await cosignAtDesk(ends, await ends.browser.open(`release?election=${uuid}`))

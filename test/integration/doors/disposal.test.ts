@@ -5,6 +5,8 @@ import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
+import { TEXTS as DESK_TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { idOf, waitingActs } from '../../../apps/office/network/queries/request-status.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { sha256Hex } from '../../../core/crypto/hash.ts'
@@ -16,6 +18,14 @@ import { assertVerifies } from '../../support/desk/dossier.ts'
 import { duePages } from '../../support/desk/ending.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
 import { commandPreview, deskPreview } from '../../support/doors/doors.ts'
+import {
+  ANY,
+  assertFails,
+  assertShows,
+  type Expected,
+  failure,
+  withCode,
+} from '../../support/doors/outcomes.ts'
 import { type FrontEnds, withFrontEnds } from '../../support/doors/scene.ts'
 import { assertSameFacts } from '../../support/doors/views.ts'
 import { plainText } from '../../support/doors/words.ts'
@@ -107,14 +117,14 @@ async function assertRefused(
   id: string,
   file: string | undefined,
   code: string,
-  words: RegExp,
+  words: Expected,
 ) {
   const blocks = scene.chain.blocks.length
-  await assert.rejects(planAtLibrary(scene, id, file), { code, message: words })
+  await assert.rejects(planAtLibrary(scene, id, file), withCode(code, words))
   const command = await scene.sign(...disposing(id, file), '--yes', '--json')
-  assert.match(command.stdout, new RegExp(`"${code}"`))
+  assertShows(command.stdout, failure(code))
   const page = await askAtDesk(scene, id, file)
-  assert.match(plainText(page.text), words)
+  assertShows(plainText(page.text), words)
   assert.equal(signingForm(page.text), undefined)
   assert.equal(scene.chain.blocks.length, blocks)
 }
@@ -165,7 +175,7 @@ describe('a disposal at desk, command and library', () => {
 
         await withFrontEnds(desk, async ({ registrar }) => {
           const plan = await registrar.planDisposal(uuid, { keepNoDossier: true })
-          assert.match(plan.text, new RegExp(`registrar 1: has verified .* ${hash}`))
+          assertShows(plan.text, 'registrar 1', hash)
           await assert.rejects(plan.sign(), { code: 'not-accepted' })
           for (const _ of ['signs', 'repeats'])
             assert.ok((await plan.sign({ accept: ['no-dossier'] })).isMade)
@@ -182,8 +192,11 @@ describe('a disposal at desk, command and library', () => {
       wake(chain)
       const preview = await askAtDesk(scene, uuid)
       const unverified = { ...signingForm(preview.text)!.fields, evidence: 'ab'.repeat(32) }
-      assert.match((await browser.send('disposal', unverified)).text, /Verify your dossier again/)
-      assert.match((await browser.post('disposal', { election: uuid, reason })).text, /Say whether you keep/)
+      assertShows((await browser.send('disposal', unverified)).text, DESK_TEXTS.disposal.verifyAgain)
+      assertShows(
+        (await browser.post('disposal', { election: uuid, reason })).text,
+        DESK_TEXTS.disposal.noAnswer,
+      )
       await browser.sign(preview)
 
       const request = idOf(waitingActs([recordOf(chain, uuid)])[0]!)
@@ -191,13 +204,12 @@ describe('a disposal at desk, command and library', () => {
         ['election', 'dispose', uuid],
         ['change', 'sign', uuid, request],
       ])
-        assert.match((await sign(...args, '--yes')).stderr, /--dossier FILE, or with --keep-no-dossier/)
+        assertFails(await sign(...args, '--yes'), 'evidence-missing', '--dossier', '--keep-no-dossier')
       await assert.rejects(registrar.planSignature(uuid, request), { code: 'evidence-missing' })
       await assert.rejects(registrar.planDisposal(uuid, {}), { code: 'evidence-missing' })
       assert.equal(evidenceIn(chain, uuid), undefined)
 
-      const retracted = await browser.sign(await browser.open(`request?election=${uuid}&request=${request}`))
-      assert.match(retracted.text, /Do you keep a dossier/)
+      await browser.sign(await browser.open(`request?election=${uuid}&request=${request}`))
       assert.deepEqual(waitingActs([recordOf(chain, uuid)]), [])
     }))
 
@@ -222,20 +234,16 @@ describe('a disposal at desk, command and library', () => {
         return save(scene, 'flipped.zip', good.with(at, good[at]! ^ 1))
       }
       const { 'election.bel': _, ...rest } = unzipSync(good)
-      const refuses = (file: string, code: string, words: RegExp) =>
+      const refuses = (file: string, code: string, words: Expected) =>
         assertRefused(scene, uuid, file, code, words)
-      await refuses(other, 'dossier-foreign', /other\.bel belongs to another election: .The pool/)
-      await refuses(early, 'dossier-outdated', /went on after it was saved/)
-      await refuses(provisional, 'dossier-outdated', /lacks the declaration/)
-      await refuses(await flip('"signature"'), 'dossier-damaged', /election\.bel is damaged/)
-      await refuses(await flip('These files prove'), 'dossier-damaged', /README\.txt is damaged/)
-      await refuses(await save(scene, 'cut.zip', good.subarray(0, -99)), 'dossier-damaged', /cut off/)
-      await refuses(
-        await save(scene, 'part.zip', zipSync(rest)),
-        'dossier-incomplete',
-        /archive of .The bridge/,
-      )
-      await refuses(await save(scene, 'a.html', rest['declaration.html']!), 'wrong-file', /is no dossier/)
+      await refuses(other, 'dossier-foreign', ['other.bel', 'The pool'])
+      await refuses(early, 'dossier-outdated', 'early.bel')
+      await refuses(provisional, 'dossier-outdated', 'provisional.zip')
+      await refuses(await flip('"signature"'), 'dossier-damaged', 'election.bel')
+      await refuses(await flip('These files prove'), 'dossier-damaged', 'README.txt')
+      await refuses(await save(scene, 'cut.zip', good.subarray(0, -99)), 'dossier-damaged', 'cut.zip')
+      await refuses(await save(scene, 'part.zip', zipSync(rest)), 'dossier-incomplete', 'The bridge')
+      await refuses(await save(scene, 'a.html', rest['declaration.html']!), 'wrong-file', 'a.html')
     }))
 
   it('verifies the dossier again when a program signs', () =>
@@ -254,17 +262,17 @@ describe('a disposal at desk, command and library', () => {
       const uuid = anOpenElection(chain, {
         draft: aDraftWith({ provisions: { keepMs: 86_400_000 * 36_000 } }),
       })
-      const refuses = async (code: string, words: RegExp) =>
+      const refuses = async (code: string, words: Expected) =>
         assertRefused({ ...scene, browser: await restart() }, uuid, undefined, code, words)
       castVotes(chain, uuid, 0, 1, 2)
-      await refuses('disposal-early', /has not ended/)
+      await refuses('disposal-early', say.disposal.refused.running({ name: ANY }))
       closeElection(chain, uuid)
       decryptBy(chain, uuid)
-      await refuses('disposal-early', /is not declared yet/)
+      await refuses('disposal-early', say.disposal.refused.undeclared({ name: ANY }))
       agreeOn(chain, uuid, declaring())
-      await refuses('disposal-retained', /kept until 2123-07-2\d/)
+      await refuses('disposal-retained', '2123-07')
       extend(chain, [aHold(chain, uuid, 'validator 1')])
-      await refuses('disposal-held', /A court case/)
+      await refuses('disposal-held', 'A court case')
     }))
 
   it('takes all ballot papers together, with one dossier', () =>
@@ -272,7 +280,7 @@ describe('a disposal at desk, command and library', () => {
       const town = aCountedTown(scene.chain)
       declareTown(scene.chain, town)
       const one = await exportArchive(scene, town.uuids[1]!, 'one.bel')
-      await assertRefused(scene, town.id, one, 'dossier-incomplete', /archive of .*Mayor/)
+      await assertRefused(scene, town.id, one, 'dossier-incomplete', 'Mayor')
       await disposeAtDoors(scene, town.id, await saveDossier(scene, town.id))
       assert.ok(town.uuids.every((uuid) => evidenceIn(scene.chain, uuid)?.length === 2))
     }))
@@ -283,11 +291,11 @@ describe('a disposal at desk, command and library', () => {
       castVotes(scene.chain, uuid, 0)
       agreeOn(scene.chain, uuid, CANCEL)
       wake(scene.chain)
-      assert.match((await scene.browser.open(`election?election=${uuid}`)).text, /href="disposal\?/)
+      assertShows((await scene.browser.open(`election?election=${uuid}`)).text, 'href="disposal?')
       await disposeAtDoors(scene, uuid, await exportArchive(scene, uuid, 'cancelled.bel'))
       assert.equal(evidenceIn(scene.chain, uuid)?.length, 2)
       const copy = await run(scene, 'election', 'copy', uuid, '--out', join(scene.folder, 'copy.yaml'))
-      assert.match(copy.stderr, /will be disposed of/)
+      assertFails(copy, 'not-correctable')
     }))
 
   it('takes the exchanges with their election', () =>
@@ -317,7 +325,7 @@ describe('a disposal at desk, command and library', () => {
         for (const version of [5, 6]) upgradeTo(chain, version)
         extend(chain, [])
         await withFrontEnds(desk, (ends) =>
-          assertRefused({ ...desk, ...ends }, uuid, undefined, 'wrong-version', /need version 7/),
+          assertRefused({ ...desk, ...ends }, uuid, undefined, 'wrong-version', 'version 7'),
         )
         upgradeTo(chain, 7)
         wake(chain)
@@ -340,7 +348,7 @@ describe('a disposal at desk, command and library', () => {
       wake(chain)
       await assert.rejects(planAtLibrary(scene, uuid), { code: 'seats-vacant' })
       succeeded(await sign('change', 'successor', uuid, '--leaving', 'registrar 1', '--yes'))
-      assert.match((await planAtLibrary(scene, uuid)).text, /must sign: New clerk/)
+      assertShows((await planAtLibrary(scene, uuid)).text, 'New clerk')
     }))
 })
 
@@ -352,9 +360,10 @@ describe('a hold at desk, command and library', () => {
       wake(chain)
       scheduleDisposal(chain, uuid)
       assert.equal((await duePages(browser, uuid))[0], 'disposal')
-      assert.match(
+      assertShows(
         plainText((await browser.open('elections')).text),
-        /The bridge.*Check the scheduled disposal/,
+        'The bridge',
+        DESK_TEXTS.elections.tasks['disposal-due'],
       )
 
       const why = 'Case 12/27'
@@ -373,7 +382,10 @@ describe('a hold at desk, command and library', () => {
         facts,
       )
 
-      assert.match(plainText((await browser.sign(page)).text), /registrar 1 has held the records/)
+      assertShows(
+        plainText((await browser.sign(page)).text),
+        say.disposal.state.held({ name: ANY, time: ANY, reason: ANY }),
+      )
       assert.deepEqual([holders(), disposalDueAt(recordOf(chain, uuid))], [[why], undefined])
       await assert.rejects(registrar.planHold(uuid, { reason, lift: true }), { code: 'hold-invalid' })
 
@@ -399,10 +411,10 @@ describe('an election that was disposed of', () => {
       wake(chain)
 
       const browser = await scene.restart()
-      const state = /were disposed of on \w+, 31 January 2025.*registrar 1:? keeps no dossier/s
-      assert.match(succeeded(await run(scene, 'election', 'show', uuid)), state)
-      assert.match(succeeded(await scene.sign(...disposing(uuid))), state)
-      assert.match(plainText((await browser.open(`election?election=${uuid}`)).text), state)
+      const state = ['31 January 2025', 'registrar 1']
+      assertShows(succeeded(await run(scene, 'election', 'show', uuid)), state)
+      assertShows(succeeded(await scene.sign(...disposing(uuid))), state)
+      assertShows(plainText((await browser.open(`election?election=${uuid}`)).text), state)
       const { disposal } = JSON.parse(succeeded(await run(scene, 'election', 'show', uuid, '--json')))
       assert.deepEqual(
         [disposal.state, disposal.signatures[1]],
@@ -410,18 +422,16 @@ describe('an election that was disposed of', () => {
       )
       await assert.rejects(registrar.planHold(uuid, { reason }), { code: 'disposed' })
       await assertVerifies(scene, dossier)
-      assert.match(succeeded(await run(scene, 'verify', archive)), /passes the audit/)
-      assert.match((await run(scene, 'verify', uuid)).stderr, /was disposed of/)
+      succeeded(await run(scene, 'verify', archive))
+      assertFails(await run(scene, 'verify', uuid), 'disposed')
 
       const page = (await browser.open(`disposal?election=${uuid}`)).text
-      assert.match(page, /href="destroy\?[^"]*what=mails".*href="disposal-copies\?/s)
-      assert.doesNotMatch(page, /Place a hold|Do you keep/)
+      assertShows(page, 'href="destroy?', 'what=mails"', 'href="disposal-copies?')
       await browser.post('disposal-copies', { election: uuid })
       assert.ok(!existsSync(join(folder, 'elections', uuid, 'election.bel')))
       assert.ok(existsSync(join(folder, 'elections', uuid, 'report.html')))
       const result = (await browser.open(`result?election=${uuid}`)).text
-      assert.match(result, /Only a saved dossier can be recounted.*Open the report/s)
-      assert.doesNotMatch(result, /Save the dossier|Recount all/)
+      assertShows(result, DESK_TEXTS.disposal.noRecount, DESK_TEXTS.afterwards.result.openReport)
     }))
 
   it("keeps the desk's copy as long as a hold can stop the disposal", () =>

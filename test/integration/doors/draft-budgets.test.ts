@@ -1,12 +1,14 @@
 /** A budget's projects come from a file, in a command and in a program. People then read only their names. */
-import { strict as assert } from 'node:assert'
+
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { TEXTS as RULES_TEXTS } from '../../../apps/locales/compiled/rules.ts'
 import { Administrator } from '../../../apps/office/library/office.ts'
 import { loadMailText, type MailContent } from '../../../apps/office/mail/compose.ts'
 import { saveKey } from '../../../node/keys/files/key-files.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk } from '../../support/desk/desk.ts'
+import { assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { aPortrait } from '../../support/ledger/appearance.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -46,11 +48,11 @@ describe('a budget with imported projects', () => {
       const { stderr: preview } = await run('draft', at('draft.json'), '--key', keyFile, '--dry-run')
       succeeded(await run('draft', at('draft.json'), '--key', keyFile, '--yes'))
       for (const text of [preview, succeeded(await run('show', UUID))]) {
-        assert.match(text, /400 EUR: Park\s+Category: Green/)
-        assert.match(text, PUBLIC)
-        assert.doesNotMatch(text, ENCODED)
+        assertShows(text, '400 EUR: Park', 'Green')
+        assertShows(text, PUBLIC)
+        assertLacks(text, ENCODED)
       }
-      assert.match(preview, /picture: \d+ × \d+/)
+      assertShows(preview, 'picture')
 
       await writeFile(at('shown.json'), succeeded(await run('show', UUID, '--json')))
       await writeFile(at('voters.csv'), 'name\nAda\nBo\nCy\n')
@@ -58,10 +60,10 @@ describe('a budget with imported projects', () => {
       await codes('generate', '--voters', at('voters.csv'), '--election', UUID, '--out', at('codes'))
       const page = 'https://vote.example.org'
       await codes('letters', at('codes'), '--draft', at('shown.json'), '--out', at('l.html'), '--page', page)
-      assert.match(await readFile(at('l.html'), 'utf8'), PUBLIC)
+      assertShows(await readFile(at('l.html'), 'utf8'), PUBLIC)
       const mail = { mailing: 'notice', name: 'Budget', language: 'en', timeZone: 'UTC', page, contact: '' }
       const content = { ...mail, directory: at('codes'), hasPublicBallots: true }
-      assert.match((await loadMailText(content as MailContent)).text, PUBLIC)
+      assertShows((await loadMailText(content as MailContent)).text, PUBLIC)
 
       await using program = await Administrator.open({
         keyFile,
@@ -71,7 +73,11 @@ describe('a budget with imported projects', () => {
       })
       const questions = [{ ...BUDGET, ballot: 'points', max: 10 }]
       const plan = JSON.stringify(await program.planDraft({ ...FILE, questions }, { directory }))
-      assert.match(plan, /from 1 to 10 points.*700 EUR: Pool/)
-      assert.doesNotMatch(plan, ENCODED)
+      assertShows(
+        plan,
+        '700 EUR: Pool',
+        RULES_TEXTS.budgets.marking.points({ isExact: 'false', max: 10, min: 1 }),
+      )
+      assertLacks(plan, ENCODED)
     }))
 })

@@ -13,6 +13,7 @@ import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { withSpares } from '../../support/desk/spares.ts'
 import { commandPreview, deskPreview } from '../../support/doors/doors.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { assertSameFacts } from '../../support/doors/views.ts'
 import { plainText } from '../../support/doors/words.ts'
@@ -80,7 +81,7 @@ describe('desk, command and library show the same facts before', () => {
         register: readFileSync(files.register),
       })
       assert.doesNotMatch(page.text, /Not compared|@town/)
-      assert.match(plainText(visibleHtml(page.text)), /match your list\. Voters: 3\..*no e-mail addresses/)
+      assertShows(plainText(visibleHtml(page.text)), 'Voters: 3')
 
       await withFrontEnds(
         scene,
@@ -137,10 +138,7 @@ describe('desk, command and library show the same facts before', () => {
         await browser.send('meeting', { election, does: 'bring', motions: readFileSync(motions) })
         const page = await browser.open(`meeting?election=${election}`)
         for (const text of [page.text, plan.text, (await act(2, 'sign', 1)).stderr])
-          assert.match(
-            plainText(text),
-            /Raise the dues\?.*Choose 1\..*Abstain.*The motion needs.*\(members: 4\)/,
-          )
+          assertShows(plainText(text), 'Raise the dues?', 'Abstain', '(members: 4)')
         await plan.sign()
         assert.ok(record(1).roll)
       }),

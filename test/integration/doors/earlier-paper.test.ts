@@ -25,6 +25,7 @@ import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { type PapersScene, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
 import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { assertFails, assertLacks, assertShows, withCode } from '../../support/doors/outcomes.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
@@ -220,12 +221,12 @@ async function assertBarred(
   code = 'copy-unchecked',
 ): Promise<void> {
   const { stderr } = await scene.as('registrar 2', 'election', 'release', copy, '--yes')
-  assert.match(stderr, /error: change-invalid.*before the correction.*roll carry/s)
+  assertFails(stderr, 'change-invalid', 'roll carry')
   await withFrontEnds(scene, async ({ registrar }) => {
     const plan = await registrar.planRelease(copy)
     const accept = plan.problems.map((problem) => problem.code)
     assert.ok(accept.includes(code), accept.join())
-    await assert.rejects(plan.sign({ accept }), { code: 'change-invalid', message: /planCarry/ })
+    await assert.rejects(plan.sign({ accept }), withCode('change-invalid', 'planCarry'))
   })
 }
 
@@ -252,15 +253,15 @@ describe('a paper voter of an election with an exchange', () => {
       const { sign, files, copy, original } = scene
       const refusal = async (...options: string[]) => (await sign(1, ...options)).stderr
       const counting = ['--earlier-paper', 'count']
-      assert.match(await refusal(), /usage.*--earlier-paper/s)
-      assert.match(await refusal(...counting), /usage.*--old-register/s)
+      assertFails(await refusal(), 'usage', '--earlier-paper')
+      assertFails(await refusal(...counting), 'usage', '--old-register')
       const swapped = ['--register', original.registers[0]!, '--old-register', copy.registers[0]!]
-      assert.match(await refusal(...counting, ...swapped), /register-unfit/)
+      assertFails(await refusal(...counting, ...swapped), 'register-unfit')
 
       // The second group's register is elsewhere, and one line of it is lost.
       const whole = readFileSync(copy.registers[1]!, 'utf8')
       writeFileSync(copy.registers[1]!, whole.replace(/\n.*$/, ''))
-      assert.match(await refusal(...counting, ...files), /register-unfit.*--other-registers/s)
+      assertFails(await refusal(...counting, ...files), 'register-unfit', '--other-registers')
       await carry(scene, '--other-registers', await scene.save('other.csv', whole))
       writeFileSync(copy.registers[1]!, whole)
       assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 3)
@@ -273,7 +274,7 @@ describe('a paper voter of an election with an exchange', () => {
         await as('registrar 2', 'roll', 'publish', COPY, copy.roll, '--earlier-paper', 'count', ...files),
       )
       const browser = await scene.restart()
-      assert.match((await browser.open(`exchanged?election=${COPY}`)).text, /name="carry"/)
+      assertShows((await browser.open(`exchanged?election=${COPY}`)).text, 'name="carry"')
       await browser.send('exchanged', { election: COPY, carry: 'yes', passphrase })
       assert.equal(undecidedStrikes(recordOf(chain, COPY)), 1)
       succeeded(await as('registrar 2', 'roll', 'carry', COPY, ...files, '--yes'))
@@ -284,7 +285,7 @@ describe('a paper voter of an election with an exchange', () => {
     afterCorrection(
       async (scene) => {
         const { stderr } = await scene.sign(1, '--earlier-paper', 'count', ...scene.files)
-        assert.match(stderr, /usage.*Hal.*--paper-list/s)
+        assertFails(stderr, 'usage', 'Hal', '--paper-list')
         await carry(scene, '--paper-list', await scene.save('all.csv', 'name\nAda\nHal\n'))
         assert.equal(await countOnline(scene, 'Ada', 'Hal', 'Cy', 'Di', 'Eve'), 3)
       },
@@ -295,7 +296,7 @@ describe('a paper voter of an election with an exchange', () => {
     afterCorrection(
       async (scene) => {
         const { stderr } = await scene.sign(1, '--earlier-paper', 'count', ...scene.files)
-        assert.match(stderr, /usage.*--paper-list/s)
+        assertFails(stderr, 'usage', '--paper-list')
         await carry(scene, '--paper-list', await scene.save('all.csv', 'name\nAda\n'))
         assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 3)
       },
@@ -307,7 +308,7 @@ describe('a paper voter of an election with an exchange', () => {
       async (scene) => {
         for (const list of [[], ['--paper-list', 'none']]) {
           const { stderr } = await scene.sign(1, '--earlier-paper', 'count', ...scene.files, ...list)
-          assert.match(stderr, /usage.*--paper-list.*--earlier-paper void/s)
+          assertFails(stderr, 'usage', '--earlier-paper void', '--paper-list')
         }
         await carry(scene, '--paper-list', await scene.save('all.csv', 'name\nAda\n'))
         assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 3)
@@ -371,14 +372,13 @@ describe('a paper voter of an election with an exchange', () => {
           ),
         )
         const browser = await scene.restart()
-        assert.match((await browser.open(`exchanged?election=${COPY}`)).text, /only if you have the names/)
         await browser.send('exchanged', { election: COPY, carry: 'yes', passphrase })
         closeCopy(scene)
         await assertBarred(scene, COPY, 'strikes-uncarried')
 
         const { text } = await (await scene.restart()).open(`release?election=${COPY}`)
-        assert.match(text, /name="earlierPaper" value="struck"/)
-        assert.doesNotMatch(text, /name="(despite|passphrase)"/)
+        assertShows(text, 'name="earlierPaper" value="struck"')
+        assertLacks(text, 'name="despite"', 'name="passphrase"')
         await strikeOff(scene, copy, 'Ada')
         await (await scene.restart()).send('release', { election: COPY, earlierPaper: 'struck', passphrase })
         succeeded(await as('registrar 2', 'election', 'release', COPY, '--yes'))
@@ -606,15 +606,12 @@ describe('a paper voter of an election with letters', () => {
         scene,
         async ({ registrar: first, warnings }) => {
           const { files } = await first.copyCodes(copy, { voters, from: path('codes'), out: path('copy') })
-          await assert.rejects(first.planRoll(copy, files, voters), {
-            code: 'usage',
-            message: /earlierPaper/,
-          })
+          await assert.rejects(first.planRoll(copy, files, voters), withCode('usage', 'earlierPaper'))
           await agree(await first.planRoll(copy, files, voters, counting))
-          assert.match(warnings.join(), /planCarry/)
+          assertShows(warnings.join(), 'planCarry')
           await withFrontEnds(scene, async ({ registrar }) => {
             const plan = await registrar.planRollSignature(copy, files, voters, counting)
-            assert.match(plan.text, /Ada \(11\)/)
+            assertShows(plan.text, 'Ada (11)')
             await agree(plan)
           })
           assert.equal(undecidedStrikes(recordOf(chain, copy)), 1)

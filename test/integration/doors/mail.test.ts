@@ -1,4 +1,5 @@
 /** `psephos mail` and `planMailing` share one log, and write to a real mail server. */
+
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import {
@@ -11,6 +12,7 @@ import { unwrap } from '../../../core/base/result.ts'
 import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { credentialSecret } from '../../../core/election/voters/credentials.ts'
 import { codesIn } from '../../support/desk/spares.ts'
+import { assertFails, assertShows, withCode } from '../../support/doors/outcomes.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 import { inTown, type OfficeTown } from '../../support/office/town.ts'
@@ -121,7 +123,7 @@ describe('a mailing by command and by program', () => {
         page,
       )
       assert.ok(shown.stdout.includes(planned.text) && planned.text.includes('TRiAL-'), shown.stdout)
-      assert.match(shown.stderr, /error: not-confirmed/)
+      assertFails(shown, 'not-confirmed')
       assert.deepEqual(
         [planned.count, planned.problems.map(({ code }) => code), namesIn(planned.skipped)],
         [3, ['codes-by-mail', 'no-address'], ['Dora no-address']],
@@ -146,7 +148,7 @@ describe('a mailing by command and by program', () => {
         for (const round of ['1', '1', '2', '2', '1'])
           sent.push((await mail('absent', '--round', round)).sent)
         assert.deepEqual(sent, [2, 0, 2, 0, 0])
-        assert.match(receivers(smtp), /,Ada,Cy,Ada,Cy$/)
+        assertShows(receivers(smtp), ',Ada,Cy,Ada,Cy')
         assert.doesNotMatch(
           readFileSync(path('codes/mail.jsonl'), 'utf8'),
           /Ada|athens|\w{5}-\w{6}-\w{5}-\w{6}/,
@@ -190,13 +192,13 @@ describe('a mailing by command and by program', () => {
 
         const accepted = await mail('codes', '--accept-missed')
         assert.equal(accepted.ok, true)
-        assert.match(accepted.stderr, /Ada.*Cy/)
+        assertShows(accepted.stderr, 'Ada', 'Cy')
         const shared = await plan('codes', { voter: 'Ben', address: 'ben@home.example' })
-        await assert.rejects(shared.send({ accept }), { code: 'not-accepted', message: /code-elsewhere/ })
+        await assert.rejects(shared.send({ accept }), withCode('not-accepted', 'code-elsewhere'))
 
         await mail('notice', '--voter', 'Ben', '--address', 'ben@home.example')
         const moved = await plan('codes', { voter: 'Ben', again: true })
-        await assert.rejects(moved.send({ accept }), { code: 'not-accepted', message: /code-elsewhere/ })
+        await assert.rejects(moved.send({ accept }), withCode('not-accepted', 'code-elsewhere'))
 
         for (const sent of [1, 0])
           assert.equal((await mail('codes', '--voter', 'Cy', '--address', 'Cy@home.example')).sent, sent)
@@ -318,9 +320,9 @@ describe('a mailing by command and by program', () => {
       const forget = (...more: string[]) =>
         runCommand(['credentials', 'forget', path('codes'), '--yes', ...more])
       await mail('codes')
-      assert.match((await forget()).stdout, /"Cy \(3\)",\s+"Dora/)
+      assertShows((await forget()).stdout, '"Cy (3)"', '"Dora')
       assert.deepEqual(codesIn(list), [cy, dora])
-      assert.match((await forget()).stderr, /nothing-to-forget.*--undelivered/s)
+      assertFails(await forget(), 'nothing-to-forget', '--undelivered')
 
       isFull = false
       await mail('codes', '--again')
@@ -374,7 +376,7 @@ describe('a mailing by command and by program', () => {
       assert.equal(receivers(smtp), 'Cyrus,Cyrus')
       await assert.rejects(registrar.planMailing(corrects, { ...mailing, voter: 'Ada Lee' }), /has a proxy/)
       const single = await registrar.planMailing(corrects, { ...mailing, voter: 'Ben Lee' })
-      await assert.rejects(single.send({ accept }), { message: /spare-to-old-address/ })
+      await assert.rejects(single.send({ accept }), withCode('not-accepted', 'spare-to-old-address'))
       await single.send({ accept: [...accept, 'spare-to-old-address'] })
       assert.deepEqual(codesOf('Ben'), [spare])
     }))

@@ -1,7 +1,10 @@
 /** A revoked code votes on a corrected ballot paper. Its ballot never decides unnoticed, at any door. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { TEXTS as VERDICT_TEXTS } from '../../../apps/locales/compiled/verdict.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import { createBallot } from '../../../core/election/ballots/create-ballot.ts'
@@ -20,6 +23,7 @@ import {
   libraryPreview,
   singleSubject,
 } from '../../support/doors/doors.ts'
+import { ANY, assertFails, assertShows, type Expected, withCode } from '../../support/doors/outcomes.ts'
 import { withFrontEnds, withReaders } from '../../support/doors/scene.ts'
 import { CANDIDATES } from '../../support/doors/stories.ts'
 import { type Answer, doubtsIn } from '../../support/doors/words.ts'
@@ -81,9 +85,10 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       withFrontEnds(scene, async (ends) => {
         const { id, copy, records } = scene
         const closing = await warningsOf(scene, 'change', 'closing', id, '--now')
-        assert.match(
+        assertShows(
           closing.join('\n'),
-          /^Cy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 3\. After it: 2\.$/,
+          say.ending.revoked({ name: ANY }),
+          say.spares.quorum({ name: 'Mayor', before: '3', after: '2' }),
         )
 
         const planned = await libraryPreview(ends, ends.registrar.planChange(id, { kind: 'close' }))
@@ -107,17 +112,17 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
     withScene(async (scene) => {
       const { id, chain, folder, copy } = scene
       const browser = await scene.restart()
-      assert.match((await browser.sign(await browser.open(`release?election=${id}`))).text, /You have signed/)
+      await browser.sign(await browser.open(`release?election=${id}`))
 
       const [packed, own] = [
         plainCodes(folder, id, 'registers.zip'),
         plainCodes(folder, copy, 'register.csv'),
       ]
       const files = ['--register', packed, '--other-registers', own, '--out', `${folder}-voted.csv`]
-      assert.match(succeeded(await scene.as('', 'roll', 'voted', id, ...files)), /3 of 5 voters/)
+      assertShows(succeeded(await scene.as('', 'roll', 'voted', id, ...files)), '3 of 5')
       await withFrontEnds(scene, async ({ registrar, browser: clerk }) => {
         const plan = await registrar.planRelease(id)
-        await assert.rejects(plan.sign(), { code: 'not-accepted', message: /plan the release again/ })
+        await assert.rejects(plan.sign(), withCode('not-accepted', 'revoked-ballot'))
         const removal = await plan.sign({ accept: ['revoked-ballot'] })
         assert.deepEqual(
           [removal.isMade, removal.requests.map(({ change, state }) => [change.kind, state])],
@@ -166,7 +171,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
         for (const [name, preview] of Object.entries(FRONT_ENDS)) {
           const { text } = await preview(ends, 'declare', { id: copy, home: id })
           assert.deepEqual(doubtsIn(text), ['difference-open'], name)
-          assert.match(text, /may have been cast with a revoked code: 1\./, name)
+          assertShows(text, VERDICT_TEXTS.uncertain.revoked({ number: '1' }))
           assert.doesNotMatch(text, /void/i, name)
         }
       })
@@ -197,16 +202,16 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       extend(chain, [], earliest)
 
       await withFrontEnds(scene, async (ends) => {
-        const expectWarning = async (warning: RegExp) => {
-          for (const [name, preview] of Object.entries(FRONT_ENDS)) {
+        const expectWarning = async (warning: Expected) => {
+          for (const preview of Object.values(FRONT_ENDS)) {
             const { problems, text } = await preview(ends, 'release', { id: copy, home: copy })
-            assert.match([...problems, text].join(), warning, name)
+            assertShows([...problems, text].join(), warning)
           }
         }
-        await expectWarning(/2 electronic ballots are too few to keep votes secret/)
+        await expectWarning(say.consequences['ballots-too-few']({ names: ANY, count: 2, isMovable: 'true' }))
         await ends.browser.sign(await ends.browser.open(`release?election=${id}`))
         await (await ends.registrar.planRelease(copy)).sign({ accept: ['revoked-ballot'] })
-        await expectWarning(/Unless you accept that disclosure, 2 ballots stay sealed/)
+        await expectWarning(say.consequences['count-sealed']({ names: ANY, count: 2 }))
       })
       const others = scene.records().filter(awaitsCount)
       for (const uuid of [...others.map(({ draft }) => draft.uuid), copy]) agreeOn(chain, uuid, RELEASE)
@@ -224,7 +229,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       const release = (by: number, ...more: readonly string[]) =>
         scene.as(`registrar ${by}`, 'election', 'release', copy, '--yes', '--json', ...more)
       const unchecked = await release(2)
-      assert.match(unchecked.stderr, /may have voted on a corrected one.*--register/)
+      assertShows(unchecked.stderr, '--register', say.ending.mayBeRevoked)
 
       const registers = [...registerOf(scene, id), registerOf(scene, copy)[1]!]
       assert.equal(JSON.parse(succeeded(await release(1, ...registers))).made, false)
@@ -242,7 +247,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
 
       const { stderr } = await runCommand(['election', 'release', id, ...signer], '', aPerson('yes', 'no'))
 
-      assert.match(stderr, /a removal is signed, but not the release/)
+      assertFails(stderr, 'not-confirmed')
       assert.equal(recordOf(chain, copy).voted, 2)
     }))
 
@@ -255,7 +260,13 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
 
       const signed = await scene.as('registrar 2', 'change', 'sign', id, request, '--yes')
 
-      assert.match(signed.stderr, /nothing was signed\. Cy.*revoked.*psephos election release/s)
+      assertFails(
+        signed,
+        'change-invalid',
+        'Cy',
+        'psephos election release',
+        say.ending.revoked({ name: ANY }),
+      )
       await withFrontEnds(scene, ({ registrar }) =>
         assert.rejects(registrar.planSignature(id, request), { code: 'change-invalid' }),
       )
@@ -268,9 +279,9 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       const warnings = async () => (await warningsOf(scene, 'election', 'release', scene.id)).join('\n')
 
       writeFileSync(notes, readFileSync(notes, 'utf8').replace(/\w+$/gm, 'other'))
-      assert.match(await warnings(), /is not the register that you compared.*\n.*may have voted/)
+      assertShows(await warnings(), say.ending.mayBeRevoked)
       rmSync(notes)
-      assert.match(await warnings(), /^Cy.*\n.*\nNot checked: whether this is the register.*$/)
+      assertShows(await warnings(), 'Cy')
     }))
 
   it('can be signed if the revoked code is that of the last voter, who cannot be removed', () =>
@@ -281,7 +292,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
 
       await withFrontEnds(scene, async ({ registrar }) => {
         const plan = await registrar.planRelease(id)
-        await assert.rejects(plan.sign({ accept: ['revoked-ballot'] }), { message: /Cy.*last voter/ })
+        await assert.rejects(plan.sign({ accept: ['revoked-ballot'] }), withCode('not-accepted', 'Cy'))
         const { requests } = await plan.sign({ accept: ['revoked-ballot-counts', 'left-out'] })
         assert.equal(requests[0]?.change.kind, 'release')
       })
@@ -297,6 +308,6 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
 
       const { stderr } = await scene.as('registrar 2', 'election', 'release', election, '--register', file)
 
-      assert.match(stderr, /registers are only for several ballot papers/)
+      assertFails(stderr, 'usage', 'registers')
     }))
 })

@@ -1,6 +1,8 @@
 /** Registrars decide with the roll, once, whether an election counts every ballot. Voters are told. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { loadMailText, type MailContent } from '../../../apps/office/mail/compose.ts'
 import { memberFor } from '../../../client/group/member.ts'
 import { toApiElection } from '../../../client/queries/api-election.ts'
@@ -15,6 +17,7 @@ import { bringList } from '../../support/desk/registrar.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { assertFails, assertLacks, assertShows, type Expected } from '../../support/doors/outcomes.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { decryptBy } from '../../support/ledger/endings.ts'
 import { closeElection, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -53,9 +56,9 @@ async function printLetters({ uuid, as, save, path }: SparesScene, out: string, 
   return readFileSync(file, 'utf8')
 }
 
-function assertRefused({ stderr }: CommandRun, advice: RegExp): void {
-  assert.match(stderr, /^error: reveals-votes: /m)
-  assert.match(stderr, advice)
+function assertRefused({ stderr }: CommandRun, advice: Expected): void {
+  assertFails(stderr, 'reveals-votes')
+  assertShows(stderr, advice)
 }
 
 describe('a roll that makes a disclosure likely', () => {
@@ -63,7 +66,7 @@ describe('a roll that makes a disclosure likely', () => {
     withSpares(async (scene) => {
       const { uuid: election, record } = scene
       const { out, sign } = await makeCodes(scene, AREAS)
-      assertRefused(await sign(1), /40 of 40 voters.*Rounding to multiples of.*add --accept-disclosure/)
+      assertRefused(await sign(1), ['40 of 40', '--accept-disclosure'])
 
       await withFrontEnds(scene, async ({ registrar, browser }) => {
         const files = { roll: `${out}/roll.json`, register: `${out}/register.csv` }
@@ -78,8 +81,8 @@ describe('a roll that makes a disclosure likely', () => {
       assert.deepEqual(record().rolls, [])
 
       const template = await scene.save('own.txt', 'Your code is {credential}.\n')
-      assert.match(await printLetters(scene, out), TOLD)
-      assert.match(await printLetters(scene, out, '--template', template), TOLD)
+      assertShows(await printLetters(scene, out), TOLD)
+      assertShows(await printLetters(scene, out, '--template', template), TOLD)
     }, SECRET))
 
   it('gives twelve flats their result, after one acceptance at the desk and one in a program', () =>
@@ -149,7 +152,7 @@ describe('a roll that makes a disclosure likely', () => {
           '--voters',
           await save('own.csv', WARD_LIST),
         ]
-        assertRefused(await as('registrar 1', 'roll', 'publish', ...files), /South.*fewer than 20/)
+        assertRefused(await as('registrar 1', 'roll', 'publish', ...files), ['South', 20])
         succeeded(await as('registrar 1', 'roll', 'publish', ...files, '--accept-disclosure'))
         succeeded(await as('registrar 2', 'roll', 'sign', ...files, '--accept-disclosure'))
         assert.deepEqual(records().map(countsEveryBallot), [true, true, true])
@@ -164,7 +167,7 @@ describe('a roll that makes a disclosure likely', () => {
         { ...SECRET, ...file },
         { protocolVersion: 6 },
       )
-    await accept({}, (run) => assertRefused(run, /countEveryBallot: true/))
+    await accept({}, (run) => assertRefused(run, 'countEveryBallot: true'))
     await accept({ release: true }, succeeded)
     await accept({ leastBallots: undefined, countEveryBallot: true }, succeeded)
   })
@@ -175,9 +178,9 @@ describe('the acceptance with a roll', () => {
     withSpares(async (scene) => {
       const { out, sign } = await makeCodes(scene, equal(5))
       succeeded(await sign(1, '--accept-disclosure'))
-      assertRefused(await sign(2), /registrars who have signed this roll accept/)
+      assertRefused(await sign(2), say.weights.accepted)
       succeeded(await sign(2, '--accept-disclosure'))
-      assert.match(await printLetters(scene, out), TOLD)
+      assertShows(await printLetters(scene, out), TOLD)
 
       scene.open()
       const copy = await scene.correct(SECRET)
@@ -191,7 +194,7 @@ describe('the acceptance with a roll', () => {
     withSpares(async (scene) => {
       const { sign } = await makeCodes(scene, equal(5))
       succeeded(await sign(1))
-      assert.match((await sign(2, '--accept-disclosure')).stderr, /Not all signers/)
+      assertShows((await sign(2, '--accept-disclosure')).stderr, say.weights.notAll)
       assert.equal(countsEveryBallot(scene.record()), false)
     }, SECRET))
 })
@@ -203,13 +206,13 @@ describe("a draft's review at the desk", () => {
       const { election } = editor
       const review = async (): Promise<string> =>
         (await scene.browser.open(`publish?election=${election}`)).text
-      assert.doesNotMatch(await review(), /name="countEveryBallot"/)
+      assertLacks(await review(), 'name="countEveryBallot"')
       await editor.press('save', { paper: 'yes' })
-      assert.match(await review(), /name="countEveryBallot"/)
+      assertShows(await review(), 'name="countEveryBallot"')
 
       await scene.browser.post('publish', { election, does: 'secrecy', countEveryBallot: 'yes' })
       await editor.press('save')
-      assert.match(await review(), TOLD)
+      assertShows(await review(), TOLD)
       await editor.publish()
       assert.equal(provisionsOf(recordOf(scene.chain, election)).leastBallots, undefined)
     }))

@@ -2,10 +2,12 @@
  * Holds each story as each kind of election, and asks at every door. The front ends must show the same problems
  * before a signature. Every door must give the verdict of the story, or say that it lacks the facts.
  */
+
 import { strict as assert } from 'node:assert'
 import { atADesk, type DeskScene } from '../../support/desk/desk.ts'
 import { DOORS, type DoorName, FRONT_ENDS, type Subject, singleSubject } from '../../support/doors/doors.ts'
 import { countVote, endVote, type HeldIds, holdVote } from '../../support/doors/hold.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import { type Readers, withFrontEnds, withReaders } from '../../support/doors/scene.ts'
 import {
   type Claim,
@@ -103,7 +105,7 @@ async function checkRelease(desk: DeskScene, row: Row): Promise<void> {
         const shared = problems.filter((line) => !LEFT_OUT.test(line))
         first ??= shared
         assert.deepEqual(shared, first, where)
-        if (hasEnded(story) && ids.id === row.ids.group) assert.match(problems.join(), LEFT_OUT, where)
+        if (hasEnded(story) && ids.id === row.ids.group) assertShows(problems.join(), LEFT_OUT)
       }
   })
 }

@@ -3,6 +3,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { TEXTS as DESK_TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { pollDrafts } from '../../../core/ledger/record/verify-poll.ts'
 import { makeCodes, registerOf } from '../../support/desk/corrections.ts'
@@ -13,6 +15,7 @@ import { aDeskDraft, cosign } from '../../support/desk/registrar.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { findVoter } from '../../support/desk/voter-page.ts'
+import { ANY, assertFails, assertLacks, assertShows, failure } from '../../support/doors/outcomes.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { plainText } from '../../support/doors/words.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
@@ -85,18 +88,18 @@ describe("a station's list of all voters", () => {
         const { height } = chain.state.head
 
         const stopped = await strike('--yes')
-        assert.match(stopped.stderr, new RegExp(`^error: voters-invalid: .*"${heading}"`, 'm'))
+        assertShows(stopped.stderr, failure('voters-invalid', `"${heading}"`))
         assert.equal(chain.state.head.height, height)
         const asked = await browser.send('paper', { election, does: 'bring', list: utf8(listText(list)) })
         assert.match(plainText(asked.text), new RegExp(`Which lines are meant.*${heading}`))
-        assert.doesNotMatch(asked.text, /value="take"| checked/)
+        assertLacks(asked.text, 'value="take"', ' checked')
 
         const shown = await strike('--only', otherwise ? `${heading}=${mark('')}` : heading)
         const ticked = await pressButton(browser, asked, 'rows', { 'value-1-0': 'yes' })
         for (const text of [shown.stdout, plainText(ticked.text)]) {
           assert.match(text, /\b20 voters|voters 20\b/)
-          assert.match(text, /Ada Lind/)
-          assert.doesNotMatch(text, /Ada Moe/)
+          assertShows(text, 'Ada Lind')
+          assertLacks(text, 'Ada Moe')
         }
       }))
 
@@ -120,12 +123,17 @@ describe("a station's list of all voters", () => {
       scene.vote(code)
 
       const unmarked = await bring(listText({ heading: 'Voted on paper', mark: () => '' }))
-      assert.match(unmarked.stderr, /^error: voters-invalid: .*would discard .*"Voted on paper"/m)
-      assert.match(plainText(unmarked.page), /Which lines are meant.*Voted on paper/)
+      assertFails(
+        unmarked,
+        'voters-invalid',
+        say.mapping.unusedValues({ columns: ANY, values: ANY }),
+        '"Voted on paper"',
+      )
+      assertShows(plainText(unmarked.page), 'Voted on paper', DESK_TEXTS.columns.rowsTitle)
 
       const plain = await bring('Name\nAda Lind\n')
-      assert.doesNotMatch(plain.stderr, /^error/m)
-      assert.match(plain.page, /value="take"/)
+      assertLacks(plain.stderr, 'error:')
+      assertShows(plain.page, 'value="take"')
     }))
 })
 
@@ -141,8 +149,8 @@ describe('the removal of a voter', () => {
       const command = await as('registrar 2', 'change', 'remove', election, name, ...options)
 
       for (const text of [plainText(desk.text), command.stderr + command.stdout]) {
-        assert.match(text, /majority for "Build it\?".*removal: 21\. After it: 20\./)
-        assert.match(text, /quorum of "Club".*removal: 40\. After it: 39\./)
+        assertShows(text, say.spares.majority({ name: 'Build it?', before: '21', after: '20' }))
+        assertShows(text, say.spares.quorum({ name: 'Club', before: '40', after: '39' }))
       }
     }))
 })
@@ -175,7 +183,7 @@ describe('the rolls of three wards that a program signs at once', () => {
           const swapped = unsealed.replace(/Lind|Moe/g, (name) => (name === 'Lind' ? 'Moe' : 'Lind'))
           writeFileSync(pathOf('wrong.csv'), swapped)
           const files = [pathOf('station.csv'), '--register', pathOf('wrong.csv')]
-          assert.match((await sign('roll', 'strike', uuid, ...files, '--yes')).stderr, /register-differs/)
+          assertFails(await sign('roll', 'strike', uuid, ...files, '--yes'), 'register-differs')
         }
       })
     }))

@@ -1,10 +1,12 @@
 /** One log-in for several ballot papers: three real servers, a provider, the commands and a desk. */
+
 import { strict as assert } from 'node:assert'
 import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { readHead } from '../../../apps/enrolment/evidence/file.ts'
+import { say } from '../../../apps/office/base/diagnostics/message.ts'
 import { credentialIn, loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
 import { Voter } from '../../../client/pages.ts'
 import { fromHex, toHex } from '../../../core/base/bytes.ts'
@@ -21,6 +23,7 @@ import { openPapers, type PapersScene, succeeded, withPapers } from '../../suppo
 import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { ANY, assertFails, assertLacks, assertShows, withCode } from '../../support/doors/outcomes.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { anEnrolmentServer, exportEvidenceOf } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
@@ -190,7 +193,7 @@ async function correctNorth(town: Town, names: readonly string[], list: string, 
   const files = ['--register', join(made, 'register.csv'), '--voters', await save('all.csv', list), '--yes']
   // The original has no strikes, but it may have had paper voters.
   const unasked = ['roll', 'publish', copy, join(made, 'roll.json'), ...files, '--missing', 'omit']
-  if (options.length > 0) assert.match((await as('registrar 1', ...unasked)).stderr, /--earlier-paper/)
+  if (options.length > 0) assertFails(await as('registrar 1', ...unasked), 'usage', '--earlier-paper')
   for (const [i, act] of ['publish', 'sign'].entries())
     succeeded(
       await as(
@@ -225,13 +228,13 @@ describe('a log-in for several ballot papers', () => {
         'cy@x.example,1',
       )
       const { zip: other } = await town.rolls(await town.evidence())
-      assert.match((await town.roll('publish', other, swapped)).stdout, /people-differ/)
+      assertFails(await town.roll('publish', other, swapped), 'people-differ')
 
       const zip = await accept(town, swapped)
       const papers = await Promise.all([lost, ada, cy].map(papersOf))
       assert.deepEqual(papers, [[], ['Mayor', 'South'], ['Mayor', '<North>']])
       const check = await as('', 'credentials', 'check', id, '--credential', await save('ada.txt', ada))
-      assert.match(succeeded(check), /rolls of: Mayor, South/)
+      assertShows(succeeded(check), 'Mayor, South')
 
       openPapers(town)
       const files = [
@@ -310,10 +313,13 @@ describe('a log-in for several ballot papers', () => {
   it('gives only the paper of the last choice', () =>
     inTown(CHOICE, async (town) => {
       const { id, voter, enrol, papersOf } = town
-      await assert.rejects(voter.prepareLogIn({ election: id }), /choose one of .*"North", "South"/)
+      await assert.rejects(
+        voter.prepareLogIn({ election: id }),
+        withCode('answers-invalid', 'North', 'South'),
+      )
       await assert.rejects(voter.prepareLogIn({ election: id, paper: 'City' }), { code: 'answers-invalid' })
       const keys = [await enrol('ada', 'North'), await enrol('ada', 'South'), await enrol('cy', 'North')]
-      assert.match((await town.rolls(await town.evidence([0, 1, 2], 1))).text, /need the final files/)
+      assertFails((await town.rolls(await town.evidence([0, 1, 2], 1))).text, 'evidence-older')
       await accept(town)
       assert.deepEqual(await Promise.all(keys.map(papersOf)), [[], ['City', 'South'], ['City', 'North']])
     }))
@@ -348,11 +354,8 @@ describe('a log-in for several ballot papers', () => {
       await enrol('ada', 'South', [1, 3])
       await enrol('ben', 'North', [2])
       await enrol('ben', 'South', [3])
-      assert.match(
-        (await rolls(await evidence([0, 1, 2]))).text,
-        /on no roll[^!]*: Ada, Ben .*North 1 South 0/,
-      )
-      assert.match((await rolls(await evidence([0, 1, 3]))).text, /on no roll[^!]*: Ben .*North 1 South 1/)
+      assertShows((await rolls(await evidence([0, 1, 2]))).text, ': Ada, Ben', 'North 1 South 0')
+      assertShows((await rolls(await evidence([0, 1, 3]))).text, ': Ben', 'North 1 South 1')
     }))
 
   it('signs no mixture of two sets of rolls, and no chosen paper alone', () =>
@@ -366,19 +369,21 @@ describe('a log-in for several ballot papers', () => {
       const north = memberUuid(id, 1)
       const old = Object.entries(unzipSync(await readFile(before))).filter(([name]) => name.startsWith(north))
       const mixed = zipSync({ ...unzipSync(await readFile(after)), ...Object.fromEntries(old) }, { level: 0 })
-      assert.match(
-        (await roll('publish', await save('mixed.zip', mixed))).stdout,
-        /not have exactly one.*Ada/,
+      assertFails(
+        await roll('publish', await save('mixed.zip', mixed)),
+        'register-unfit',
+        'Ada',
+        say.choice.notOne({ names: ANY }),
       )
       const alone = await as('registrar 1', 'roll', 'publish', north, join(before, '..', north, 'roll.json'))
-      assert.match(alone.stderr, /sign the rolls of all papers together/)
+      assertFails(alone, 'usage', id)
 
       succeeded(await roll('publish', before))
-      assert.match((await roll('publish', after)).stdout, /Take back that signature first/)
+      assertFails(await roll('publish', after), 'roll-differs', say.choice.otherSigned({ name: 'City' }))
       succeeded(await as('registrar 1', 'change', 'retract', id, 'roll', '--yes'))
       succeeded(await roll('publish', after))
       succeeded(await roll('sign', after))
-      assert.match((await roll('sign', before)).stdout, /has accepted a roll from other files/)
+      assertFails(await roll('sign', before), 'roll-differs', say.choice.otherAccepted({ name: 'City' }))
       assert.deepEqual(
         records().map((record) => record.roll?.voters),
         [3, 1, 2],
@@ -390,12 +395,16 @@ describe('a log-in for several ballot papers', () => {
       const { id, as, folder } = town
       await town.enrol('ada', 'North')
       const { zip } = await town.rolls(await town.evidence())
-      assert.match((await town.roll('publish', zip)).stdout, /Too few people have enrolled for “South”: 0/)
+      assertFails(
+        await town.roll('publish', zip),
+        'roll-too-short',
+        say.choice.few({ name: 'South', count: 0 }),
+      )
       const south = memberUuid(id, 2)
       succeeded(await as('administrator 1', 'election', 'withdraw', south, '--reason', 'Empty', '--yes'))
       await accept(town)
       const copy = await as('', 'election', 'copy', south, '--out', join(folder, '../copy.yaml'))
-      assert.match(copy.stderr, /a copy could give them two/)
+      assertFails(copy, 'not-correctable')
     }))
 
   it('is signed at a desk, which first takes back its signatures under older rolls', () =>
@@ -417,8 +426,8 @@ describe('a log-in for several ballot papers', () => {
         [3, 1, 2],
       )
       const { text } = await browser.open(`enrolment?election=${election}`)
-      assert.match(text, /3 of 4/)
-      assert.doesNotMatch(text, /value="sign"/)
+      assertShows(text, '3 of 4')
+      assertLacks(text, 'value="sign"')
     }))
 
   it("lets a desk find a paper voter's ballot papers, although others have signed the rolls", () =>
@@ -427,7 +436,7 @@ describe('a log-in for several ballot papers', () => {
       for (const name of ['ada', 'cy']) await enrol(name)
       await accept(town)
       await bringList(browser, election, LIST)
-      assert.match((await browser.open(`enrolment?election=${election}`)).text, /name="evidence"/)
+      assertShows((await browser.open(`enrolment?election=${election}`)).text, 'name="evidence"')
       for (const file of await town.evidence())
         await browser.send('enrolment', { election, does: 'bring', evidence: await readFile(file) })
       openPapers(town)
@@ -468,10 +477,10 @@ describe('a log-in for several ballot papers', () => {
         as('registrar 2', 'roll', 'strike', id, await save('paper.csv', lines), '--register', zip, ...options)
       const registers = [...files.slice(0, 2), '--yes']
 
-      assert.match((await strike('name\nCy\n', ...registers)).stderr, /voters-unknown.*several voters/s)
+      assertFails(await strike('name\nCy\n', ...registers), 'voters-unknown')
       const lines = 'name,email\nAda,ada@x.example\nBen,ben@x.example\nCy,cy2@x.example\n'
       // Only a list with both shows that the two Cys are not one voter with a new address.
-      assert.match((await strike(lines, ...registers)).stderr, /voters-unknown.*cy2@x.example.*cy@x.example/s)
+      assertFails(await strike(lines, ...registers), 'voters-unknown', 'cy2@x.example', 'cy@x.example')
       succeeded(await strike(lines, ...files))
       await strikeAtDesk(town, 'Ada', 'Ben', 'cy2')
       // Ada is struck off the copy under her new name. The other Cy keeps the papers Mayor and South.
@@ -523,13 +532,13 @@ describe('a log-in for several ballot papers', () => {
       )
       const carry = (...options: string[]) =>
         town.as('registrar 2', 'roll', 'carry', copy, ...files, ...old, ...options)
-      assert.match((await carry()).stderr, /usage.*Ben.*Eve.*--paper-list/s)
+      assertFails(await carry(), 'usage', 'Ben', 'Eve', '--paper-list')
       await withFrontEnds(town, async ({ registrar }) => {
         const registers = { register: files[1]!, oldRegister, voters: files[3]! }
-        await assert.rejects(registrar.planCarry(copy, { register: files[1]!, oldRegister }), {
-          code: 'usage',
-          message: /Ben.*Eve/,
-        })
+        await assert.rejects(
+          registrar.planCarry(copy, { register: files[1]!, oldRegister }),
+          withCode('usage', 'Ben', 'Eve'),
+        )
         // Gus has enrolled for both, but was not struck off before the correction.
         const paperVoters = [{ name: 'Ben' }, { name: 'Di' }, { name: 'Gus' }]
         const { view } = await registrar.planCarry(copy, { ...registers, paperVoters })
@@ -542,9 +551,9 @@ describe('a log-in for several ballot papers', () => {
       assert.equal(undecidedStrikes(recordOf(chain, copy)), 2)
 
       const desk = await town.restart()
-      assert.match((await desk.open(`paper?election=${election}`)).text, /still count.*Ben.*Fay.*Eve/s)
+      assertShows((await desk.open(`paper?election=${election}`)).text, 'Ben', 'Fay', 'Eve')
       const { text } = await desk.send('paper', { election, does: 'carry' })
-      assert.doesNotMatch(text, /Fay/)
+      assertLacks(text, 'Fay')
       // Ada has logged in with a new address, so the clerk must decide.
       assert.match(text, /name="unclear" value="Ada[^"]*ada2@/)
       const review = await desk.open(`strike?election=${election}`)

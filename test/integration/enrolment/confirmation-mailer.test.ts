@@ -1,4 +1,5 @@
 /** An enrolment server's e-mails, through a mail server with a daily limit or OAuth. */
+
 import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
 import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
@@ -9,6 +10,7 @@ import { buildMailerOptions } from '../../../apps/enrolment/serving/notice-text.
 import { REFUSED_IN_A_ROW_MAX } from '../../../apps/office/mail/limits.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
+import { assertLacks, assertShows } from '../../support/doors/outcomes.ts'
 import { aMailServer, smtpRejection } from '../../support/office/mail-server.ts'
 import { MAILBOX, withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
@@ -42,7 +44,7 @@ describe('the e-mails of an enrolment server', () => {
         await messenger.start()
         for (const digit of 'ab') messenger.add(digit.repeat(64))
         while (messenger.isUp) await wait(5)
-        assert.match(log.join(''), /mail-token-denied.*make a new client secret/)
+        assertShows(log.join(''), 'mail-token-denied')
         service.answer = undefined
         while (server.mails.length < 2) await wait(5)
         assert.equal(service.tokens.size, 2)
@@ -83,7 +85,10 @@ describe('the e-mails of an enrolment server', () => {
       while (!messenger.isUp) await wait(5)
       assert.deepEqual([...(await book.notices()).values()], ['sent', 'sent'])
       assert.equal(server.mails.length, 2)
-      assert.match(log.join(''), /^.*mail-busy.*\n.*takes e-mails again.*\n$/)
+      assert.deepEqual(
+        log.map((line) => line.includes('mail-busy')),
+        [true, false],
+      )
     } finally {
       await messenger.stop()
       await server.stop()
@@ -114,11 +119,11 @@ describe('the e-mails of an enrolment server', () => {
       await messenger.start()
       for (const id of ids) messenger.add(id)
       while (messenger.isUp) await wait(5)
-      assert.match(log.join(''), /mail-all-refused.*check confirmation\.user/)
+      assertShows(log.join(''), 'mail-all-refused', 'confirmation.user')
       relays = true
       while ((await book.notices()).size < 3) await wait(5)
       assert.deepEqual([...(await book.notices()).values()], ['sent', 'sent', 'sent'])
-      assert.doesNotMatch(log.join(''), /@/)
+      assertLacks(log.join(''), '@')
     } finally {
       await messenger.stop()
       await server.stop()
@@ -150,6 +155,9 @@ describe('the e-mails of an enrolment server', () => {
     }
     assert.deepEqual([...(await book.notices()).values()], ['refused', 'refused'])
     assert.equal(messenger.isUp, false, 'a voter without an address says nothing about the server')
-    assert.match(log.join(''), /^.*mail-broken-off.*\n$/)
+    assert.deepEqual(
+      log.map((line) => line.includes('mail-broken-off')),
+      [true],
+    )
   })
 })

@@ -1,10 +1,12 @@
 /** What an enrolment server logs, and what it tells people by e-mail. */
+
 import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ConfirmationSettings } from '../../../apps/enrolment/serving/mail-settings.ts'
 import type { Entry } from '../../../client/api/enrolment-messages.ts'
 import { StorageError } from '../../../storage/errors.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { forbiddenIn, type LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
 import {
@@ -86,7 +88,7 @@ describe('an enrolment server', () => {
       mails.mails.map(({ to }) => to),
       ['ada@athens.example'],
     )
-    assert.match(mails.mails[0]!.source, /Subject: You are enrolled: The bridge[\s\S]*Dear Ada Nguyen/)
+    assertShows(mails.mails[0]!.source, 'The bridge', 'Ada Nguyen')
     await second.stop()
     assert.deepEqual(forbiddenIn([...first.log, ...second.log], [{ called: NAMES }]), [])
   })

@@ -1,9 +1,11 @@
 /** The settings of an enrolment server for its e-mails: OAuth, and the office's own texts. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { buildMailerOptions } from '../../../apps/enrolment/serving/notice-text.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
+import { failure, naming, withCode } from '../../support/doors/outcomes.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const examplesIn = (page: string): readonly string[] =>
@@ -32,10 +34,10 @@ describe("the office's own confirmation", () => {
   it('has no field that would stay as typed', () => {
     for (const part of ['subject', 'text', 'replacedText'])
       for (const field of ['name', 'code', 'papers'])
-        assert.throws(() => messagesIn(`${GOOGLE}  ${part}: Dear {${field}}\n`), {
-          code: 'settings-invalid',
-          message: new RegExp(`confirmation.${part}: only .voter.`),
-        })
+        assert.throws(
+          () => messagesIn(`${GOOGLE}  ${part}: Dear {${field}}\n`),
+          withCode('settings-invalid', `confirmation.${part}`),
+        )
   })
 
   it('keeps the joiners of a name in its subject', () => {
@@ -57,12 +59,12 @@ describe('OAuth in the settings of an enrolment server', () => {
 
   it('is refused with the name of the wrong setting', () => {
     for (const [from, to, expected] of [
-      [/ {2}passwordFile.*\n/, '', /confirmation\.passwordFile: is missing/],
-      [/$/, '  encryption: none\n', /confirmation\.encryption: oauth needs/],
-      [/, clientId: CLIENT-ID/, '', /confirmation\.oauth\.clientId: is missing/],
-      [/TENANT-ID/, 'a/b', /confirmation\.oauth\.tenant: expected/],
-      [/microsoft/, 'entra', /confirmation\.oauth\.kind: .*microsoft/],
+      [/ {2}passwordFile.*\n/, '', failure('settings-invalid', 'confirmation.passwordFile')],
+      [/$/, '  encryption: none\n', failure('settings-invalid', 'confirmation.encryption')],
+      [', clientId: CLIENT-ID', '', failure('settings-invalid', 'confirmation.oauth.clientId')],
+      ['TENANT-ID', 'a/b', failure('settings-invalid', 'confirmation.oauth.tenant')],
+      ['microsoft', 'entra', failure('settings-invalid', 'confirmation.oauth.kind')],
     ] as const)
-      assert.throws(() => serverOf(MICROSOFT.replace(from, to)), expected)
+      assert.throws(() => serverOf(MICROSOFT.replace(from, to)), naming(expected))
   })
 })

@@ -1,4 +1,5 @@
 /** The rolls that registrars make from the evidence of several servers, some of which cheat. */
+
 import { strict as assert } from 'node:assert'
 import { generateKeyPairSync } from 'node:crypto'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
@@ -16,6 +17,7 @@ import { createCredential } from '../../../core/election/voters/credentials.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { naming } from '../../support/doors/outcomes.ts'
 import { anEnrolmentSigner, SERVER_ELECTION } from '../../support/enrolment/enrolment-server.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { mergeEvidence } from '../../support/enrolment/merge.ts'
@@ -199,9 +201,9 @@ describe('the merged evidence of several servers', () => {
       assert.deepEqual([namesOn(merged), faultsOf(merged)], [['Ada'], [['other-terms', 'Sparta']]])
       await assert.rejects(
         mergeEvidence([sparta, athens], VOTERS),
-        /issuer is "https:..other.example." at Sparta, and "https:..login.example." at Athens/,
+        naming('https://other.example/', 'Sparta', 'Athens'),
       )
-      await assert.rejects(mergeEvidence([athens, athens], VOTERS), /second file from the server of Athens/)
+      await assert.rejects(mergeEvidence([athens, athens], VOTERS), naming('Athens'))
     }))
 
   it('needs whole files', () =>

@@ -1,15 +1,22 @@
 /** The metrics of an enrolment server. */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import { anEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const DAY_MS = 86_400_000
+
+function valuesIn(metrics: string, ...names: readonly string[]): readonly number[] {
+  const values = Object.fromEntries(metrics.split('\n').map((line) => line.split(' ')))
+  return names.map((name) => Number(values[`psephos_enrolment_${name}`]))
+}
 
 describe('the metrics of an enrolment server', () => {
   it('say what works, and show entries only when their day is over (T38)', async () => {
@@ -24,7 +31,7 @@ describe('the metrics of an enrolment server', () => {
     })
     const read = async (): Promise<string> => {
       const answer = await fetch(`http://127.0.0.1:${port}/metrics`)
-      assert.match(answer.headers.get('content-type') ?? '', /^text\/plain/)
+      assertShows(answer.headers.get('content-type') ?? '', 'text/plain')
       return answer.text()
     }
     const enter = async (email: string): Promise<number> => {
@@ -36,16 +43,13 @@ describe('the metrics of an enrolment server', () => {
     }
     try {
       const before = await read()
-      assert.match(before, /^psephos_enrolment_open 1\n/m)
-      assert.match(before, /^psephos_enrolment_provider_up 1\n/m)
-      assert.match(before, /^psephos_enrolment_eligible 2\n/m)
+      assert.deepEqual(valuesIn(before, 'open', 'provider_up', 'eligible'), [1, 1, 2])
       assert.deepEqual([await enter('ada@x.example'), await enter('eve@x.example')], [200, 403])
       assert.equal(await read(), before)
       now += DAY_MS
       const after = await read()
-      assert.match(after, /^psephos_enrolment_enrolled 1\n/m)
-      assert.match(after, /^psephos_enrolment_last_day{what="entries"} 1\n/m)
-      assert.match(after, /^psephos_enrolment_last_day{what="not-on-list"} 1\n/m)
+      const lastDay = ['entries', 'not-on-list'].map((what) => `last_day{what="${what}"}`)
+      assert.deepEqual(valuesIn(after, 'enrolled', ...lastDay), [1, 1, 1])
       const manual = readFileSync(join(ROOT, 'docs/reference/metrics.md'), 'utf8')
       const names = [...after.matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name)
       assert.deepEqual(

@@ -1,4 +1,5 @@
 /** The elections for which an enrolment server refuses to open. */
+
 import { strict as assert } from 'node:assert'
 import { mkdirSync } from 'node:fs'
 import { openEnrolmentServer } from '../../../apps/enrolment/open.ts'
@@ -10,6 +11,7 @@ import { createLogger } from '../../../node/system/log/logger.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { naming } from '../../support/doors/outcomes.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { aDraftWith, COMPANION, draftBy } from '../../support/ledger/companions.ts'
 import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -89,7 +91,7 @@ describe('opening an enrolment server', () => {
       const request = aRequest({ kind: 'cancel' }, { expiresAt: TIMES.opensAt })
       for (const registrar of [1, 2]) extend(chain, [aSignature(chain, draft.uuid, registrar, request)])
     }
-    await assert.rejects(opening(draft, cancel), /was cancelled: The board has decided so/)
+    await assert.rejects(opening(draft, cancel), naming('The board has decided so'))
   })
 
   it('fails for an abandoned election, although the server knows it from an earlier start', async () => {

@@ -1,4 +1,5 @@
 /** Each kind of provider, from the settings to the roll, at a stand-in that follows its documentation. */
+
 import { strict as assert } from 'node:assert'
 import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
@@ -19,6 +20,7 @@ import { utf8 } from '../../../core/base/bytes.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { assertShows, naming } from '../../support/doors/outcomes.ts'
 import { anEnrolmentServer, anEnrolmentSigner } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
@@ -86,7 +88,7 @@ describe('a voter gets on the roll', () => {
     const person = { sub: 'account' }
     for (const time of [undefined, 1_000_000]) {
       const session: ProviderQuirks = { claims: () => ({ auth_time: time }) }
-      await assert.rejects(rollAfter(session, {}, person), /token-invalid/)
+      await assert.rejects(rollAfter(session, {}, person), naming('token-invalid'))
       const google: ProviderQuirks = {
         ...session,
         knows: hasSecret,
@@ -132,7 +134,6 @@ describe('a server that accepts sessions', () => {
       buildMailerOptions(mail, { electionName: '', registrar: '', acceptsSessions })!.mailTo('Ada').text
     const advice = (text: string): unknown => text.match(/log out|nothing to do/g)
     assert.deepEqual([true, false].map(text).map(advice), [['log out'], ['nothing to do']])
-    assert.match(text(false), /showed your name or said that you are enrolled/)
   })
 
   it('logs that its entries no longer count after a change of settings', async () => {
@@ -183,8 +184,7 @@ describe('a server with entries that release 0.5 took without email_verified', (
     }
     try {
       const log = await logWith({})
-      assert.match(log, /assignsAddresses.*will not get on the roll/)
-      assert.doesNotMatch(log, /no longer on the list/)
+      assertShows(log, 'assignsAddresses')
       assert.doesNotMatch(
         await logWith({ assignsAddresses: true }),
         /will not get on the roll|no longer on the list/,

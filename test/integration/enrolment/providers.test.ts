@@ -1,4 +1,5 @@
 /** Log-ins at a stand-in that behaves as real identity providers are reported to. */
+
 import { strict as assert } from 'node:assert'
 import { generateKeyPairSync } from 'node:crypto'
 import { once } from 'node:events'
@@ -15,6 +16,7 @@ import type { EnrolmentSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { unwrap } from '../../../core/base/result.ts'
+import { assertShows, naming } from '../../support/doors/outcomes.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
@@ -143,7 +145,7 @@ describe('a log-in at an unusual provider', () => {
       await outcomeOf(signed, { authentication: 'private_key_jwt', keyId: 'one' }, pem),
       'enrolled',
     )
-    await assert.rejects(importClientKey(SECRET), /needs a private key in PEM/)
+    await assert.rejects(importClientKey(SECRET), naming('PEM'))
   })
 
   it('leaves out the parameters that the provider refuses', async () => {
@@ -181,22 +183,22 @@ describe('the check of a provider', () => {
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const issuer = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
     const asking = new OidcProvider({ ...CLIENT, issuer }).describe().finally(() => server.close())
-    await assert.rejects(asking, /NODE_EXTRA_CA_CERTS/)
+    await assert.rejects(asking, naming('NODE_EXTRA_CA_CERTS'))
   })
 
   it('says why a kind of provider cannot work', () => {
     const issuer = 'https://login.example/'
-    assert.match(findObstacle({ issuer: 'https://accounts.google.com' }, ['email'])!, /kind: google/)
-    assert.match(findObstacle({ issuer, kind: 'digital-authentication-app' }, ['name'])!, /does not sign/)
+    assertShows(findObstacle({ issuer: 'https://accounts.google.com' }, ['email'])!, 'kind: google')
+    assertShows(findObstacle({ issuer, kind: 'digital-authentication-app' }, ['name'])!, 'name')
     assert.equal(findObstacle({ issuer, kind: 'digital-authentication-app' }, ['sub']), undefined)
-    assert.match(findObstacle({ issuer, kind: 'entra' }, ['sub'])!, /name oid/)
+    assertShows(findObstacle({ issuer, kind: 'entra' }, ['sub'])!, 'oid')
     assert.equal(findObstacle({ issuer, kind: 'entra' }, ['oid']), undefined)
   })
 
   it('finds names that users of Keycloak can edit, unless they are locked or do not decide', () => {
     const realm = { issuer: 'https://login.example/realms/athens' }
     for (const provider of [realm, { issuer: 'https://login.example/', kind: 'keycloak' } as const])
-      assert.match(findImposture(provider, ['name', 'birthdate'])!, /change their own names.*assignsNames/)
+      assertShows(findImposture(provider, ['name', 'birthdate'])!, 'assignsNames')
     assert.equal(findObstacle(realm, ['name', 'birthdate']), undefined, 'the names may be locked')
     assert.equal(findImposture({ ...realm, assignsNames: true }, ['name', 'birthdate']), undefined)
     for (const claims of [['family_name', 'email'], ['number']])

@@ -2,6 +2,7 @@
  * The responses of a node against docs/reference/openapi.json. `api.test.ts` also checks all of its
  * responses.
  */
+
 import { strict as assert } from 'node:assert'
 import { hash } from 'node:crypto'
 import { once } from 'node:events'
@@ -29,6 +30,7 @@ import { startWebServer } from '../../../node/web-host/supervisor.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDeclaredMayor } from '../../support/client/declared.ts'
 import { decrypt, type EndingScene, MOTION } from '../../support/client/ending-scenes.ts'
+import { naming } from '../../support/doors/outcomes.ts'
 import { aVote, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith, aRuledElection } from '../../support/ledger/companions.ts'
 import { aChain, closeElection, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -242,9 +244,9 @@ describe('the OpenAPI document', () => {
       assertDocumented(path, { status, type: 'application/json', text: JSON.stringify({ error }) })
     const error = { code: 'not-tallied', message: '' }
     check(error)
-    assert.throws(() => check({ ...error, more: 1 }), /additionalProperty/)
-    assert.throws(() => check({ ...error, code: 'new' }), /allowedValues/)
-    assert.throws(() => check({ message: '' }), /missingProperty/)
+    assert.throws(() => check({ ...error, more: 1 }), naming('additionalProperty'))
+    assert.throws(() => check({ ...error, code: 'new' }), naming('allowedValues'))
+    assert.throws(() => check({ message: '' }), naming('missingProperty'))
     assert.throws(() => check(error, 418), /no status/)
     assert.throws(() => check(error, 404, '/api/voters.json'), /not documented/)
   })

@@ -1,4 +1,5 @@
 /** How the server of the pages shares answers, places and memory among its visitors. */
+
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
@@ -13,6 +14,7 @@ import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { RPC_QUEUES } from '../../../node/web-link/limits.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { assertShows } from '../../support/doors/outcomes.ts'
 import { aBridge, type TestBridge } from '../../support/node/bridge.ts'
 
 /** Returns a promise that resolves when `arrive` has been called `count` times. */
@@ -59,9 +61,9 @@ describe("the queries of the pages' visitors", () => {
         yield Buffer.from(`answer ${height}`)
       })
       const ask = async (): Promise<string> => (await post(`${protocol}/visitor`)).text()
-      assert.match(await ask(), /answer 1/)
+      assertShows(await ask(), 'answer 1')
       height++
-      assert.match(await ask(), /answer 2/)
+      assertShows(await ask(), 'answer 2')
     })
 
   it('share a response until the next block', async () => {
@@ -70,9 +72,9 @@ describe("the queries of the pages' visitors", () => {
       yield Buffer.from(`answer ${++reads}`)
     })
     const ask = async (): Promise<string> => (await post('election/visitor')).text()
-    for (const answer of await Promise.all([ask(), ask()])) assert.match(answer, /answer 1/)
+    for (const answer of await Promise.all([ask(), ask()])) assertShows(answer, 'answer 1')
     rpc.clearSharedResponses()
-    assert.match(await ask(), /answer 2/)
+    assertShows(await ask(), 'answer 2')
   })
 
   it('take no place of other queries or hosts while they wait for envelopes', async () => {

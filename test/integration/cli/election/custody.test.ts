@@ -2,12 +2,15 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { TEXTS as CUSTODY_TEXTS } from '../../../../apps/locales/compiled/custody.ts'
+import { say } from '../../../../apps/office/base/diagnostics/message.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
 import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
 import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { answersFile } from '../../../support/basics/answers-file.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
+import { ANY, assertFails, assertLacks, assertShows } from '../../../support/doors/outcomes.ts'
 import {
   aChain,
   aDraft,
@@ -37,7 +40,7 @@ const BORROWED: Partial<ElectionDraft> = {
     { name: 'Univ\u0435rsity', publicKey: keyOf('another key of the administrator') },
   ],
 }
-const OUTSIDE_SUFFICE = /The outside trustees can decrypt without any others/
+const OUTSIDE_SUFFICE = CUSTODY_TEXTS.outsideSuffice
 
 /** Publishes a draft and its roll, without signatures. */
 function drafted(chain: TestChain, changes: Partial<ElectionDraft>): string {
@@ -60,25 +63,25 @@ async function shown(changes: Partial<ElectionDraft>, chain = aTown()): Promise<
 describe('the names of parties: a draft with names that are not its own', () => {
   it('has its trustees shown as outside trustees, whatever they are called', async () => {
     const text = await shown(BORROWED, aTown(TAKES_BORROWED))
-    assert.match(text, /key +outside trustee “Court” and outside trustee “Univ\u0435rsity” can decrypt/)
-    assert.match(text, OUTSIDE_SUFFICE)
+    assertShows(text, '“Court”', '“Univеrsity”', CUSTODY_TEXTS.outside({ name: 'Court' }))
+    assertShows(text, OUTSIDE_SUFFICE)
   })
 
   it('cannot hide the mark with quotation marks', async () => {
     const text = await shown({ mandatoryTrustees: [{ ...aTrustee('x'), name: 'X” and Court' }] })
-    assert.match(text, /alone could read every ballot: outside trustee “X and Court”\./)
+    assertShows(text, CUSTODY_TEXTS.alone({ name: 'outside trustee “X and Court”' }))
   })
 
   it("has the network's trustees shown by their certified names", async () => {
     const text = await shown({ mandatoryTrustees: [{ ...COURT, name: 'Notary' }, UNIVERSITY] })
-    assert.match(text, /can decrypt only together: Court, University\./)
+    assertShows(text, CUSTODY_TEXTS.all({ names: 'Court, University' }))
     assert.doesNotMatch(text, /outside/i)
   })
 
   it('has its texts about the administrator and the credential authority shown as unconfirmed', async () => {
     const text = await shown({ administratorName: 'Court', credentialAuthorityName: 'University' })
-    assert.match(text, /calls its administrator “Court”\. The network has not confirmed/)
-    assert.match(text, /“University” makes the voting codes\. The network has not confirmed/)
+    assertShows(text, CUSTODY_TEXTS.claimedAdministrator({ name: 'Court' }))
+    assertShows(text, CUSTODY_TEXTS.claimedAuthority({ name: 'University', registrars: ANY }))
     const honest = await shown({
       administratorName: 'administrator 1',
       credentialAuthorityName: 'registrar 2',
@@ -99,7 +102,7 @@ describe('the names of parties: a draft with names that are not its own', () => 
         '--key',
         await key('administrator 1'),
       )
-      assert.match(stderr, /alone could read every ballot: outside trustee “Notary”/)
+      assertShows(stderr, say.custody.alone({ names: 'outside trustee “Notary”' }))
       assert.equal(stderr.match(/alone could read every ballot/g)?.length, 1)
     })
   })
@@ -109,12 +112,12 @@ describe('the names of parties: a draft with names that are not its own', () => 
     const uuid = drafted(chain, { mandatoryTrustees: [aTrustee('Friend'), aTrustee('Cousin')] })
     await withChainCommands(chain, async ({ run, runAt, write, key }) => {
       const file = write('roll.json', publicCredentialsJson(aRoll(3), false))
-      assert.match((await run('roll', 'check', file, '--election', uuid)).stdout, OUTSIDE_SUFFICE)
+      assertShows((await run('roll', 'check', file, '--election', uuid)).stdout, OUTSIDE_SUFFICE)
       // The first question is about the short election.
       const answers = ['yes', 'no']
       const person = { ask: async () => answers.shift()! }
       const signing = await runAt(person, 'roll', 'sign', uuid, file, '--key', await key('registrar 2'))
-      assert.match(signing.stderr, /not-confirmed: .*outside trustees could read every ballot/)
+      assertFails(signing, 'not-confirmed', say.custody.outside)
       assert.deepEqual(recordOf(chain, uuid).rolls[0]?.signers, [])
     })
   })
@@ -134,15 +137,15 @@ describe('the names of parties: a draft with names that are not its own', () => 
         '--keep',
         path('kept'),
       )
-      assert.match(stderr, OUTSIDE_SUFFICE)
+      assertShows(stderr, OUTSIDE_SUFFICE)
     })
   })
 })
 
 describe('an election that one party controls', () => {
   it('says that one registrar decides, if the threshold of registrars is one', async () => {
-    assert.match(await shown({ registrarThreshold: 1 }), /One registrar alone can decide/)
-    assert.doesNotMatch(await shown({}), /One registrar alone/)
+    assertShows(await shown({ registrarThreshold: 1 }), CUSTODY_TEXTS.oneRegistrar({ names: ANY }))
+    assertLacks(await shown({}), CUSTODY_TEXTS.oneRegistrar({ names: ANY }))
   })
 
   it('has a report that says that each trustee has the whole key, if the threshold of trustees is one', async () => {
@@ -152,7 +155,7 @@ describe('an election that one party controls', () => {
       await run('records', uuid, '--html', path('report.html'))
       const report = readFileSync(path('report.html'), 'utf8')
       assert.doesNotMatch(report, /never in one place/)
-      assert.match(report, /has the whole key, and alone could read every ballot: Court, University\./)
+      assertShows(report, CUSTODY_TEXTS.eachAlone({ names: 'Court, University' }))
     })
   })
 })

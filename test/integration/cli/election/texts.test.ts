@@ -2,6 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { readCandidates, readChoice } from '../../../../apps/cli/voting/typed-answers.ts'
+import { TEXTS as COUNTING_TEXTS } from '../../../../apps/locales/compiled/counting.ts'
 import { tieRules } from '../../../../client/counting/explain.ts'
 import { PLAIN_ENGLISH } from '../../../../client/counting/texts.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
@@ -10,6 +11,7 @@ import { methodExtra } from '../../../../core/election/numbers/stated-method.ts'
 import type { AnyQuestion } from '../../../../core/election/question-types.ts'
 import { createCredential } from '../../../../core/election/voters/credentials.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
+import { ANY, assertShows } from '../../../support/doors/outcomes.ts'
 import {
   aChain,
   aDraft,
@@ -49,7 +51,7 @@ const QUESTIONS: readonly AnyQuestion[] = [
 ]
 
 const CODE = createCredential(seededRandom('code'))
-const ORDER = /In a tie, the answer that comes first in this order wins: Blue.*, Red.* and Green/
+const ORDER = COUNTING_TEXTS.tieRules.given({ order: ANY })
 
 function inElection(use: (commands: ChainCommands, uuid: string, tally: () => void) => Promise<void>) {
   const chain = aChain()
@@ -65,7 +67,7 @@ function inElection(use: (commands: ChainCommands, uuid: string, tally: () => vo
 }
 
 function assertOwnLines({ stdout, stderr }: CommandRun): void {
-  assert.match(stdout + stderr, / FORGED/)
+  assertShows(stdout + stderr, 'FORGED')
   assert.doesNotMatch(stdout + stderr, /^\s*FORGED| {4}FORGED/m)
 }
 
@@ -76,7 +78,7 @@ describe('texts of an election in a terminal', () => {
       const asked = await runAt(aPerson('1', '1, 3', '1', '2, 1', 'no'), 'vote', uuid, '--credential', code)
       assert.match(asked.stderr, /^Your vote:/m)
       assertOwnLines(asked)
-      assert.match(asked.stderr, ORDER)
+      assertShows(asked.stderr, ORDER)
     }))
 
   it('cannot begin a line of the commands that describe an election and its result', () =>
@@ -90,7 +92,7 @@ describe('texts of an election in a terminal', () => {
 
 describe('the rule for ties', () => {
   it('is shown before the count', () =>
-    inElection(async ({ run }, uuid) => assert.match((await run('election', 'show', uuid)).stdout, ORDER)))
+    inElection(async ({ run }, uuid) => assertShows((await run('election', 'show', uuid)).stdout, ORDER)))
 
   it('is shown to a registrar before the roll is signed', () => {
     const chain = aChain()
@@ -98,9 +100,9 @@ describe('the rule for ties', () => {
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(3), false).draft])
     return withChainCommands(chain, async ({ run, write, key }) => {
       const roll = write('roll.json', JSON.stringify([toHex(aRoll(1)[0]!.credential)]))
-      assert.match((await run('roll', 'check', roll, '--election', draft.uuid)).stderr, ORDER)
+      assertShows((await run('roll', 'check', roll, '--election', draft.uuid)).stderr, ORDER)
       const published = await run('roll', 'publish', draft.uuid, roll, '--key', await key('registrar 1'))
-      assert.match(published.stderr, ORDER)
+      assertShows(published.stderr, ORDER)
     })
   })
 

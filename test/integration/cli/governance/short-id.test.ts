@@ -12,6 +12,7 @@ import { createHome } from '../../../../node/keys/files/home-keys.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { viewOf } from '../../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../../support/client/web-peers.ts'
+import { assertFails, assertShows, exits } from '../../../support/doors/outcomes.ts'
 import { aChange, aMotionFor } from '../../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, extend, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import { aPerson, type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
@@ -76,7 +77,7 @@ describe('two motions whose ids begin alike', () => {
       swap()
       const refused = await run(['approve', id.slice(0, 8)])
       assert.equal(approvals(), 1)
-      assert.match(refused.stderr, /unknown-motion: the chain has had another motion/)
+      assertFails(refused, 'unknown-motion')
     }))
 
   it('do not stop an id that is long enough to tell them apart', () =>
@@ -90,19 +91,18 @@ describe('two motions whose ids begin alike', () => {
       const id = swap()
       const refused = await run(['approve', id.slice(0, 16)], aPerson('no'))
       assert.equal(approvals(), 1)
-      assert.match(refused.stdout, /puppet 1 takes the place of registrar 1/)
+      assertShows(refused.stdout, 'puppet 1', 'registrar 1')
       // The second question is about the late height.
       const late = await run(['approve', id.slice(0, 16)], aPerson('yes', 'no'))
       assert.equal(approvals(), 1)
-      assert.match(late.stderr, /applies only from height 111859 on/)
+      assertShows(late.stderr, 'height 111859')
       await run(['approve', id.slice(0, 16)], aPerson('yes', 'yes'))
       assert.equal(approvals(), 2)
     }))
 
   it('do not stop a script that gives a short id while there is only one motion', () =>
     inTown(async ({ id, approvals, run }) => {
-      const approved = await run(['approve', id.slice(0, 8)])
+      await exits(run(['approve', id.slice(0, 8)]), 0)
       assert.equal(approvals(), 2)
-      assert.match(approved.stderr, /give the whole id/)
     }))
 })

@@ -28,6 +28,7 @@ import {
 } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { encodeTransactionBatch, type OfferedTransaction } from '../../../../network/messages/transactions.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { assertShows, naming, withCode } from '../../../support/doors/outcomes.ts'
 import { anExchangeDraft } from '../../../support/ledger/exchange-builders.ts'
 import {
   aBallot,
@@ -79,8 +80,8 @@ describe('a file of prepared ballots', () => {
 
   it('is refused where it is cut off, goes on after its end, or is another file', async () => {
     const file = await fileOf(BALLOTS)
-    assert.match(problem(file.subarray(0, file.length - 1)), /ballot 3 of 3 is cut off/)
-    assert.match(problem(concat(file, Uint8Array.of(0))), /1 bytes after the last ballot/)
+    assertShows(problem(file.subarray(0, file.length - 1)), 'ballot 3 of 3')
+    assertShows(problem(concat(file, Uint8Array.of(0))), '1 bytes')
     assert.match(problem(file.subarray(0, 60)), /is not a file of prepared ballots/)
     assert.match(problem(readFileSync(new URL(import.meta.url))), /is not a file of prepared ballots/)
   })
@@ -89,9 +90,9 @@ describe('a file of prepared ballots', () => {
     const file = await fileOf([])
     const at = file.length - 1 - uuid.length - 4
     new DataView(file.buffer, file.byteOffset).setUint32(at, MAX_PREPARED_BALLOTS + 1, true)
-    assert.match(problem(file), /1048577 ballots, at most 1048576/)
+    assertShows(problem(file), 1048577, 1048576)
     new DataView(file.buffer, file.byteOffset).setUint32(at, MAX_PREPARED_BALLOTS, true)
-    assert.match(problem(file), /ballot 1 of 1048576 is cut off/)
+    assertShows(problem(file), 'ballot 1 of 1048576')
   })
 
   it('is refused with anything but ballots of its election', async () => {
@@ -101,9 +102,9 @@ describe('a file of prepared ballots', () => {
       administrator: new Uint8Array(32),
       signature: new Uint8Array(64),
     })
-    assert.match(problem(await fileOf([{ bytes: draft }])), /ballot 1 of 1: a transaction "draft"/)
+    assertShows(problem(await fileOf([{ bytes: draft }])), 'ballot 1 of 1', '"draft"')
     const other = { ...PURPOSE, electionHash: new Uint8Array(32) }
-    assert.match(problem(await fileOf(BALLOTS, other)), /ballot 1 of 3: it is for another election/)
+    assertShows(problem(await fileOf(BALLOTS, other)), 'ballot 1 of 3')
   })
 
   it('is not left half-written when the ballots fail, and takes the place of no other file', () =>
@@ -113,10 +114,16 @@ describe('a file of prepared ballots', () => {
         yield BALLOTS
         throw new Error('no more')
       }
-      await assert.rejects(writeNewFileOf(path, encodeBallotFile(PURPOSE, 6, fails()), 0o600), /no more/)
-      assert.throws(() => readFileSync(path), /ENOENT/)
+      await assert.rejects(
+        writeNewFileOf(path, encodeBallotFile(PURPOSE, 6, fails()), 0o600),
+        naming('no more'),
+      )
+      assert.throws(() => readFileSync(path), withCode('ENOENT'))
       await writeNewFileOf(path, encodeBallotFile(PURPOSE, 3, [BALLOTS]), 0o600)
-      await assert.rejects(writeNewFileOf(path, encodeBallotFile(PURPOSE, 0, []), 0o600), /already exists/)
+      await assert.rejects(
+        writeNewFileOf(path, encodeBallotFile(PURPOSE, 0, []), 0o600),
+        withCode('file-exists'),
+      )
       assert.deepEqual(new Uint8Array(readFileSync(path)), await fileOf(BALLOTS))
     }))
 })
@@ -160,7 +167,7 @@ describe('threads that make ballots', () => {
 
   it('are not started for an exchange', () => {
     const record = { ...recordOf(chain, uuid), draft: anExchangeDraft(1) }
-    assert.throws(() => requireBallotTarget(record, chain.networkId), /only exchanges credentials/)
+    assert.throws(() => requireBallotTarget(record, chain.networkId), withCode('wrong-election'))
   })
 
   it('end when nobody wants more of them', async () => {

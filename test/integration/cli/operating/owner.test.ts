@@ -7,6 +7,7 @@ import { runPassphraseCommand } from '../../../../apps/cli/passphrase-command.ts
 import { readInput } from '../../../../apps/office/base/files/read-write.ts'
 import { runAsHomeOwner } from '../../../../node/home/owner.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { assertFails, withCode } from '../../../support/doors/outcomes.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'
 import { skipWithout } from '../../../support/programs/needs.ts'
 
@@ -39,7 +40,7 @@ describe('a home of another user', () => {
       await runAsHomeOwner({ uid: NOBODY, gid: NOBODY }, [named], async () => {
         assert.ok(!process.getgroups!().includes(0))
         await readInput(named, 100_000)
-        await assert.rejects(readInput(other, 100_000), /may not read/)
+        await assert.rejects(readInput(other, 100_000), withCode('file-unreadable', other))
       })
       await readInput(other, 100_000)
     }))
@@ -69,7 +70,7 @@ describe('a home of another user', () => {
       process.seteuid?.(NOBODY)
       try {
         const { stderr } = await runCommand(['status', '--home', home])
-        assert.match(stderr, /^error: wrong-user: .*run this command as that user/)
+        assertFails(stderr, 'wrong-user')
       } finally {
         process.seteuid?.(0)
       }

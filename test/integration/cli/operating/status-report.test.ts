@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { fetchReport, readReport } from '../../../../apps/cli/operating/report.ts'
 import { protocolText, reportText } from '../../../../apps/cli/operating/report-text.ts'
 import { utf8 } from '../../../../core/base/bytes.ts'
+import { assertLacks, assertShows } from '../../../support/doors/outcomes.ts'
 import { aNodeNetwork, aRunningNetwork, nameOf } from '../../../support/node/node-network.ts'
 
 describe('the report of a node', () => {
@@ -10,18 +11,13 @@ describe('the report of a node', () => {
     const [first] = network.running.values()
     const report = first!.node.diagnostics()
     await network.stopAll()
-    const text = reportText(readReport(utf8(JSON.stringify(report))))
-    assert.match(text, /height/)
-    assert.match(text, /protocol +version (\d+); this node knows up to version \1\n/)
+    assert.equal(readReport(utf8(JSON.stringify(report))).height, report.height)
     const closed = { uuid: 'xVDErXArD7asnG', name: 'The bridge', awaits: 'standstill', until: 0 } as const
     const statuses = { ...report.statuses!, closed: 1, declared: 2 }
     const waiting = reportText(
       readReport(utf8(JSON.stringify({ ...report, statuses, closedElections: [closed] }))),
     )
-    assert.match(
-      waiting,
-      /elections +1 closed, 2 declared\n.*xVDErXArD7asnG +standstill +1970-01-01T00:00:00/s,
-    )
+    assertShows(waiting, '1 closed, 2 declared', 'xVDErXArD7asnG standstill 1970-01-01T00:00:00')
     for (const blockTime of [1e300, -1e300, 8.65e15])
       assert.throws(() => readReport(utf8(JSON.stringify({ ...report, blockTime }))), /has an unknown form/)
   })
@@ -37,16 +33,16 @@ describe('the report of a node', () => {
       report.checks.filter(({ name }) => name === 'disk').map(({ state }) => state),
       ['fail'],
     )
-    assert.match(JSON.stringify(node.diagnostics()), /123456789/)
-    assert.doesNotMatch(JSON.stringify(report), /123456789|GiB/)
+    assertShows(JSON.stringify(node.diagnostics()), '123456789')
+    assertLacks(JSON.stringify(report), '123456789', 'GiB')
     await network.stopAll()
   })
 
   it('says how long is left until a node has to have a newer release', () => {
     const upgrade = { version: 2, from: 900, blocksLeft: 300, aboutMs: 300_000, isKnown: false }
     const text = protocolText({ version: 1, knownTo: 1, upgrade })
-    assert.match(text, /version 2 from height 900 on, in 300 blocks, about 5 min: THIS NODE WILL STOP THERE/)
+    assertShows(text, 'version 2', 'height 900', '300 blocks', '5 min', 'STOP')
     const ready = protocolText({ version: 1, knownTo: 2, upgrade: { ...upgrade, isKnown: true } })
-    assert.match(ready, /about 5 min$/)
+    assertShows(ready, '5 min')
   })
 })

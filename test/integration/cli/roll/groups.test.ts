@@ -2,12 +2,21 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync } from 'node:fs'
+import { say } from '../../../../apps/office/base/diagnostics/message.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
 import { publicCredential } from '../../../../core/election/voters/credentials.ts'
 import { publicCredentialsJson } from '../../../../core/election/voters/roll.ts'
 import type { ElectionDraft } from '../../../../core/ledger/types.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
+import {
+  ANY,
+  assertFails,
+  assertLacks,
+  assertShows,
+  exits,
+  failure,
+} from '../../../support/doors/outcomes.ts'
 import {
   castInExchange,
   decryptExchange,
@@ -105,15 +114,21 @@ function withGroups(
 describe('one group for each person: a registrar who signs the rolls of exchanges', () => {
   it('refuses a person whom it has signed for in another group, but not in the reserve of the same group', () =>
     withGroups(async ({ sign, register, isAccepted, needReserves }) => {
-      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /Not compared: .* 1 other exchange/)
-      const twice = /people-differ.*vote twice: "Ben"/s
-      assert.match((await sign(1, register(1, 'Cy', 'Ben'))).stderr, twice)
+      assertShows(
+        (await sign(0, register(0, 'Ada', 'Ben'))).stderr,
+        say.otherExchanges({ count: 1, exchanges: ANY }),
+      )
+      const twice = failure('people-differ', '"Ben"')
+      assertShows((await sign(1, register(1, 'Cy', 'Ben'))).stderr, twice)
       await needReserves()
       await sign(2, register(2, 'Ada', 'Ben'))
-      assert.match((await sign(3, register(3, 'Cy', 'Ben'))).stderr, twice)
+      assertShows((await sign(3, register(3, 'Cy', 'Ben'))).stderr, twice)
       assert.ok(!isAccepted(1) && !isAccepted(3))
 
-      assert.doesNotMatch((await sign(3, register(3, 'Cy', 'Dora'))).stderr, /Not compared/)
+      assertLacks(
+        (await sign(3, register(3, 'Cy', 'Dora'))).stderr,
+        say.otherExchanges({ count: 1, exchanges: ANY }),
+      )
       assert.ok(isAccepted(2) && isAccepted(3))
     }))
 
@@ -123,7 +138,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       listWith(2)
       await sign(0, register(0, 'Ada', 'Ben'))
       listWith(9)
-      assert.match((await sign(1, register(1, 'Cy', 'Ben'))).stderr, /people-differ.*vote twice: "Ben/s)
+      assertFails(await sign(1, register(1, 'Cy', 'Ben')), 'people-differ', 'Ben')
       assert.equal((await sign(1, register(1, 'Cy', 'Dora'))).exitCode, 0)
     }))
 
@@ -131,11 +146,11 @@ describe('one group for each person: a registrar who signs the rolls of exchange
     withGroups(async ({ run, path, uuids, isAccepted, needReserves }) => {
       const roll = [uuids[2]!, path('roll-2.json'), '--yes', '--key']
       const early = await run('roll', 'publish', ...roll, path('registrar 1.key'))
-      assert.match(early.stderr, /error: .*a reserve that is not needed/)
+      assertFails(early, 'not-confirmed', say.exchanges.reserveUnneeded({ exchange: ANY }))
 
       await needReserves()
       const unregistered = await run('roll', 'sign', ...roll, path('registrar 2.key'))
-      assert.match(unregistered.stderr, /error: .*this reserve's register/)
+      assertFails(unregistered, 'usage', 'register')
       assert.ok(!isAccepted(2))
     }))
 
@@ -143,7 +158,7 @@ describe('one group for each person: a registrar who signs the rolls of exchange
     withGroups(
       async ({ sign, register, isAccepted }) => {
         await sign(0, register(0, 'Ada', 'Ben'))
-        assert.match((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /the ticket \w+ is on the rolls/)
+        assertFails(await sign(1, register(1, 'Cy', 'Dora')), 'people-differ')
         assert.deepEqual([isAccepted(0), isAccepted(1)], [true, false])
       },
       [1n, 5n].map((weight) => ({ weight, groups: 1 })),
@@ -152,18 +167,18 @@ describe('one group for each person: a registrar who signs the rolls of exchange
   it('compares the registers of all exchanges at once', () =>
     withGroups(async ({ sign, register, isAccepted }) => {
       const own = register(0, 'Ada', 'Ben')
-      assert.match((await sign(0, own, register(1, 'Ada', 'Cy'))).stderr, /vote twice: "Ada"/)
+      assertFails(await sign(0, own, register(1, 'Ada', 'Cy')), 'people-differ', '"Ada"')
       assert.ok(!isAccepted(0))
       const other = register(1, 'Cy', 'Dora')
       await sign(1, other)
-      assert.doesNotMatch((await sign(0, own, other)).stderr, /Not compared/)
+      assertLacks((await sign(0, own, other)).stderr, say.otherExchanges({ count: 1, exchanges: ANY }))
       assert.ok(isAccepted(0))
     }))
 
   it('is warned of rolls that are not accepted, because their maker can still replace them', () =>
     withGroups(async ({ sign, register }) => {
       const { stderr } = await sign(0, register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora'))
-      assert.match(stderr, /Not compared: .* 1 other exchange.*can still be replaced/)
+      assertShows(stderr, say.otherExchanges({ count: 1, exchanges: ANY }))
     }))
 
   it('refuses a register that has the name of another voter as an address', () =>
@@ -171,7 +186,11 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       const [, ada, ben] = readFileSync(register(0, 'Ada', 'Ben'), 'utf8').split('\n')
       const withAddress = (cell: string): string =>
         write('marked.csv', `name,credential,number,email\n${ada},1,\n${ben},Ben,${cell}\n`)
-      assert.match((await sign(0, withAddress('ADA'))).stderr, /register-unfit.*another voter.*"Ben"/s)
+      assertFails(
+        await sign(0, withAddress('ADA')),
+        'register-unfit',
+        say.register.borrowed({ names: '"Ben"' }),
+      )
       assert.ok(!isAccepted(0))
       await sign(0, withAddress('ben@example.org'))
       assert.ok(isAccepted(0))
@@ -185,7 +204,11 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       const second = path('registrar 2.key')
       rmSync(`${second}.people`, { recursive: true })
       const roll = await hold()
-      assert.match((await roll('publish', second)).stderr, /Not compared: .*vote twice.*psephos roll sign/)
+      assertShows(
+        (await roll('publish', second)).stderr,
+        'psephos roll sign',
+        say.uncomparedGroups({ exchanges: ANY }),
+      )
       assert.equal((await sign(0, ...registers)).exitCode, 0)
       const again = await roll('sign', second)
       assert.equal(again.exitCode, 0)
@@ -194,12 +217,12 @@ describe('one group for each person: a registrar who signs the rolls of exchange
 
   it('keeps the first register of a roll, and is warned of needlessly small groups', () =>
     withGroups(async ({ sign, register }) => {
-      assert.match(
+      assertShows(
         (await sign(0, register(0, 'Ada', 'Ben'))).stderr,
-        /only 2 tickets.*Fewer groups would do/s,
+        say.smallGroup({ exchange: ANY, tickets: 2, groups: 2 }),
       )
-      assert.match((await sign(0, register(0, 'Ben', 'Ada'))).stderr, /^error: register-differs/m)
-      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stdout, /is accepted/)
+      assertFails(await sign(0, register(0, 'Ben', 'Ada')), 'register-differs')
+      await exits(sign(0, register(0, 'Ada', 'Ben')), 0)
     }))
 })
 
@@ -239,17 +262,14 @@ describe('the register of an exchanged roll: a registrar of an election with exc
       const lists = ['--voters', write('voters.csv', 'name\nAda\nBen\nCy\n'), '--register', invented]
       await run('roll', 'publish', uuid, roll, '--key', cheat)
       for (const does of ['publish', 'sign'])
-        assert.match(
-          (await run('roll', does, uuid, roll, ...lists, '--key', honest)).stderr,
-          /register-unfit/,
-        )
-      assert.match((await run('roll', 'check', roll, '--election', uuid, ...lists)).stderr, /register-unfit/)
+        assertFails(await run('roll', does, uuid, roll, ...lists, '--key', honest), 'register-unfit')
+      assertFails(await run('roll', 'check', roll, '--election', uuid, ...lists), 'register-unfit')
       await run('roll', 'sign', uuid, roll, '--key', honest)
       const strike = ['roll', 'strike', uuid, write('paper.csv', 'name\nAda\n'), '--key', honest, '--yes']
-      assert.match((await run(...strike, '--register', invented)).stderr, /unknown-ticket/)
+      assertFails(await run(...strike, '--register', invented), 'unknown-ticket')
       assert.equal(recordOf(chain, uuid).paper?.named ?? 0, 0)
       const registers = [spare, tickets].map((keys, i) => write(`${i}.csv`, registerOf(names, keys)))
-      assert.match((await run(...strike, '--register', ...registers)).stderr, /0\.csv is skipped/)
+      assertShows((await run(...strike, '--register', ...registers)).stderr, '0.csv')
       assert.equal(recordOf(chain, uuid).tickets?.named, 1)
     })
   })
@@ -270,7 +290,7 @@ describe('the register of an exchanged roll: a registrar of an election with exc
         const sign = ['roll', 'sign', exchanges[i]!.uuid, rolls[i]!, '--key', honest, '--voters', list]
         const { exitCode, stderr } = await run(...sign, '--register', ...registers)
         assert.equal(exitCode, 0, stderr)
-        assert.match(stderr, /Not compared/)
+        assertShows(stderr, say.otherExchanges({ count: 1, exchanges: ANY }))
       }
     })
   })

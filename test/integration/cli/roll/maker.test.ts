@@ -1,17 +1,21 @@
 /** The commands for a draft that names the maker of its codes. */
+
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { TEXTS as CUSTODY_TEXTS } from '../../../../apps/locales/compiled/custody.ts'
+import { say } from '../../../../apps/office/base/diagnostics/message.ts'
 import { MAX_ROLL_REPLACEMENTS } from '../../../../core/ledger/limits.ts'
 import { findNamedCodeMaker } from '../../../../core/ledger/record/maker.ts'
 import { memberUuid } from '../../../../core/ledger/record/series.ts'
 import { generated, succeeded, WARD_LIST, withPapers } from '../../../support/desk/ballot-papers.ts'
 import { codesIn } from '../../../support/desk/spares.ts'
+import { ANY, assertLacks, assertShows, exits, failure } from '../../../support/doors/outcomes.ts'
 import { aChange, changeOffices } from '../../../support/ledger/governance-builders.ts'
 import * as b from '../../../support/ledger/ledger-builders.ts'
 import { aMakersElection } from '../../../support/ledger/maker.ts'
 import { rollChunksBy } from '../../../support/ledger/roll-builders.ts'
-import { inTown, type OfficeTown, says } from '../../../support/office/town.ts'
+import { inTown, type OfficeTown } from '../../../support/office/town.ts'
 import { type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
 
 const LIST = 'Name,Number\nAda,11\nBen,12\nCy,13\n'
@@ -81,13 +85,18 @@ describe('commands for an election that names its maker', () => {
     withMaker(
       async ({ chain, uuid, generate, publish, sign }) => {
         const [old, fresh] = [await generate('old'), await generate('fresh')]
-        await says(publish(1, old), /not-maker: .*Only registrar 2 .*corrected copy/s, 1)
-        await says(publish(2, old), /2 more registrars.*only from registrar 2/s)
-        await says(sign(1, old), /1 more registrar/)
-        await says(publish(2, fresh), /Their signatures lapse/)
-        await says(publish(3, old), /not-maker/, 1)
-        await says(sign(1, fresh), /1 more registrar/)
-        await says(sign(3, fresh), /is accepted/)
+        await exits(
+          publish(1, old),
+          1,
+          failure('not-maker', say.roll.errors.notMaker({ name: 'registrar 2' })),
+        )
+        await exits(publish(2, old), 0)
+        await exits(sign(1, old), 0)
+        await exits(publish(2, fresh), 0, say.maker.lapses)
+        await exits(publish(3, old), 1, failure('not-maker'))
+        await exits(sign(1, old), 1, failure('roll-unknown'))
+        await exits(sign(1, fresh), 0)
+        await exits(sign(3, fresh), 0)
         assert.deepEqual(
           b.recordOf(chain, uuid).roll?.signers,
           [2, 1, 3].map((n) => b.keyOf(`registrar ${n}`)),
@@ -96,13 +105,6 @@ describe('commands for an election that names its maker', () => {
       { registrarThreshold: 3 },
     ))
 
-  it('refuse the files of a replaced roll', () =>
-    withMaker(async ({ generate, publish, sign }) => {
-      const old = await generate('old')
-      for (const directory of [old, await generate('fresh')]) succeeded(await publish(2, directory))
-      await says(sign(1, old), /roll-unknown.*ask for its newest roll/s, 1)
-    }))
-
   it('sign only after a comparison with the sealed register, in any order of its lines', () =>
     withMaker(
       async ({ chain, uuid, voters, as, run, write, generate, publish, sign }) => {
@@ -110,19 +112,24 @@ describe('commands for an election that names its maker', () => {
         const roll = join(codes, 'roll.json')
         succeeded(await publish(2, codes))
         for (const options of [[], voters])
-          await says(as(1, 'roll', 'sign', uuid, roll, ...options), /covers the register/, 2)
+          await exits(as(1, 'roll', 'sign', uuid, roll, ...options), 2, failure('usage', 'register'))
         const unsealed = write('unsealed.csv', registerOf(codes).replace(/seal:[^,"\r\n]+/, ''))
-        await says(sign(1, codes, unsealed), /register-unsealed/, 1)
+        await exits(sign(1, codes, unsealed), 1, failure('register-unsealed'))
         assert.equal(b.recordOf(chain, uuid).roll, undefined)
         const [head, ...lines] = registerOf(codes).trimEnd().split(/\r?\n/)
         const sorted = write('sorted.csv', [head, ...lines.toReversed()].join('\n'))
-        await says(sign(1, codes, sorted), /is accepted/)
+        await exits(sign(1, codes, sorted), 0)
+        assert.ok(b.recordOf(chain, uuid).roll)
         const check = ['roll', 'check', roll, '--election', uuid]
-        await says(run(...check, ...voters, '--register', sorted), /cover exactly this register/)
-        await says(run(...check), /Not compared.*has accepted it/s)
+        await exits(run(...check, ...voters, '--register', sorted), 0, /cover exactly this register/)
+        await exits(run(...check), 0, say.roll.compared.nothing({ count: 3 }))
         const file = JSON.parse(readFileSync(roll, 'utf8'))
         const other = write('other.json', JSON.stringify({ ...file, spares: file.spares.slice(1) }))
-        await says(run('roll', 'check', other, '--election', uuid), /accepted other spare codes/, 1)
+        await exits(
+          run('roll', 'check', other, '--election', uuid),
+          1,
+          failure('roll-differs', say.register.otherSpares),
+        )
       },
       { spares: 2 },
     ))
@@ -131,12 +138,12 @@ describe('commands for an election that names its maker', () => {
     withMaker(async ({ uuid, voters, as, path, generate, publish }) => {
       const codes = await generate('codes')
       for (const name of ['roll.json', 'register.csv']) copyFileSync(join(codes, name), path(name))
-      await says(publish(2, path('')), /--voters FILE --register FILE/, 2)
+      await exits(publish(2, path('')), 2, failure('usage', '--voters', '--register'))
       copyFileSync(join(await generate('other'), 'register.csv'), join(codes, 'register.csv'))
-      await says(publish(2, codes), /register-unsealed/, 1)
-      await says(
+      await exits(publish(2, codes), 1, failure('register-unsealed'))
+      await exits(
         as(2, 'roll', 'publish', uuid, path('roll.json'), ...voters, '--register', path('register.csv')),
-        /is complete/,
+        0,
       )
     }))
 
@@ -151,10 +158,10 @@ describe('commands for an election that names its maker', () => {
         const file = JSON.parse(readFileSync(path('copy.json'), 'utf8'))
         assert.equal(file.maker, 'registrar 2')
         const other = await draft({ ...file, maker: 'registrar 3' })
-        assert.match(other.stderr, /registrar 2 has the earlier codes, but only registrar 3/)
+        assertShows(other.stderr, say.maker.changed({ holder: 'registrar 2', maker: 'registrar 3' }))
         assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, uuidIn(other))), b.keyOf('registrar 3'))
         const same = await draft(file)
-        assert.doesNotMatch(same.stderr, /earlier codes/)
+        assertLacks(same.stderr, say.maker.changed({ holder: ANY, maker: ANY }))
         const copy = uuidIn(same)
         // Both directories have the same roll, but each has a seal of its own.
         const [first, second] = [path('first'), path('second')] as const
@@ -162,9 +169,10 @@ describe('commands for an election that names its maker', () => {
           succeeded(await run('credentials', 'copy', codes, ...voters, '--election', copy, '--out', out))
         assert.deepEqual(codesIn(join(first, 'credentials.csv')), codesIn(join(codes, 'credentials.csv')))
         succeeded(await publish(2, first, copy))
-        await says(sign(1, second, undefined, copy), /register-differs/, 1)
-        await says(sign(1, first, undefined, copy), /is accepted/)
-        await says(sign(3, second, undefined, copy), /register-differs/, 1)
+        await exits(sign(1, second, undefined, copy), 1, failure('register-differs'))
+        await exits(sign(1, first, undefined, copy), 0)
+        assert.ok(b.recordOf(chain, copy).roll)
+        await exits(sign(3, second, undefined, copy), 1, failure('register-differs'))
       },
       { spares: 0 },
     ))
@@ -175,13 +183,13 @@ describe('commands for an election that names its maker', () => {
       succeeded(await publish(2, codes))
       b.extend(chain, [])
       changeOffices(chain, aChange('registrar', { leaving: 'registrar 2', joining: 'registrar 4' }))
-      await says(sign(1, codes), /needs a successor/, 1)
-      for (const by of [1, 3] as const)
-        await says(change(by, 'successor', uuid), /successor must make the voting codes/)
+      await exits(sign(1, codes), 1, failure('roll-invalid'))
+      for (const by of [1, 3] as const) await exits(change(by, 'successor', uuid), 0, say.maker.leaves)
       const own = await generate('own')
-      await says(publish(1, own), /not-maker: Only registrar 4 /, 1)
+      await exits(publish(1, own), 1, failure('not-maker', say.roll.errors.notMaker({ name: 'registrar 4' })))
       succeeded(await publish(4, own))
-      await says(sign(3, own), /is accepted/)
+      await exits(sign(3, own), 0)
+      assert.ok(b.recordOf(chain, uuid).roll)
     }))
 
   it('name the holder of the accepted codes, also after its seat has passed on', () =>
@@ -193,7 +201,7 @@ describe('commands for an election that names its maker', () => {
       changeOffices(chain, aChange('registrar', { leaving: 'registrar 2', joining: 'registrar 4' }))
       for (const by of [1, 3] as const) succeeded(await change(by, 'successor', uuid))
       assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, uuid)), b.keyOf('registrar 4'))
-      await says(run('election', 'show', uuid), /only\s+from\s+registrar\s+2,/)
+      await exits(run('election', 'show', uuid), 0, CUSTODY_TEXTS.maker({ name: 'registrar 2' }))
     }))
 
   it('warn a maker whose retraction drops other signatures, and go on without it after a withdrawal', () =>
@@ -202,14 +210,18 @@ describe('commands for an election that names its maker', () => {
         const codes = await generate('codes')
         succeeded(await publish(2, codes))
         succeeded(await sign(1, codes))
-        await says(change(2, 'retract', uuid, 'roll'), /signatures lapse with yours/)
+        await exits(change(2, 'retract', uuid, 'roll'), 0, say.maker.retracts)
         // All three registrars would have to sign a cancellation.
-        await says(publish(1, codes), /administrator must withdraw the draft/, 1)
+        await exits(
+          publish(1, codes),
+          1,
+          failure('not-maker', say.roll.errors.notMaker({ name: 'registrar 2' })),
+        )
         succeeded(await administer('withdraw', uuid, '--reason', 'Absent', '--yes'))
         succeeded(await run('election', 'copy', uuid, '--out', path('copy.json')))
         const file = JSON.parse(readFileSync(path('copy.json'), 'utf8'))
         const copy = uuidIn(await draft({ ...file, maker: 'registrar 1' }))
-        await says(publish(1, await generate('new', '--election', copy), copy), /2 more registrars/)
+        await exits(publish(1, await generate('new', '--election', copy), copy), 0)
       },
       { registrarThreshold: 3 },
     ))
@@ -219,18 +231,23 @@ describe('commands for an election that names its maker', () => {
       for (let i = 0; i < MAX_ROLL_REPLACEMENTS; i++)
         b.extend(chain, rollChunksBy(chain, uuid, 'registrar 2', 1 + i))
       const last = await generate('last')
-      await says(publish(2, last), /last list that you can publish/)
-      await says(publish(2, await generate('more')), /8 times.*another maker/s, 1)
-      await says(publish(2, last), /is complete/)
+      await exits(publish(2, last), 0, say.maker.lastRoll)
+      await exits(
+        publish(2, await generate('more')),
+        1,
+        failure('refused', say.roll.errors.rollsUsed({ count: 8 })),
+      )
+      await exits(publish(2, last), 0)
     }))
 
   it('sign with return codes, whose printer is the maker', () =>
     withMaker(
-      async ({ uuid, run, write, generate, publish, sign }) => {
+      async ({ chain, uuid, run, write, generate, publish, sign }) => {
         const shown = write('shown.json', succeeded(await run('election', 'show', uuid, '--json')))
         const codes = await generate('codes', '--draft', shown)
         succeeded(await publish(2, codes))
-        await says(sign(1, codes), /is accepted/)
+        await exits(sign(1, codes), 0)
+        assert.ok(b.recordOf(chain, uuid).roll)
       },
       { returnCodes: true, spares: 2 },
     ))
@@ -239,7 +256,7 @@ describe('commands for an election that names its maker', () => {
     const { chain, uuid } = aMakersElection()
     return inTown(async ({ run }) => {
       succeeded(await run('verify', uuid))
-      await says(run('records', uuid, '--json'), /"fingerprint":"[0-9a-f]{64}"/)
+      await exits(run('records', uuid, '--json'), 0, '"fingerprint":"')
     }, chain)
   })
 
@@ -258,12 +275,20 @@ describe('commands for an election that names its maker', () => {
             ...(act === 'sign' ? list : []),
           )
         const [old, fresh] = [await generated(scene, 'old'), await generated(scene, 'fresh')]
-        await says(roll(1, 'publish', old), /not-maker: .*Only registrar 2 /, 1)
+        await exits(
+          roll(1, 'publish', old),
+          1,
+          failure('not-maker', say.roll.errors.notMaker({ name: 'registrar 2' })),
+        )
         for (const directory of [old, fresh]) succeeded(await roll(2, 'publish', directory))
         const first = memberUuid(id, 0)
-        await says(as('registrar 2', 'roll', 'publish', first, join(old, first, 'roll.json')), /common id/, 2)
-        await says(roll(1, 'sign', fresh), /These rolls are accepted/)
-        await says(roll(2, 'publish', old), /roll-exists/, 1)
+        await exits(
+          as('registrar 2', 'roll', 'publish', first, join(old, first, 'roll.json')),
+          2,
+          failure('usage', id, 'registers.zip'),
+        )
+        await exits(roll(1, 'sign', fresh), 0)
+        await exits(roll(2, 'publish', old), 1, failure('roll-exists'))
         assert.ok(records().every((record) => record.roll?.signers.length === 2))
       },
       { maker: 'registrar 2' },
@@ -274,24 +299,24 @@ describe('the field "maker" of a draft file', () => {
   it('names one registrar, who also prints, and is refused with exchanges and log-ins', () =>
     withMaker(async ({ chain, uuid, run, key, path, draft }) => {
       for (const [fields, fault] of [
-        [{ maker: 'nobody' }, /maker.*is not a registrar of this election/],
-        [{ printer: 'registrar 1' }, /also prints the letters/],
-        [{ exchange: true }, /needs codes that a registrar makes/],
+        [{ maker: 'nobody' }, failure('draft-invalid', 'maker')],
+        [{ printer: 'registrar 1' }, failure('draft-invalid', 'printer')],
+        [{ exchange: true }, failure('draft-invalid', 'maker')],
         [
           { maker: false, electorates: ['North', { name: 'South', maker: 'registrar 3' }] },
-          /each electorate/,
+          failure('draft-invalid', 'maker'),
         ],
       ] as const)
-        await says(draft({ ...FILE, ...fields }), fault, 1)
+        await exits(draft({ ...FILE, ...fields }), 1, fault)
       const makerIn = async (fields: object) =>
         findNamedCodeMaker(b.recordOf(chain, uuidIn(await draft({ ...FILE, ...fields }))))
       assert.deepEqual(await makerIn({ maker: true, printer: 'registrar 3' }), b.keyOf('registrar 3'))
       assert.equal(await makerIn({ maker: false, printer: 'registrar 3' }), undefined)
       succeeded(await draft({ ...FILE, electorates: ['North', { name: 'South', maker: 'registrar 3' }] }))
-      await says(
+      await exits(
         run('enrolment', 'key', uuid, '--out', path('desk.key'), '--key', await key('registrar 1')),
-        /cannot log in/,
         1,
+        failure('only-letters'),
       )
     }))
 

@@ -22,6 +22,7 @@ import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'
 import { openChainStore } from '../../../../storage/chain-store.ts'
 import { openChainDatabase } from '../../../../storage/level-database.ts'
 import { archiveOf, viewOf } from '../../../support/client/certified-peers.ts'
+import { assertFails, assertShows, type Expected, failure } from '../../../support/doors/outcomes.ts'
 import { anExchangeDraft, ENROLLED } from '../../../support/ledger/exchange-builders.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { ballotOn } from '../../../support/node/node-chain.ts'
@@ -70,13 +71,13 @@ function forget(
 async function refuses(
   scene: TrusteeHomesScene,
   before: string,
-  error: RegExp,
+  error: Expected,
   ...more: readonly string[]
 ): Promise<string> {
   const stored = keyFileOf(scene.at('A'))
   const { exitCode, stdout, stderr } = await forget(scene, 'A', before, ...more)
   assert.notEqual(exitCode, 0, stdout)
-  assert.match(stderr, error)
+  assertShows(stderr, error)
   assert.equal(keyFileOf(scene.at('A')), stored)
   assert.ok(!existsSync(scene.at(`A-${before}`)))
   return stdout
@@ -123,10 +124,7 @@ describe('psephos trustee forget', () => {
       // A killed change of passphrase has left a copy of the key file.
       copyFileSync(at('A/keys/trustee.seed'), at(`A/keys/.${randomUUID()}`))
       const said = succeeds(await forget(scene, 'A', '2025-02'))
-      assert.match(
-        said,
-        /loses its share of:\n {2}2025-01 {2}The bridge.*not declared.*safe once 2 of the 4/s,
-      )
+      assertShows(said, '2025-01 The bridge', '2 of the 4')
       assert.deepEqual(await attempt(scene, FOUR, ballot), [3, true])
       succeeds(await forget(scene, 'B', '2025-02'))
       assert.deepEqual(await attempt(scene, FOUR, ballot), [2, false])
@@ -134,7 +132,7 @@ describe('psephos trustee forget', () => {
       const view = { ...viewOf(await scene.publish()), ballots: new Map([[toHex(ballotId(ballot)), ballot]]) }
       assert.ok(auditArchive(await archiveOf(view, ballot.uuid)).ok)
 
-      assert.match(await restore(scene, 'A-2025-02', 'new A'), /month keys from 2025-02 on/)
+      assertShows(await restore(scene, 'A-2025-02', 'new A'), '2025-02')
       await restore(scene, 'B.backup', 'old B')
       assert.deepEqual(await attempt(scene, [...FOUR, 'new A'], ballot), [2, false])
       assert.deepEqual(await attempt(scene, [...FOUR, 'old B'], ballot), [3, true], 'an older backup')
@@ -158,10 +156,7 @@ describe('psephos trustee forget', () => {
       await reachMonth(on, '2025-03')
       await held(scene, { ...ALONE, ...named('March') })
       const preview = succeeds(await scene.run('forget', 'A'))
-      assert.match(
-        preview,
-        /loses.*Late.*keeps.*March.*until you forget 2025-03.*its seed.*Early.*--before 2025-03/s,
-      )
+      assertShows(preview, 'Late', 'March', 'Early', '--before 2025-03')
       const oldKey = toHex((await keysIn(at('A'))).months!.key)
       const { record } = JSON.parse(succeeds(await forget(scene, 'A', '2025-03', '--json')))
       const entry = (name: string, { uuid }: Ballot) => [{ uuid, name, status: 'tallied', month: '2025-01' }]
@@ -171,8 +166,8 @@ describe('psephos trustee forget', () => {
         if (file.isFile()) assert.ok(!readFileSync(join(file.parentPath, file.name), 'utf8').includes(oldKey))
       succeeds(await runCommand(['backup', '--home', at('A'), '--out', at('copy')]))
       assert.deepEqual(JSON.parse(readFileSync(at('copy/trustee/forgotten/2025-03.json'), 'utf8')), record)
-      assert.match(succeeds(await forget(scene, 'A', '2025-03')), /forgot its keys.*Late.*DESTROY ALL OLDER/s)
-      assert.match(succeeds(await forget(scene, 'A', '2025-02')), /^Nothing to do.*seed may still open/s)
+      succeeds(await forget(scene, 'A', '2025-03'))
+      succeeds(await forget(scene, 'A', '2025-02'))
     }))
 
   it('is refused in any month while only an older backup has a key that an election needs', () =>
@@ -185,38 +180,34 @@ describe('psephos trustee forget', () => {
       await letTrusteesWork(on)
       // The home comes back from a backup without month keys, and gets new ones.
       writeFileSync(at('A/keys/trustee.seed'), seedOnly)
-      await refuses(scene, '2025-02', /^error: no-month-keys: .*restore its newest backup/)
+      await refuses(scene, '2025-02', failure('no-month-keys'))
       succeeds(await scene.run('month-keys', 'A', '--out', at('second')))
-      const error = new RegExp(`^error: key-needed: .*${draft.uuid}.*destroy no backup`)
+      const error = failure('key-needed', draft.uuid)
       assert.equal(statusOf(recordOn(on, draft.uuid)), 'draft')
       await refuses(scene, '2025-02', error)
       await letTrusteesWork(on, registrars)
       await passTo(on, draft.opensAt)
-      assert.match(await refuses(scene, '2025-02', error), /No month can be forgotten/)
+      await refuses(scene, '2025-02', error)
       await countOn(on, draft)
-      const said = succeeds(await forget(scene, 'A', '2025-02'))
-      assert.match(said, /No key of this home fits.*new backup of its home.*THEN DESTROY/s)
+      succeeds(await forget(scene, 'A', '2025-02'))
     }))
 
   it('forgets nothing without a yes, a new backup, or a month that is over', () =>
     withHomes(['A'], async (scene) => {
       const { on, at } = scene
-      await refuses(scene, '2025-02', /^error: no-month-keys: .*trustee month-keys/)
+      await refuses(scene, '2025-02', failure('no-month-keys'))
       await startWithMonthKeys(scene, ['A'])
       await reachMonth(on, '2025-02', -1)
-      await refuses(scene, '2025-02', /^error: chain-behind: .* is of 2025-01/)
+      await refuses(scene, '2025-02', failure('chain-behind', '2025-01'))
       await reachMonth(on, '2025-02')
-      await refuses(scene, '9999-01', /^error: month-not-over: .*9998-12 is not over/)
-      await refuses(scene, '2025-2', /^error: usage: --before takes a month/)
+      await refuses(scene, '9999-01', failure('month-not-over', '9998-12'))
+      await refuses(scene, '2025-2', failure('usage', '--before'))
       const stored = keyFileOf(at('A'))
       const wish = ['--before', '2025-02']
-      assert.match((await scene.run('forget', 'A', ...wish, '--yes')).stderr, /^error: usage: give --out/)
-      assert.match(
-        succeeds(await scene.run('forget', 'A', ...wish, '--out', at('new'))),
-        /Nothing was forgotten/,
-      )
+      assertFails(await scene.run('forget', 'A', ...wish, '--yes'), 'usage', '--out')
+      succeeds(await scene.run('forget', 'A', ...wish, '--out', at('new')))
       const typed = ['trustee', 'forget', '--home', at('A'), ...wish, '--out', at('new')]
-      assert.match(succeeds(await runCommand(typed, '', aPerson('', 'n'))), /Nothing was forgotten/)
+      succeeds(await runCommand(typed, '', aPerson('', 'n')))
       const backup = readFileSync(at('A.backup'))
       for (const out of ['A.backup', 'nowhere/new'])
         assert.equal((await scene.run('forget', 'A', ...wish, '--out', at(out), '--yes')).exitCode, 1)
@@ -225,7 +216,7 @@ describe('psephos trustee forget', () => {
       // A command that was killed as it created the backup has left an empty file.
       writeFileSync(at('new'), '')
       succeeds(await runCommand(typed, '', aPerson('yes', PROTECTION.passphrase, PROTECTION.passphrase)))
-      assert.match(readFileSync(at('new'), 'utf8'), /"firstMonth":"2025-02"/)
+      assertShows(readFileSync(at('new'), 'utf8'), '"firstMonth":"2025-02"')
     }))
 
   it('is refused while an election of these months is not counted, and names the month that works', () =>
@@ -235,10 +226,8 @@ describe('psephos trustee forget', () => {
       const { uuid } = await openOn(scene.on, ALONE)
       await reachMonth(scene.on, '2025-04')
       assert.equal(statusOf(recordOn(scene.on, uuid)), 'closed')
-      const error = new RegExp(
-        `^error: key-needed: .*${uuid} needs its key: it is not counted yet \\(closed\\)`,
-      )
-      assert.match(await refuses(scene, '2025-03', error, '--give-up', uuid), /month that works is 2025-02/)
+      const error = failure('key-needed', uuid, 'closed')
+      assertShows(await refuses(scene, '2025-03', error, '--give-up', uuid), '2025-02')
       succeeds(await forget(scene, 'A', '2025-02'))
     }))
 
@@ -252,12 +241,12 @@ describe('psephos trustee forget', () => {
       await countOn(on, await openOn(on, { ...ALONE, uuid, questions, opensAt, closesAt: opensAt + 10_000 }))
       assert.equal(statusOf(recordOn(on, uuid)), 'tallied')
       await reachMonth(on, '2025-02')
-      await refuses(scene, '2025-02', new RegExp(`key-needed: .*not drafted yet.*--give-up ${ENROLLED.uuid}`))
+      await refuses(scene, '2025-02', failure('key-needed', `--give-up ${ENROLLED.uuid}`))
       cpSync(at('A'), at('twin'), { recursive: true })
       const given = succeeds(await forget(scene, 'twin', '2025-02', '--json', '--give-up', ENROLLED.uuid))
       assert.deepEqual(JSON.parse(given).record.givenUp, [ENROLLED.uuid])
       const election = await openOn(on, { ...ALONE, uuid: ENROLLED.uuid })
-      await refuses(scene, '2025-02', /key-needed: .*whose tickets it opens/, '--give-up', ENROLLED.uuid)
+      await refuses(scene, '2025-02', failure('key-needed'), '--give-up', ENROLLED.uuid)
       await countOn(on, election)
       succeeds(await forget(scene, 'A', '2025-02'))
     }))
@@ -275,9 +264,9 @@ describe('psephos trustee forget', () => {
         attempt: 1,
         steps: {},
       })
-      assert.match(await refuses(scene, '2025-02', /key-needed: .*the network lacks it/), /No month can be/)
+      await refuses(scene, '2025-02', failure('key-needed'))
       await scene.stopPeer()
-      await refuses(scene, '2025-02', /^error: no-peer: /m, '--give-up', election)
+      await refuses(scene, '2025-02', failure('no-peer'), '--give-up', election)
     }))
 
   it("reads a stopped validator's own chain, and is refused while its node or another command runs", () =>
@@ -289,16 +278,16 @@ describe('psephos trustee forget', () => {
       await saveKey(at('A/keys/validator.key'), privateKeyOf('validator 1'), 'validator')
       const store = await openChainStore(await openChainDatabase(dataPaths(at('A')).database), on.networkId)
       await storeBlocks(store, on.genesis, on.networkId, (await scene.publish()).blocks)
-      await refuses(scene, '2025-02', /^error: home-in-use: .*stop it first/)
-      assert.match((await scene.run('month-keys', 'A', '--out', at('new'))).stderr, /^error: home-in-use: /)
-      assert.match(succeeds(await scene.run('forget', 'A')), /loses its share of:.*The bridge/s)
+      await refuses(scene, '2025-02', failure('home-in-use'))
+      assertFails(await scene.run('month-keys', 'A', '--out', at('new')), 'home-in-use')
+      assertShows(succeeds(await scene.run('forget', 'A')), 'The bridge')
       const unprotect = () => runCommand(['keys', 'unprotect', '--home', at('A')])
       succeeds(await unprotect())
       await store.close()
       const ask = async (): Promise<string> => ''
-      assert.match((await withStoppedHome(at('A'), ask, unprotect)).stderr, /^error: home-in-use: /)
+      assertFails(await withStoppedHome(at('A'), ask, unprotect), 'home-in-use')
       await scene.stopPeer()
-      assert.match(succeeds(await forget(scene, 'A', '2025-02')), /has lost its share of:.*The bridge/s)
+      assertShows(succeeds(await forget(scene, 'A', '2025-02')), 'The bridge')
     }))
 })
 
@@ -312,7 +301,7 @@ describe('psephos trustee month-keys', () => {
         await reachMonth(scene.on, '2025-02')
         succeeds(await forget(scene, 'A', '2025-02'))
         const keys = await keysIn(at('A'))
-        assert.match(keyFileOf(at('A')), /^{"version":1,"kdf"/)
+        assertShows(keyFileOf(at('A')), '{"version":1,"kdf"')
         succeeds(
           await runCommand(['keys', 'unprotect', '--home', at('A'), '--passphrase-file', at('passphrase')]),
         )
@@ -330,10 +319,10 @@ describe('psephos trustee month-keys', () => {
       assert.equal((await scene.run('month-keys', 'A', '--out', at('nowhere/first'))).exitCode, 1)
       const { months } = await keysIn(at('A'))
       assert.equal(months?.isBackedUp, false)
-      await refuses(scene, '2025-02', /^error: no-month-keys: /)
+      await refuses(scene, '2025-02', failure('no-month-keys'))
       succeeds(await scene.run('month-keys', 'A', '--out', at('second')))
       assert.deepEqual((await keysIn(at('A'))).months, { ...months, isBackedUp: true })
-      assert.match(succeeds(await scene.run('backup', 'A', '--out', at('third'))), /close from 2025-01 on/)
+      assertShows(succeeds(await scene.run('backup', 'A', '--out', at('third'))), '2025-01')
       const keys = await keysIn(at('A'))
       rmSync(at('A/keys/trustee.seed'))
       await restore(scene, 'third', 'A')

@@ -12,6 +12,7 @@ import { systemRandom } from '../../../../node/system/random.ts'
 import { openLevelDatabase } from '../../../../storage/level-database.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aCopy, startPeer, type TestPeer, viewOf } from '../../../support/client/certified-peers.ts'
+import { assertLacks, assertShows, type Expected, failure } from '../../../support/doors/outcomes.ts'
 import {
   aChain,
   aDraft,
@@ -62,9 +63,9 @@ function withHome(validators: number, use: (home: TestHome) => Promise<void>): P
 const run = (home: string, ...more: readonly string[]): Promise<CommandRun> =>
   runCommand(['trustee', 'run', '--home', home, '--stop-with-stdin', '--log-level', 'silent', ...more])
 
-function assertRefused(refused: CommandRun, message: RegExp, exitCode = 1): void {
+function assertRefused(refused: CommandRun, message: Expected, exitCode = 1): void {
   assert.equal(refused.exitCode, exitCode, refused.stdout)
-  assert.match(refused.stderr, message)
+  assertShows(refused.stderr, message)
   assert.equal(refused.stderr.trimEnd().split('\n').length, 1)
 }
 
@@ -81,13 +82,13 @@ describe('psephos trustee run', () => {
         name: 'Notary',
         trustee: card.publicKey,
       })
-      assert.doesNotMatch(json.stdout + json.stderr, new RegExp(seedIn(home)), 'T38')
+      // T38
+      assertLacks(json, seedIn(home))
     }))
 
   it('T24 refuses to take one peer alone at its word, however many addresses that peer has', () =>
     withHome(4, async ({ home, peers: [first = '', second = ''] }) => {
-      const message =
-        /^error: too-few-peers: .* from at least two peers, and only one is known; name more with --peer/
+      const message = failure('too-few-peers', '--peer')
       assertRefused(await run(home, '--peer', first), message)
       const elsewhere = first.replace('127.0.0.1', '127.0.0.2')
       assertRefused(await run(home, '--peer', first, elsewhere), message)
@@ -101,19 +102,19 @@ describe('psephos trustee run', () => {
 
   it('refuses a home that is not that of a trustee, and one that is none', () =>
     withHome(1, async ({ directory, home }) => {
-      assertRefused(await run(join(directory, 'nowhere')), /^error: home-missing: /)
+      assertRefused(await run(join(directory, 'nowhere')), failure('home-missing'))
       rmSync(join(home, 'keys', 'trustee.seed'))
-      assertRefused(await run(home), /^error: key-missing: there is no .*trustee\.seed: this is not the home/)
+      assertRefused(await run(home), failure('key-missing', 'trustee.seed'))
     }))
 
   it('has its home for itself, against a second trustee and against a daemon, until it stops', () =>
     withHome(4, async ({ home, peers }) => {
       const options = { home: hideKeys(await loadHomeWithKeys(home)), peers, pollMs: 1000, logger: SILENT }
       const trustee = await startTrustee(options)
-      assertRefused(await run(home), /^error: home-in-use: .*in use by another process/)
+      assertRefused(await run(home), failure('home-in-use'))
       assertRefused(
         await runCommand(['start', '--home', home, '--log-level', 'silent']),
-        /^error: home-in-use: /,
+        failure('home-in-use'),
       )
       await trustee.stop()
       await trustee.done
@@ -149,7 +150,7 @@ describe('psephos trustee run', () => {
       try {
         const addresses = peers.map(({ address }) => address)
         const ended = await runCommand(['trustee', 'run', '--home', home, '--peer', ...addresses])
-        assertRefused(ended, /^error: fork: a quorum signed two blocks at height 2: .*believe neither$/m)
+        assertRefused(ended, failure('fork', 'height 2'))
       } finally {
         await Promise.all(peers.map(({ transport }) => transport.stop()))
       }
@@ -158,7 +159,7 @@ describe('psephos trustee run', () => {
   it('refuses a wrong poll', () =>
     withHome(1, async ({ home }) => {
       for (const poll of ['0', '3601', '1.5'])
-        assertRefused(await run(home, '--poll', poll), /whole number from 1 to 3600/, 2)
+        assertRefused(await run(home, '--poll', poll), failure('usage', 3600), 2)
     }))
 })
 

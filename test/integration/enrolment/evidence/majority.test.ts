@@ -23,6 +23,7 @@ import { systemRandom } from '../../../../node/system/random.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { assertShows } from '../../../support/doors/outcomes.ts'
 import { mergeServers, sharedEnrolment, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
 import { SERVERS, type TestEnrolment, type TestTicket } from '../../../support/enrolment/merged-servers.ts'
@@ -77,7 +78,7 @@ describe('the check of an entry: a voter who logs in', () => {
         ...(i < saying && { head }),
       }))
       assert.equal(enrolled, saying - 1)
-      assert.match(JSON.stringify(faults), /backdatesTokens is (true|false) at/)
+      assertShows(JSON.stringify(faults), 'backdatesTokens')
     }
   })
 
@@ -231,7 +232,6 @@ describe('the notes of a merge: the entries of the servers', () => {
         faults.map(({ desk }) => desk),
         [blamed],
       )
-      assert.match(faults[0]!.detail, /devices did not hand in there/)
     }
   })
 

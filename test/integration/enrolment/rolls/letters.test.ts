@@ -13,6 +13,7 @@ import { toHex } from '../../../../core/base/bytes.ts'
 import { compareCredentials } from '../../../../core/election/voters/credential-order.ts'
 import { MAX_MIXED } from '../../../../core/ledger/limits.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { naming, withCode } from '../../../support/doors/outcomes.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import { SERVERS, type TestEnrolment, type TestTicket } from '../../../support/enrolment/merged-servers.ts'
 import { aRoll } from '../../../support/ledger/ledger-builders.ts'
@@ -84,15 +85,20 @@ describe('letters beside log-ins: a registrar who makes the letters', () => {
       prompter,
     )
   }
-  const refusal = (message: RegExp): object => ({ code: 'letters-invalid', message })
 
   it('adds nobody with letters that have no register', () =>
-    assert.rejects(withLetters({ 0: 50 }), refusal(/has no register/)))
+    assert.rejects(withLetters({ 0: 50 }), withCode('letters-invalid', 'register')))
 
   it('has no more tickets in a reserve than people in the register of its first exchange', async () => {
     assert.equal((await withLetters({ 0: ['Bo'], 2: 1 })).byLetter, 1)
-    await assert.rejects(withLetters({ 0: ['Bo'], 2: 2 }), refusal(/2 tickets.*names 1 people/))
-    await assert.rejects(withLetters({ 0: ['Bo'], 3: 1 }), refusal(/1 tickets.*names 0 people/))
+    await assert.rejects(
+      withLetters({ 0: ['Bo'], 2: 2 }),
+      withCode('letters-invalid', '2 tickets', '1 people'),
+    )
+    await assert.rejects(
+      withLetters({ 0: ['Bo'], 3: 1 }),
+      withCode('letters-invalid', '1 tickets', '0 people'),
+    )
   })
 
   const withReserve = (rows?: string): Promise<MadeRolls> =>
@@ -112,18 +118,20 @@ describe('letters beside log-ins: a registrar who makes the letters', () => {
 
   it('names no other people or tickets for a reserve than the letters have', async () => {
     for (const rows of [`Bo,${one}\n`, `Bo,${one}\nAda,${two}\n`])
-      await assert.rejects(withReserve(rows), refusal(/the same people/))
-    await assert.rejects(withReserve(`Bo,${one}\nEve,${other}\n`), refusal(/the same tickets/))
+      await assert.rejects(withReserve(rows), withCode('letters-invalid', /the same people/))
+    await assert.rejects(
+      withReserve(`Bo,${one}\nEve,${other}\n`),
+      withCode('letters-invalid', /the same tickets/),
+    )
   })
 
   it('gives no person a letter for more votes than the list has', () =>
-    assert.rejects(withLetters({ 4: ['Eve'] }), refusal(/"Eve" has weight 1/)))
+    assert.rejects(withLetters({ 4: ['Eve'] }), withCode('letters-invalid', '"Eve"', 'weight 1')))
 
   it('puts no ticket of a voter who has logged in into a letter', () =>
-    assert.rejects(withLetters({ 0: ['Bo'] }, true), refusal(/the key of another voter, "Ada"/)))
+    assert.rejects(withLetters({ 0: ['Bo'] }, true), withCode('letters-invalid', '"Ada"')))
 
-  it('gives no person two letters', () =>
-    assert.rejects(withLetters({ 0: ['Eve', 'EVE'] }), /twice|same name/))
+  it('gives no person two letters', () => assert.rejects(withLetters({ 0: ['Eve', 'EVE'] }), naming('= ')))
 })
 
 describe('a full group of an exchange', () => {
@@ -149,7 +157,7 @@ describe('a full group of an exchange', () => {
           aPrompter(),
         )
       }
-      await assert.rejects(roll(rows.slice(0, -1)), /v0 got a letter and have also logged in/)
-      await assert.rejects(roll(rows.slice(1)), /has room for 16383 letters, but there are 16384/)
+      await assert.rejects(roll(rows.slice(0, -1)), withCode('letters-invalid', 'v0'))
+      await assert.rejects(roll(rows.slice(1)), naming(16383, 16384))
     }))
 })

@@ -1,10 +1,12 @@
 /** Signing in to a mail server by XOAUTH2, at stand-ins for Microsoft 365 and Google Workspace. */
+
 import { strict as assert } from 'node:assert'
 import { inspect } from 'node:util'
 import { buildGrant, isTenant } from '../../../../apps/office/mail/grants.ts'
 import { TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from '../../../../apps/office/mail/limits.ts'
 import { MailConnection, type MailServer } from '../../../../apps/office/mail/server.ts'
 import { AccessToken } from '../../../../apps/office/mail/token.ts'
+import { assertLacks, assertShows, naming, withCode } from '../../../support/doors/outcomes.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 import { MAILBOX, type TokenIssuer, WAYS, withTokenIssuer } from '../../../support/office/oauth-mail.ts'
 
@@ -52,42 +54,37 @@ describe('signing in to a mail server by OAuth', () => {
 
   it('names the cause of each failure', () =>
     withAccount('client secret', async (send, service) => {
-      await assert.rejects(send({ secret: 'x' }), { code: 'mail-token-denied', message: /value, not its id/ })
+      await assert.rejects(send({ secret: 'x' }), withCode('mail-token-denied'))
       const no = (error: string, words: string): object => ({ error, error_description: words })
       for (const [status, body, code, message] of [
         [
           401,
           no('invalid_client', 'AADSTS7000222: expired.\r\nTrace'),
           'mail-token-denied',
-          /expired. Trace; make a new/,
+          'AADSTS7000222: expired. Trace',
         ],
-        [400, no('unauthorized_client', 'AADSTS700016'), 'mail-token-denied', /check the tenant/],
+        [400, no('unauthorized_client', 'AADSTS700016'), 'mail-token-denied', 'tenant'],
         [
           401,
           no('unauthorized_client', 'not authorized for any of the scopes'),
           'mail-token-denied',
-          /delegation/,
+          'delegation',
         ],
-        [400, no('invalid_grant', 'Check your iat and exp values'), 'mail-token-denied', /clock/],
-        [503, '', 'mail-busy', /503/],
-        [307, '', 'mail-token-unreachable', /307/],
-        [0, '', 'mail-token-unreachable', /fetch failed: .*HTTPS_PROXY/],
-        [
-          200,
-          { access_token: 'a'.repeat(TOKEN_RESPONSE_BYTES_MAX) },
-          'mail-token-unreachable',
-          /without an OAuth/,
-        ],
-        [200, { access_token: 'unknown' }, 'mail-token-refused', /: 535 /],
+        [400, no('invalid_grant', 'Check your iat and exp values'), 'mail-token-denied', 'clock'],
+        [503, '', 'mail-busy', 503],
+        [307, '', 'mail-token-unreachable', 307],
+        [0, '', 'mail-token-unreachable', 'HTTPS_PROXY'],
+        [200, { access_token: 'a'.repeat(TOKEN_RESPONSE_BYTES_MAX) }, 'mail-token-unreachable', 'OAuth'],
+        [200, { access_token: 'unknown' }, 'mail-token-refused', 535],
       ] as const) {
         service.answer = [status, body]
-        await assert.rejects(send(), { code, message })
+        await assert.rejects(send(), withCode(code, message))
       }
       service.answer = undefined
-      await assert.rejects(send({ user: 'ben@athens.example' }), {
-        code: 'mail-token-refused',
-        message: /ben@.*535 5\.7\.3/,
-      })
+      await assert.rejects(
+        send({ user: 'ben@athens.example' }),
+        withCode('mail-token-refused', 'ben@', '535 5.7.3'),
+      )
     }))
 
   it('hides a secret that a refusal repeats, also in part', () =>
@@ -106,21 +103,18 @@ describe('signing in to a mail server by OAuth', () => {
         })
         const settings = { ...server.settings, user: MAILBOX, ...(method === 'XOAUTH2' && { oauth }) }
         const error = String(await failure(settings).finally(() => server.stop()))
-        assert.match(error, /535 5.7.8 \[hidden\] is wrong/)
+        assertShows(error, '535 5.7.8 [hidden] is wrong')
         assert.ok(!error.includes(sent()), method)
       }
       const repeated = `${secret} in ${new URLSearchParams({ secret })}`
       service.answer = [400, { error: 'invalid_client', error_description: repeated }]
-      await assert.rejects(
-        new AccessToken().renew(oauth, MAILBOX, secret),
-        /client \[hidden\] in \[hidden\];/,
-      )
+      await assert.rejects(new AccessToken().renew(oauth, MAILBOX, secret), naming('[hidden] in [hidden]'))
     }))
 
   it('names security defaults if Microsoft 365 allows no log-in by SMTP', () =>
     withAccount(
       'client secret',
-      (send) => assert.rejects(send(), { code: 'mail-sign-in-off', message: /"security defaults"/ }),
+      (send) => assert.rejects(send(), withCode('mail-sign-in-off', 'security defaults')),
       {
         onAuth: (_auth, _session, done) =>
           done(smtpRejection(535, '5.7.139 SmtpClientAuthentication is disabled')),
@@ -131,8 +125,8 @@ describe('signing in to a mail server by OAuth', () => {
     withAccount(
       'client secret',
       async (send, _service, { heard }) => {
-        await assert.rejects(send(), { code: 'mail-token-refused', message: /does not offer XOAUTH2/ })
-        assert.doesNotMatch(heard(), /AUTH/)
+        await assert.rejects(send(), withCode('mail-token-refused', 'XOAUTH2'))
+        assertLacks(heard(), 'AUTH')
       },
       { authMethods: ['PLAIN'] },
     ))
@@ -157,8 +151,8 @@ describe('signing in to a mail server by OAuth', () => {
     ]
     for (const secret of ['pears', ...wrong.map((one) => JSON.stringify(one))]) {
       const error = await buildGrant({ kind: 'google' }, MAILBOX, secret).catch(inspect)
-      assert.match(String(error), /mail-key-invalid/)
-      assert.doesNotMatch(String(error), /pears/)
+      assertShows(String(error), 'mail-key-invalid')
+      assertLacks(String(error), 'pears')
     }
   })
 })

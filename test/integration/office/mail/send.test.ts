@@ -1,6 +1,7 @@
 /**
  * Mailings to a real mail server that refuses some voters, is slow, or drops the connection.
  */
+
 import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
 import { appendFile } from 'node:fs/promises'
@@ -11,6 +12,7 @@ import { MailLog } from '../../../../apps/office/mail/mail-log.ts'
 import type { MailRecipient } from '../../../../apps/office/mail/recipients.ts'
 import { type MailingJob, type StopSignals, sendMailing } from '../../../../apps/office/mail/send.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { assertShows, withCode } from '../../../support/doors/outcomes.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 
 const voters = (count: number): readonly MailRecipient[] =>
@@ -75,14 +77,14 @@ const receivers = ({ mails }: TestMailServer): readonly string[] => mails.map(({
  * Sends to twelve voters through a server that takes ten e-mails, and then answers `command` with `reply`.
  * The greeting is the answer to an empty line. Returns the error's code, and the states of the e-mails.
  */
-async function interrupted(command: RegExp, reply: string): Promise<readonly unknown[]> {
+async function interrupted(command: string, reply: string): Promise<readonly unknown[]> {
   const usual: Record<string, string> = { '': '220 mail', DATA: '354 go on', QUIT: '221 bye' }
   let taken = 0
   const smtp = createServer((socket) => {
     let isText = false
     const answer = (line: string): void => {
       if (isText && line !== '.') return
-      const said = taken >= 10 && command.test(line) ? reply : (usual[line] ?? '250 ok')
+      const said = taken >= 10 && line.split(' ')[0] === command ? reply : (usual[line] ?? '250 ok')
       if (isText) taken++
       isText = said.startsWith('354')
       socket[/^[24]21/.test(said) ? 'end' : 'write'](`${said}\r\n`)
@@ -126,22 +128,17 @@ describe('a mailing', () => {
   })
 
   for (const [what, command, reply, code] of [
-    ['421 as the greeting', /^$/, '421 4.3.2 too many connections', 'mail-busy'],
-    ['421 after EHLO', /^EHLO/, '421 4.7.0 come later', 'mail-busy'],
-    ['421 for the sender', /^MAIL/, '421 4.4.2 too many in this minute', 'mail-busy'],
-    ['the limit of a tenant', /^RCPT/, '550 5.7.233 over the limit for external mail', 'mail-busy'],
-    ['the limit of a mailbox', /^\.$/, '550 5.4.5 enough for today', 'mail-busy'],
-    [
-      "Microsoft's limit on connections",
-      /^\.$/,
-      '432 4.3.2 Concurrent connections limit exceeded',
-      'mail-busy',
-    ],
-    ["Microsoft's throttling", /^RCPT/, '451 4.7.500 Server busy. Please try again later', 'mail-busy'],
-    ["Amazon's throttling", /^\.$/, '454 Throttling failure: Maximum sending rate exceeded', 'mail-busy'],
-    ["one mailbox's rate", /^RCPT/, '450 4.2.1 too many messages for this user', undefined],
-    ['a refusal to greet', /^$/, '554 5.7.1 not from your network', 'mail-sender-refused'],
-    ['a rule against the sender', /^RCPT/, '550 5.7.26 unauthenticated', undefined],
+    ['421 as the greeting', '', '421 4.3.2 too many connections', 'mail-busy'],
+    ['421 after EHLO', 'EHLO', '421 4.7.0 come later', 'mail-busy'],
+    ['421 for the sender', 'MAIL', '421 4.4.2 too many in this minute', 'mail-busy'],
+    ['the limit of a tenant', 'RCPT', '550 5.7.233 over the limit for external mail', 'mail-busy'],
+    ['the limit of a mailbox', '.', '550 5.4.5 enough for today', 'mail-busy'],
+    ["Microsoft's limit on connections", '.', '432 4.3.2 Concurrent connections limit exceeded', 'mail-busy'],
+    ["Microsoft's throttling", 'RCPT', '451 4.7.500 Server busy. Please try again later', 'mail-busy'],
+    ["Amazon's throttling", '.', '454 Throttling failure: Maximum sending rate exceeded', 'mail-busy'],
+    ["one mailbox's rate", 'RCPT', '450 4.2.1 too many messages for this user', undefined],
+    ['a refusal to greet', '', '554 5.7.1 not from your network', 'mail-sender-refused'],
+    ['a rule against the sender', 'RCPT', '550 5.7.26 unauthenticated', undefined],
   ] as const)
     it(`marks no voter after ${what}`, async () =>
       assert.deepEqual(await interrupted(command, reply), [code, { handed: 10, waiting: 2 }]))
@@ -155,7 +152,7 @@ describe('a mailing', () => {
         assert.deepEqual(await countsOf(path, list), { handed: 180, refused: 20 })
         assert.equal(new Set(receivers(server)).size, 180)
         const record = await new MailLog(path).read()
-        assert.match(record.stateOf('notice', list[6]!.voter).reason!, /550 .*no such user/)
+        assertShows(record.stateOf('notice', list[6]!.voter).reason!, 550, 'no such user')
         assert.equal(record.unreached, 20)
         assert.equal(server.connections(), 21, 'a new connection after each refusal')
         await sendMailing(jobFor(list), ENDS)
@@ -221,10 +218,7 @@ describe('a mailing', () => {
   it('ends when the trouble is the server and not single addresses', async () => {
     await withServer({ refuses: () => smtpRejection(554, 'relay denied') }, async (server, jobFor, path) => {
       const list = voters(25)
-      await assert.rejects(sendMailing(jobFor(list), ENDS), {
-        code: 'mail-all-refused',
-        message: /relay denied/,
-      })
+      await assert.rejects(sendMailing(jobFor(list), ENDS), withCode('mail-all-refused', 'relay denied'))
       assert.deepEqual(await countsOf(path, list), { waiting: 25 })
       assert.equal(server.mails.length, 0)
     })
@@ -291,7 +285,7 @@ describe('a mailing', () => {
         await sendMailing(jobFor([first!, second!, without]), ENDS)
         assert.deepEqual(await countsOf(path, [first!, second!, without]), { handed: 1, waiting: 2 })
         const record = await new MailLog(path).read()
-        assert.match(record.stateOf('notice', second!.voter).reason!, /greylisted/)
+        assertShows(record.stateOf('notice', second!.voter).reason!, 'greylisted')
         assert.equal(server.mails.length, 1)
       },
     ))

@@ -1,4 +1,5 @@
 /** One connection to a mail server: what arrives there, and what is said when it refuses. */
+
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
 import dns from 'node:dns'
@@ -17,6 +18,7 @@ import {
   MailConnection,
   type MailServer,
 } from '../../../../apps/office/mail/server.ts'
+import { assertLacks, assertShows, withCode } from '../../../support/doors/outcomes.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 import { ROOT } from '../../../support/source/source-files.ts'
 
@@ -55,11 +57,11 @@ describe('the mail server of an office', () => {
       assert.equal(mail?.to, 'ada@athens.example')
       assert.equal(mail.from, 'vote@athens.example')
       const [head = '', body = ''] = mail.source.split('\r\n\r\n')
-      assert.match(head, /^From: Town hall <vote@athens\.example>$/m)
-      assert.match(head, /^Reply-To: clerk@athens\.example$/m)
-      assert.match(head, /^Auto-Submitted: auto-generated$/m)
-      assert.match(head, /^Content-Type: text\/plain; charset=utf-8/m)
-      assert.doesNotMatch(head, /multipart|html/)
+      assertShows(head, 'From: Town hall <vote@athens.example>')
+      assertShows(head, 'Reply-To: clerk@athens.example')
+      assertShows(head, 'Auto-Submitted: auto-generated')
+      assertShows(head, 'Content-Type: text/plain; charset=utf-8')
+      assertLacks(head, 'multipart', 'html')
       const decoded = /base64/.test(head)
         ? Buffer.from(body, 'base64').toString()
         : Buffer.from(
@@ -124,8 +126,8 @@ describe('the mail server of an office', () => {
     withServer({ hideSMTPUTF8: true }, async ({ settings, heard }) => {
       const connection = await MailConnection.open({ ...settings, from: 'vote@köln.example' }, '')
       await connection.send("pia.o'neil@Müller.example", MAIL).finally(() => connection.close())
-      assert.match(heard(), /MAIL FROM:<vote@xn--kln-sna\.example>/)
-      assert.match(heard(), /RCPT TO:<pia\.o'neil@xn--mller-kva\.example>/)
+      assertShows(heard(), 'MAIL FROM:<vote@xn--kln-sna.example>')
+      assertShows(heard(), "RCPT TO:<pia.o'neil@xn--mller-kva.example>")
       assert.ok(extractAddresses(heard()).has(addressKey("pia.o'neil@Müller.example")))
     }))
 
@@ -203,10 +205,7 @@ describe('the mail server of an office', () => {
       { onMailFrom: (_address, _session, done) => done(smtpRejection(553, 'not yours')) },
       async ({ settings }) => {
         port = settings.port
-        await assert.rejects(send(settings), {
-          code: 'mail-sender-refused',
-          message: /vote@athens.*not yours/,
-        })
+        await assert.rejects(send(settings), withCode('mail-sender-refused', 'vote@athens', 'not yours'))
         await assert.rejects(send({ ...settings, encryption: 'tls' }), { code: 'mail-encryption' })
       },
     )

@@ -18,7 +18,7 @@ describe('psephos audit with a file of factor proofs', () => {
       writeFileSync(archive, aDecryptedRanking(undefined, { extra }).archive)
       const alone = await runCommand(['audit', archive, '--html', html])
       assert.equal(alone.exitCode, 0)
-      assertShows(alone.stdout, 'A16', REPORT_TEXTS.checks.unproven)
+      assertShows(alone.stdout, 'Note on A16', 'trustees 1 and 2', '.proofs')
       assertShows(readFileSync(html, 'utf8'), REPORT_TEXTS.checks.unproven)
 
       const forged = aDecryptedRanking(2, { extra })

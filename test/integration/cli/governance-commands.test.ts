@@ -606,7 +606,7 @@ describe('psephos governance propose address', () => {
         [['/dns4/new.example/tcp/443/https'], failure('usage', 'TCP')],
         [['/ip4/0.0.0.0/tcp/7100'], failure('address-invalid', '0.0.0.0')],
         [[NODE + peerOf('validator 2')], failure('address-invalid', peerOf('validator 2'))],
-        [[long, long, long, long], failure('address-invalid', 1024)],
+        [[long, long, long, long], failure('usage', 1024)],
       ] as const)
         assertShows((await run('validator 1', 'propose', 'address', ...addresses, '--yes')).stderr, reason)
       assert.deepEqual(publishedIn(chain), ADDRESSES)

@@ -79,10 +79,10 @@ describe('psephos setup', () => {
         [good.replace(' --yes', ''), failure('not-confirmed')],
         ['alone --yes', failure('usage', '--network')],
         [`${good} --tls acme`, failure('usage', '--agree-terms')],
-        [`${good} --tls none`, failure('settings-invalid', 'TLS')],
+        [`${good} --tls none`, failure('usage', 'TLS')],
         [`${good} --email a@a.example`, failure('usage', '--email', '--tls')],
         [`${good} --tls own --certificate missing --certificate-key missing`, 'missing'],
-        [`${good} --port 8080`, failure('settings-invalid', 8080)],
+        [`${good} --port 8080`, failure('usage', 8080)],
         [`${good} --domain 0.0.0.0`, /that others can reach/],
         [`${good} --tls acme --agree-terms --acme-trust missing`, failure('file-not-found', 'missing')],
         [`${good} --passphrase-store tpm`, failure('usage', '--service systemd')],
@@ -95,7 +95,7 @@ describe('psephos setup', () => {
           `${good} --backup ${`${directory}/`.padEnd(BACKUP_FOLDER_BYTES_MAX + 1, 'a/')}`,
           failure('usage', 1024),
         ],
-        [`${good} --live-copy /dns/copy.example/tcp/7000`, failure('settings-invalid', '/p2p/')],
+        [`${good} --live-copy /dns/copy.example/tcp/7000`, failure('usage', '/p2p/')],
       ]
       for (const [words, message] of bad) await refuses(join(directory, 'node'), words, message)
       assert.deepEqual(await readdir(directory), [])
@@ -143,7 +143,7 @@ describe('psephos setup', () => {
       const metrics = `--http-listen 0.0.0.0:9705 --yes --http-token-file ${token}`
       await refuses(home, '--http-listen 0.0.0.0:9705 --yes', failure('usage', '--http-token-file'))
       await writeFile(token, 'short')
-      await refuses(home, metrics, failure('key-invalid', token))
+      await refuses(home, metrics, failure('key-invalid', '--http-token-file'))
       await writeFile(token, 'the-first-token-of-all')
       await converges(metrics, ['settings', 'token'])
       await writeFile(token, 'the-second-token-of-all')

@@ -39,7 +39,7 @@ import { openChainDatabase } from '../../../storage/level-database.ts'
 import { memoize } from '../../support/basics/memoize.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { assertFails, assertLacks, assertShows, exits } from '../../support/doors/outcomes.ts'
+import { assertFails, assertLacks, assertShows, exits, failure } from '../../support/doors/outcomes.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
@@ -208,7 +208,7 @@ describe('the check of a home', () => {
       assert.equal(next[0], `psephos restore ${at('copy')} --home NEW`)
       rmSync(at('home/data'), { recursive: true })
       assertFails(await run('backup --home ./home --out ./next-night'), 'storage-missing')
-      await exits(run('repair --home ./home'), 0)
+      await exits(run('repair --home ./home'), 1, failure('others-too-few', `psephos restore ${at('copy')}`))
     }))
 
   it('T31 does not take one of four validators for a new one after it has lost data/', () =>

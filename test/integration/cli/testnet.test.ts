@@ -57,7 +57,7 @@ describe('a test network', () => {
       const home = join(directory, 'node-2')
       assertFails(await refusal(home), 'not-a-testnet')
       rmSync(join(home, 'genesis.json'))
-      assertFails(await refusal(home), 'not-a-testnet', home)
+      assertFails(await refusal(home), 'file-exists', home)
       assertFails(await refusal(directory), 'not-a-testnet', 'genesis.json')
     }))
 

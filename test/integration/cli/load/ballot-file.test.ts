@@ -10,6 +10,7 @@ import {
 import { makeBallots, requireBallotTarget } from '../../../../apps/cli/load/prepare.ts'
 import { writeNewFileOf } from '../../../../apps/office/base/files/read-write.ts'
 import { randomChoice } from '../../../../apps/office/base/random-choice.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { uncountableIn } from '../../../../client/queries/counting-method.ts'
 import { concat, concatAll, toHex } from '../../../../core/base/bytes.ts'
 import { unwrap } from '../../../../core/base/result.ts'
@@ -134,7 +135,7 @@ describe('threads that make ballots', () => {
     const credentials = Array.from({ length: count }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
     const made: Ballot[] = []
     const trackers = new Set<string>()
-    for await (const batch of makeBallots(recordOf(chain, uuid), credentials))
+    for await (const batch of makeBallots(memberFor(recordOf(chain, uuid)), credentials))
       for (const { bytes, accelerator } of batch) {
         const transaction = unwrap(decodeTransaction(bytes))
         assert.ok(transaction.kind === 'ballot')
@@ -154,7 +155,9 @@ describe('threads that make ballots', () => {
     const id = anOpenElection(newest, { draft: aDraft({ questions: [...ALL_TYPES, ...numbers] }) })
     const typed = anyBeleniosOf(newest, id)
     const problems = []
-    for await (const [made] of makeBallots(recordOf(newest, id), [createCredential(seededRandom('a'))])) {
+    for await (const [made] of makeBallots(memberFor(recordOf(newest, id)), [
+      createCredential(seededRandom('a')),
+    ])) {
       const transaction = unwrap(decodeTransaction(made!.bytes))
       assert.ok(transaction.kind === 'ballot')
       problems.push(...listBallotFaults(typed, [transaction.ballot]))
@@ -167,12 +170,12 @@ describe('threads that make ballots', () => {
 
   it('are not started for an exchange', () => {
     const record = { ...recordOf(chain, uuid), draft: anExchangeDraft(1) }
-    assert.throws(() => requireBallotTarget(record, chain.networkId), withCode('wrong-election'))
+    assert.throws(() => requireBallotTarget(memberFor(record), chain.networkId), withCode('wrong-election'))
   })
 
   it('end when nobody wants more of them', async () => {
     const credentials = Array.from({ length: 200 }, (_, i) => createCredential(seededRandom(`voter ${i}`)))
-    for await (const batch of makeBallots(recordOf(chain, uuid), credentials)) {
+    for await (const batch of makeBallots(memberFor(recordOf(chain, uuid)), credentials)) {
       assert.equal(batch.length, BALLOTS_PER_ORDER)
       break
     }

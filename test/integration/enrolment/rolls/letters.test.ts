@@ -131,7 +131,8 @@ describe('letters beside log-ins: a registrar who makes the letters', () => {
   it('puts no ticket of a voter who has logged in into a letter', () =>
     assert.rejects(withLetters({ 0: ['Bo'] }, true), withCode('letters-invalid', '"Ada"')))
 
-  it('gives no person two letters', () => assert.rejects(withLetters({ 0: ['Eve', 'EVE'] }), naming('= ')))
+  it('gives no person two letters', () =>
+    assert.rejects(withLetters({ 0: ['Eve', 'EVE'] }), withCode('letters-invalid', '"Eve"')))
 })
 
 describe('a full group of an exchange', () => {

@@ -52,7 +52,7 @@ describe('psephos change', () => {
         change(1, 'cancel', uuid, ...WHY),
         0,
         'registrar 2, registrar 3',
-        say.consequences['ballots-cancelled']({ names: ANY, count: 1, isMovable: 'true' }),
+        say.consequences['ballots-cancelled']({ names: ANY, count: 1, isMovable: true }),
       )
       await exits(change(1, 'cancel', uuid, ...WHY, '--json'), 0, withFields({ made: false }))
       assert.equal(recordOf(chain, uuid).phase, 'open')

@@ -83,7 +83,7 @@ describe('decimal weights', () => {
         say.weights.rounded({
           found: ANY,
           step: '20.0',
-          isEqual: 'true',
+          isEqual: true,
           distinct: 1,
           weight: '15.0',
           after: 33.33,

@@ -116,7 +116,7 @@ describe('spare codes by commands', () => {
         await agree(scene, 'replace', 'Cy'),
         'letter 2',
         say.consequences['has-ballot']({ names: ANY }),
-        say.spares.handOut({ number: 2, isProxy: 'false', name: 'Cy (13)' }),
+        say.spares.handOut({ number: 2, isProxy: false, name: 'Cy (13)' }),
       )
       assert.equal(scene.record().voted, 0)
       scene.vote(codesIn(scene.path('codes/spare-codes.csv'))[1]!)

@@ -76,7 +76,7 @@ describe('a budget with imported projects', () => {
       assertShows(
         plan,
         '700 EUR: Pool',
-        RULES_TEXTS.budgets.marking.points({ isExact: 'false', max: 10, min: 1 }),
+        RULES_TEXTS.budgets.marking.points({ isExact: false, max: 10, min: 1 }),
       )
       assertLacks(plan, ENCODED)
     }))

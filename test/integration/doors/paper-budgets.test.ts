@@ -112,7 +112,7 @@ describe('paper ballots of a budget', () => {
       assertShows(
         await open('paper-forms?'),
         'Green 3 Project 3 300.00',
-        say.paperBudgets.invalid({ isRanked: 'false', isBlankAllowed: 'true' }),
+        say.paperBudgets.invalid({ isRanked: false, isBlankAllowed: true }),
         say.paperBudgets.mark({ kind: 'ticks' }),
         say.paperBudgets.others,
       )
@@ -121,7 +121,7 @@ describe('paper ballots of a budget', () => {
         '3 Project 3',
         'Green',
         '300.00',
-        say.paperBudgets.invalid({ isRanked: 'false', isBlankAllowed: 'true' }),
+        say.paperBudgets.invalid({ isRanked: false, isBlankAllowed: true }),
       )
 
       assertShows(
@@ -129,12 +129,12 @@ describe('paper ballots of a budget', () => {
         '9000.09',
         '9000.00',
         say.paperBudgets.excess({
-          hasName: 'false',
+          hasName: false,
           name: ANY,
           kind: 'spending',
           reached: '9000.09 EUR',
           ballots: '9',
-          isOver: 'true',
+          isOver: true,
           bound: '9000.00 EUR',
         }),
       )
@@ -144,12 +144,12 @@ describe('paper ballots of a budget', () => {
         19,
         18,
         say.paperBudgets.excess({
-          hasName: 'true',
+          hasName: true,
           name: '"Green"',
           kind: 'choices',
           reached: '19',
           ballots: '9',
-          isOver: 'true',
+          isOver: true,
           bound: '18',
         }),
       )
@@ -158,12 +158,12 @@ describe('paper ballots of a budget', () => {
         '2200.01',
         '2700.00',
         say.paperBudgets.excess({
-          hasName: 'false',
+          hasName: false,
           name: ANY,
           kind: 'spending',
           reached: '2200.01 EUR',
           ballots: '9',
-          isOver: 'false',
+          isOver: false,
           bound: '2700.00 EUR',
         }),
       )
@@ -182,24 +182,24 @@ describe('paper ballots of a budget', () => {
       assertShows(
         await type(votes(1, 0, 1, 7, 5, 1)),
         say.paperBudgets.excess({
-          hasName: 'false',
+          hasName: false,
           name: ANY,
           kind: 'points',
           reached: '14',
           ballots: '9',
-          isOver: 'false',
+          isOver: false,
           bound: '27',
         }),
       )
       assertShows(
         await state({ result: [[1, 0, 140, 7, 5, 1]] }),
         say.paperBudgets.excess({
-          hasName: 'true',
+          hasName: true,
           name: '"2. Project 2"',
           kind: 'points',
           reached: '140',
           ballots: '9',
-          isOver: 'true',
+          isOver: true,
           bound: '27',
         }),
       )
@@ -232,11 +232,11 @@ describe('paper ballots of a budget', () => {
         await type({ ballots: '10', 'lines-1': `${lines}1 2 3 4` }),
         say.paperBudgets.breaks({
           line: 4,
-          hasName: 'false',
+          hasName: false,
           name: ANY,
           kind: 'choices',
           reached: '4',
-          isOver: 'true',
+          isOver: true,
           bound: '3',
         }),
       )

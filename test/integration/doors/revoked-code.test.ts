@@ -208,7 +208,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
             assertShows([...problems, text].join(), warning)
           }
         }
-        await expectWarning(say.consequences['ballots-too-few']({ names: ANY, count: 2, isMovable: 'true' }))
+        await expectWarning(say.consequences['ballots-too-few']({ names: ANY, count: 2, isMovable: true }))
         await ends.browser.sign(await ends.browser.open(`release?election=${id}`))
         await (await ends.registrar.planRelease(copy)).sign({ accept: ['revoked-ballot'] })
         await expectWarning(say.consequences['count-sealed']({ names: ANY, count: 2 }))

@@ -35,7 +35,7 @@ export function defineChange(program: Command): void {
     'cancel an election before its count, give up a count after a day, or void an uncertain result',
   )
     .examples('psephos change cancel UUID --reason "A name is misspelt" --key registrar.key --home DIR')
-    .runs(async () => (await import('./new-request.ts')).runCancel)
+    .runs(async () => (await import('./requests.ts')).runCancel)
   addRequestCommand(
     'closing',
     'move the closing within the times that the draft allows, or reopen a closed election',
@@ -46,12 +46,12 @@ export function defineChange(program: Command): void {
     .examples(
       'psephos change closing UUID --to "2027-05-02 22:00" --reason Outage --key registrar.key --home DIR',
     )
-    .runs(async () => (await import('./new-request.ts')).runClosing)
+    .runs(async () => (await import('./requests.ts')).runClosing)
   addRequestCommand('withdraw', 'give notice that a candidate or a list has withdrawn')
     .argument('<name>', 'the candidate or list, as on the ballot')
     .question('the number of the question, if several have this name')
     .examples('psephos change withdraw UUID "Ada Roe" --reason "Own wish" --key registrar.key --home DIR')
-    .runs(async () => (await import('./new-request.ts')).runWithdraw)
+    .runs(async () => (await import('./requests.ts')).runWithdraw)
   defineVoterChanges(change)
   addSigningCommand(
     'successor',
@@ -66,7 +66,7 @@ export function defineChange(program: Command): void {
     )
     .explain(SUCCESSOR_HELP)
     .examples('psephos change successor UUID --joining "New clerk" --key registrar.key --home DIR')
-    .runs(async () => (await import('./successor.ts')).runSuccessor)
+    .runs(async () => (await import('./requests.ts')).runSuccessor)
   change
     .subcommand('list', 'list the changes that are made, and the requests that wait for signatures')
     .network()
@@ -110,3 +110,56 @@ A poll or series changes as a whole or not at all, and a request expires after t
 
 Registrars can cancel any election. The draft must allow all other
 changes (\`psephos election draft --help\`). Without a terminal, a command signs only with --yes.`
+
+const FILES = '--register register.csv --key registrar.key --home DIR'
+const VOTERS_ID = "the election, the id of several ballot papers, or a meeting's roster"
+const REGISTER = 'the register with which you signed the roll; for ballot papers, registers.zip'
+
+/** Defines the commands with which registrars change the voters of an accepted roll. */
+function defineVoterChanges(change: Command): void {
+  const addVoterCommand = (
+    name: 'replace' | 'proxy' | 'add' | 'remove',
+    description: string,
+    reason: string,
+  ): Command =>
+    change
+      .subcommand(name, description)
+      .networkWithKey("a registrar's private key")
+      .argument('<uuid>', VOTERS_ID)
+      .argument(
+        '<voter>',
+        name === 'add' ? "the new voter's name" : "the voter's name, number or e-mail address",
+      )
+      .requiredOption('--register <file...>', REGISTER)
+      .option(
+        '--reason <text>',
+        `the public reason, without names: "${reason}"; leave it out to join a request`,
+      )
+      .signs()
+      .examples(`psephos change ${name} UUID "Ada Roe" --reason "${reason}" ${FILES}`)
+      .runs(async () => (await import('./voters.ts')).createRunner(name))
+
+  addVoterCommand(
+    'replace',
+    'revoke a lost or stolen code with its ballot, and give the voter a spare',
+    'Lost',
+  )
+  addVoterCommand('proxy', "revoke a code with its ballot, and give the voter's proxy a spare", 'Proxy')
+  addVoterCommand('add', 'give a spare code to a person who is missing on the list of voters', 'Forgotten')
+    .option('--number <text>', 'the voter number; all registrars must type the same name and number')
+    .option('--weight <n>', "the voter's number of votes, as on the list of voters (default: 1)")
+    .option('--paper <name...>', 'for several ballot papers: the names of all that the voter gets')
+
+  addVoterCommand('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').option(
+    '--motions <file>',
+    "while a meeting's motion is open: motions.json (default: beside the register)",
+  )
+
+  change
+    .subcommand('voters', 'list the changes of voters with their names, and the spare letters to hand out')
+    .network()
+    .argument('<uuid>', VOTERS_ID)
+    .requiredOption('--register <file...>', REGISTER)
+    .examples('psephos change voters UUID --register register.csv --home DIR')
+    .runs(async () => (await import('./voters.ts')).runVoters)
+}

@@ -1,4 +1,4 @@
-/** Implements `psephos change list`, `sign` and `retract`, for every kind of request. */
+/** Implements the commands of `psephos change` that name no voter. `list`, `sign` and `retract` take any request. */
 
 import { madeText } from '../../../client/changes/lines.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
@@ -28,51 +28,113 @@ import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
 
+type AskOptions = OfficeKeyOptions & DisclosureOptions
+
+export function runCancel(id: string, options: AskOptions, context: CommandContext): Promise<void> {
+  return requestChange(id, options, context, { kind: 'cancel' })
+}
+
+export function runClosing(
+  id: string,
+  options: AskOptions & { readonly to?: string; readonly now?: boolean },
+  context: CommandContext,
+): Promise<void> {
+  const { to, now = false } = options
+  if (now === (to !== undefined)) throw usageError('give either --to TIME or --now')
+  return requestChange(id, options, context, to === undefined ? { kind: 'close' } : { kind: 'move', to })
+}
+
+export function runWithdraw(
+  id: string,
+  name: string,
+  options: AskOptions & { readonly question?: number },
+  context: CommandContext,
+): Promise<void> {
+  return requestChange(id, options, context, { kind: 'withdraw', name, question: options.question })
+}
+
+function requestChange(
+  id: string,
+  options: AskOptions,
+  context: CommandContext,
+  change: NamedChange,
+): Promise<void> {
+  return withOffice('registrar', options, context, async (session) => {
+    const plan = await planNamedChange(session, id, change, options.reason)
+    if ('planNext' in plan) return releaseCounts(session, id, plan, context, options)
+
+    const reported = await confirmAndSign(session, plan, context, options)
+    if (reported.made && change.kind === 'close') {
+      const { key, network } = context.given
+      const [next, command] = plan.requests.some((part) => memberOf(part).terms.release)
+        ? ['When all is ready, release the count:', shell`  psephos election release ${id} ${key} ${network}`]
+        : ['To wait for the result:', shell`  psephos election result ${id} --wait ${network}`]
+      context.say(atTerminal(`Voting is closed. ${next}`, command))
+    }
+    context.end({ ...reported, leftOut: leftOutJson(plan) })
+  })
+}
+
+type SuccessorOptions = OfficeKeyOptions & NamedSuccession & { readonly asAdministrator?: boolean }
+
+export function runSuccessor(id: string, options: SuccessorOptions, context: CommandContext): Promise<void> {
+  return withOffice(
+    options.asAdministrator ? 'administrator' : 'registrar',
+    options,
+    context,
+    async (session) => {
+      const plan = await planNamedSuccession(session, id, options)
+      if (plan === undefined)
+        context.say(
+          'No seat is vacant. A seat is vacant once the validators have removed the key of its holder.',
+        )
+      context.end(await confirmAndSign(session, plan ?? changePlan([]), context))
+    },
+  )
+}
+
 export function runList(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
-    const records = selectedRecords(await client.group(id))
+    const members = groupForActs(await client.group(id)).selected
     const genesis = await client.genesis()
-    const asked = [...waitingActs(records), ...dormantRequests(records)]
-    context.say(records.map((record) => listText(record, asked, genesis, context)).join('\n\n'))
+    const asked = [...waitingActs(members), ...dormantRequests(members)]
+    context.say(members.map((member) => listText(member, asked, genesis, context)).join('\n\n'))
 
-    const changes = records.flatMap((record) =>
-      madeChanges(record).map(({ request, time }) => ({
-        ...outcomeJson(outcomeOf({ record, request }), genesis),
-        time: isoTime(time),
-      })),
-    )
+    const changes = members
+      .flatMap((member) => listMadeChanges(member, ENGLISH_CHANGES))
+      .map((made) => ({ ...outcomeJson(made, genesis), time: isoTime(made.time) }))
     const requests = asked.map((status) => outcomeJson(status, genesis))
-    const others = records
+    const others = members
       .flatMap(listHalfSigned)
-      .map((request) => ({ election: request.record.draft.uuid, ...requestJson(request, genesis) }))
+      .map((request) => ({ election: request.member.uuid, ...requestJson(request, genesis) }))
     context.end({ changes, requests, others })
   })
 }
 
 /** Returns the roll and the strikes, if they lack signatures. Registrars sign these with their own lists. */
-function listHalfSigned(record: ElectionRecord): readonly SignatureRequest[] {
-  return requestsOf([record], Date.now()).filter(
+function listHalfSigned(member: Member): readonly SignatureRequest[] {
+  return requestsOf([member], Date.now()).filter(
     ({ kind, missing, signed, waiting }) =>
       missing > 0 && !waiting && (kind === 'strikes' || signed.length > 0),
   )
 }
 
 function listText(
-  record: ElectionRecord,
+  member: Member,
   requests: readonly AnyStatus[],
   genesis: CertifiedGenesis,
   context: CommandContext,
 ): string {
-  const made = madeChanges(record).flatMap((change) => [
-    oneLine(madeText(change, record, ENGLISH_CHANGES)),
-    ...outcomeLines(outcomeOf({ record, request: change.request }), genesis).map(indent),
+  const made = listMadeChanges(member, ENGLISH_CHANGES).flatMap((change) => [
+    oneLine(change.text),
+    ...outcomeLines(change, genesis).map(indent),
   ])
   const asked = requests
-    .filter((status) => status.record === record)
+    .filter((status) => status.member.uuid === member.uuid)
     .flatMap((status) => ['', ...requestLines(status, genesis), ...outcomeLines(status, genesis).map(indent)])
 
-  const others = listHalfSigned(record).flatMap((request) => {
-    const { uuid } = record.draft
+  const others = listHalfSigned(member).flatMap((request) => {
+    const { uuid } = member
     const { registrar } = context.given
     const command =
       request.kind === 'strikes'
@@ -84,7 +146,7 @@ function listText(
 
   const waiting = [...asked, ...others]
   const lines = `${made.join('\n') || 'No change is made.'}\n${waiting.join('\n') || 'No request waits.'}`
-  return `Election ${electionName(record)}\n${indent(lines)}`
+  return `Election ${electionName(member)}\n${indent(lines)}`
 }
 
 export function runSign(
@@ -114,7 +176,7 @@ export function runRetract(
         await confirmAndSign(session, await planNamedRetraction(session, id, requestId), context),
       )
 
-    const plan = planRollRetraction(selectedRecords(await session.client.group(id)), session.key)
+    const plan = planRollRetraction(groupForActs(await session.client.group(id)).selected, session.key)
     context.end((await runAct(ROLL_RETRACTION, plan, session, context)).json)
   })
 }

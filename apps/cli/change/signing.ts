@@ -34,20 +34,15 @@ export async function confirmAndSign(
 
 /** Gives a person the command with which another registrar completes a waiting request. */
 function printSignCommand(outcomes: readonly AnyStatus[], context: CommandContext): void {
-  const waiting = outcomes.find(
-    (status) =>
-      status.state === 'waiting' && status.missing > 0 && awaitedBy(status).length >= status.missing,
-  )
-  // A disposal needs each signer's own evidence, which `change sign` cannot take.
-  if (waiting === undefined || waiting.request.change.kind === 'dispose') return
+  const waiting = findCompletable(outcomes)
+  if (waiting === undefined) return
 
-  const { uuid } = waiting.record.draft
-  const accepting = isDisclosureReason(waiting.request.reason) ? ' --accept-disclosure' : ''
-  const sign = shell`  psephos change sign ${uuid} ${idOf(waiting)} ${context.given.registrar}`
+  const accepting = waiting.isDisclosure ? ' --accept-disclosure' : ''
+  const sign = shell`  psephos change sign ${waiting.uuid} ${waiting.id} ${context.given.registrar}`
   context.say(atTerminal('Another registrar can repeat your command, or sign the request:', sign + accepting))
 }
 
 /** Returns the JSON of the elections that a plan does not reach. */
 export function leftOutJson({ leftOut }: AnyPlan): readonly object[] {
-  return leftOut.map(({ record, why }) => ({ election: record.draft.uuid, why }))
+  return leftOut.map((left) => ({ election: memberOf(left).uuid, why: left.why }))
 }

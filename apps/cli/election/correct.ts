@@ -38,38 +38,37 @@ export function runWithdraw(
 ): Promise<void> {
   const reason = checkedReason(options.reason)
   return withOffice('administrator', options, context, async (session) => {
-    const group = await session.client.wholeGroup(id)
-    const plan = planDraftWithdrawal(selectedRecords(group), reason, session.key)
-    const records = recordsIn(plan.requests)
-    if (records.length === 0) {
+    const group = await fetchWholeModel(session.client, id)
+    const plan = planDraftWithdrawal(groupForActs(group).selected, reason, session.key)
+    const members = plan.requests.map(memberOf)
+    if (members.length === 0) {
       context.say(`${id} has ended already, so nothing is left to withdraw.`)
       return context.end({ withdrawn: [] })
     }
 
     await runAct(REQUEST_ACT, plan, session, context)
-    const advice = adviseAfterWithdrawal(group, id, records[0]!, context)
-    context.say(...records.map((record) => `Election ${electionName(record)} is withdrawn.`), ...advice)
-    context.end({ withdrawn: uuidsOf(records) })
+    const advice = adviseAfterWithdrawal(group, id, members[0]!, context)
+    context.say(...members.map((member) => `Election ${electionName(member)} is withdrawn.`), ...advice)
+    context.end({ withdrawn: uuidsOf(members) })
   })
 }
 
 /** Says how to go on after withdrawing `id`, and what becomes of printed letters. */
 function adviseAfterWithdrawal(
-  group: ElectionGroup,
+  group: GroupModel,
   id: string,
-  first: ElectionRecord,
+  first: Member,
   { given }: CommandContext,
 ): readonly string[] {
-  const { uuid } = first.draft
+  const { uuid, corrects } = first
   const copy = shell`psephos election copy ${uuid} --out FILE ${given.network}`
-  const { corrects } = companionOf(first)
   const kind = corrects === undefined ? group.kind : 'copy'
 
-  if (isRoster(first))
+  if (!first.isVotedOn)
     return ['Correct your file, and give psephos meeting draft again. The new meeting needs new letters.']
   if (kind === 'meeting') return ['If the meeting goes on, word the motion again: psephos meeting word']
   const isOfAllPapers = kind === 'papers' && id === group.id
-  if (isOfAllPapers && provisionsOf(first).returnCodes)
+  if (isOfAllPapers && first.terms.returnCodes)
     return [
       'Correct your draft file and draft it again. With return codes, voters need new letters in any case.',
     ]
@@ -109,37 +108,36 @@ export async function runCopy(
   const { out } = options
   await requireFree(out)
   await withNetwork(options, context, async ({ client }) => {
-    const group = await client.group(id)
+    const group = await fetchModel(client, id)
     if (group.series !== undefined)
       throw usageError(
         shell`name one ballot paper; to list them, run psephos election show ${id} ${context.given.network}`,
       )
 
-    const poll = group.kind === 'poll' ? group : undefined
+    const poll = group.addsUp ? group : undefined
     const reads = group.selected
-    requireCurrent(recordsIn(reads))
-    const isElectorate = poll === undefined && (await client.wholeGroup(id)).kind === 'poll'
-    for (const { record } of reads) {
-      const fault = whyUncorrectable(record)
-      if (fault !== undefined) throw new OfficeError('not-correctable', `${electionName(record)} ${fault}`)
+    requireCurrent(reads)
+    const isElectorate = poll === undefined && (await fetchWholeModel(client, id)).addsUp
+    for (const read of reads) {
+      const obstacle = findCopyObstacle(read)
+      if (obstacle) throw obstacle
     }
 
-    const { record } = reads[0]!
+    const member = reads[0]!
     const offices = await client.genesis()
-    const electorates = group.members.map(({ name, read }) => ({ name, record: read.record }))
-    const hasExchange = (await client.exchanges(reads[0]!)).length > 0
+    const hasExchange = (await client.exchanges(member)).length > 0
     const copy = {
-      ...(poll === undefined ? copyOf(record, offices) : pollCopyOf(poll.name, electorates, offices)),
+      ...(poll === undefined ? copyOf(member, offices) : pollCopyOf(poll.name, poll.members, offices)),
       ...(hasExchange && { exchange: true }),
     }
 
     const { dir, name } = parse(out)
-    if (record.pieces !== undefined) await requireFree(join(dir, `${name}.files`))
-    const file = await copyWithFiles(client, record, copy, dir, `${name}.files`)
+    if (filesOf(member.appearance).length > 0) await requireFree(join(dir, `${name}.files`))
+    const file = await copyWithFiles(client, member, copy, dir, `${name}.files`)
     const text = /\.json$/i.test(out) ? jsonFileText(file) : stringify(file, YAML_STYLE)
     await writeNewFile(out, text, 0o644)
 
-    for (const warning of listCopyWarnings(record, hasExchange, isElectorate)) context.warn(warning)
+    for (const warning of listCopyWarnings(member, hasExchange, isElectorate)) context.warn(warning)
     if (poll !== undefined)
       context.warn('a poll needs another name, other questions or other times for a new id')
 
@@ -154,7 +152,7 @@ export async function runCopy(
       atTerminal(
         `${check} ${trustees}`,
         keepsCodes
-          ? codesNotes(record, "the copy's roll")
+          ? codesNotes(member, "the copy's roll")
           : 'The old codes and log-ins are not valid for the copy.',
         votersNote,
         'The same administrator drafts the copy:',
@@ -167,16 +165,16 @@ export async function runCopy(
         keepsCodes
           ? '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).'
           : '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
-        keepsCodes && codesNotes(record, 'that roll').replace(/^/gm, '   '),
+        keepsCodes && codesNotes(member, 'that roll').replace(/^/gm, '   '),
         `4. ${votersNote}`,
         poll === undefined &&
-          votersOnPaper(record) > 0 &&
+          member.votersOnPaper > 0 &&
           '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
       ),
     )
     context.end({
       file: out,
-      ...(poll ? { poll: id } : { corrects: originalOf(record) }),
+      ...(poll ? { poll: id } : { corrects: originalOf(member) }),
     })
   })
 }
@@ -188,8 +186,8 @@ const YAML_STYLE = {
   lineWidth: 0,
 } as const
 
-function codesNotes(original: ElectionRecord, roll: string): string {
-  const { returnCodes, maker } = provisionsOf(original)
+function codesNotes(original: Member, roll: string): string {
+  const { returnCodes, maker } = original.terms
   return joinLines(
     returnCodes
       ? 'Because of the return codes, all voters get new codes and new letters.'
@@ -199,19 +197,19 @@ function codesNotes(original: ElectionRecord, roll: string): string {
 }
 
 function listCopyWarnings(
-  record: ElectionRecord,
+  member: Member,
   hasExchange: boolean,
   isElectorate: boolean,
 ): readonly string[] {
-  const { draft } = record
-  const hasFile = readDescription(draft.description).file !== undefined
+  const hasFile = readDescription(member.description).file !== undefined
   return compact([
-    draft.opensAt <= Date.now() && 'opensAt has passed; write a new time into the file',
+    member.planned.opensAt <= Date.now() && 'opensAt has passed; write a new time into the file',
     hasFile && 'the translations are not on the chain; copy them from your first draft file',
     hasExchange && '"exchange" lacks its times and sizes; copy them from your first draft file',
-    ...(isElectorate ? [] : withdrawalsOf(record)).map(
-      (withdrawal) =>
-        `"${oneLine(withdrawnName(withdrawal, shownDraft(record)))}" has withdrawn; remove this name from the file`,
+    ...(isElectorate ? [] : member.changes).map(
+      ({ request: { change } }) =>
+        change.kind === 'withdraw' &&
+        `"${oneLine(withdrawnName(change, member))}" has withdrawn; remove this name from the file`,
     ),
   ])
 }

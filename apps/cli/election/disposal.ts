@@ -35,18 +35,18 @@ export async function runDispose(
 
   await withOffice('registrar', options, context, async (session) => {
     const { client, trust } = session
-    const verify =
+    const verify: NamedDisposal['evidence'] =
       dossier &&
-      ((records: readonly ElectionRecord[]) =>
+      ((records) =>
         verifyKeptPaths(dossier, { records, trust, reporter: context }))
     const plan = await planNamedDisposal(session, id, { evidence: keepNoDossier ? 'none' : verify, reason })
     const reported = await confirmAndSign(session, plan, context)
 
-    const records = await fetchHeldRecords(client, id)
+    const members = await fetchHeldMembers(client, id)
     const genesis = await client.genesis()
     if (reported.made)
       context.say(
-        ...englishLines(viewDisposalState(records, genesis)),
+        ...englishLines(viewDisposalState(members, genesis)),
         '',
         'Names and codes are only in your own files. To delete them, see psephos credentials forget --help, and psephos enrolment forget --help',
         'To ask the trustees to destroy their keys: psephos trustee forget --help',
@@ -56,7 +56,7 @@ export async function runDispose(
         'Each further registrar signs with its own dossier:',
         shell`  psephos election dispose ${id} --dossier DOSSIER.zip ${context.given.registrar}`,
       )
-    context.end({ ...reported, ...disposalFields(records, genesis) })
+    context.end({ ...reported, ...disposalFields(members, genesis) })
   })
 }
 

@@ -69,25 +69,16 @@ export async function releaseCounts(
       'The count no longer waits for a release. To wait for the result: ' +
         shell`psephos election result ${id} --wait ${context.given.network}`,
     )
-  for (const { draft, secrecy } of reported.made ? plan.records : [])
-    if (secrecy?.sealedPaper && accepting.acceptDisclosure)
+  for (const member of reported.made ? plan.members : [])
+    if (hasSealedPaper(member) && accepting.acceptDisclosure)
       context.say(
         'To count the paper ballots that were sealed, sign all their totals: ' +
-          shell`psephos election paper ${draft.uuid} FILE ${context.given.registrar}`,
+          shell`psephos election paper ${member.uuid} FILE ${context.given.registrar}`,
       )
-  const reconciliations = plan.records.filter((record) => !isRoster(record)).map(reconciliationJson)
+  const reconciliations = plan.members.filter(({ isVotedOn }) => isVotedOn).map(reconciliationJson)
   context.end({ ...reported, leftOut: leftOutJson(plan), reconciliations })
 }
 
-function reconciliationJson(record: ElectionRecord): object {
-  const { deadline, releasedAt, ...figures } = reconciliationOf(record)
-  return {
-    election: record.draft.uuid,
-    ...figures,
-    deadline: deadline && isoTime(deadline),
-    releasedAt: releasedAt && isoTime(releasedAt),
-  }
-}
 
 export function runDeclare(id: string, options: EndingOptions, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
@@ -98,8 +89,8 @@ export function runDeclare(id: string, options: EndingOptions, context: CommandC
         'The result is declared. To print the declaration: ' +
           shell`psephos records ${id} --declaration declaration.html ${context.given.network}`,
       )
-    const results = plan.contests.map(({ records, decision }) => ({
-      elections: uuidsOf(records),
+    const results = plan.contests.map(({ members, decision }) => ({
+      elections: uuidsOf(members),
       ...resultFields(decision),
     }))
     context.end({ ...reported, leftOut: leftOutJson(plan), results })

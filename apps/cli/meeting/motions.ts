@@ -72,7 +72,7 @@ export async function runShow(
 export async function runEnd(id: string, options: OfficeKeyOptions, context: CommandContext): Promise<void> {
   // Any other id would cancel an election.
   await withNetwork(options, context, ({ client }) => followMeeting(client, id))
-  await (await import('../change/new-request.ts')).runCancel(id, options, context)
+  await (await import('../change/requests.ts')).runCancel(id, options, context)
 }
 
 type ActOptions = OfficeKeyOptions & DisclosureOptions & { readonly motions?: string }
@@ -127,8 +127,8 @@ function standingLines(
   genesis: CertifiedGenesis,
   wording: Wording,
 ): readonly string[] {
-  const { record, number, stage } = motion
-  if (stage === 'decided') return [resultText(decide(recordFigures(record)), wording)]
+  const { number, stage } = motion
+  if (stage === 'decided') return [resultText(decide(countMotion(motion).figures), wording)]
   return [
     `Motion ${number} ${STAGES[stage]}.`,
     ...englishLines([sayTurnout(motion), viewMotionRequests(motion, { genesis })]),
@@ -136,15 +136,15 @@ function standingLines(
 }
 
 function printMeeting(
-  { id, roster, motions }: MeetingProceedings,
+  meeting: MeetingProceedings,
   genesis: CertifiedGenesis,
   context: CommandContext,
 ): void {
-  const { draft } = roster.record
+  const { id, roster, motions } = meetingOf(meeting)
   const current = currentMotion(motions)
-  const isOver = hasEndedWithoutResult(roster.record)
-  const rows = motions.map(({ record, stage }) => [record.draft.uuid, record.draft.name, stage])
-  context.say(oneLine(draft.name), isOver && 'The meeting is over. Counted motions stand.', '')
+  const isOver = hasEndedWithoutResult(roster)
+  const rows = motions.map(({ uuid, title, stage }) => [uuid, title, stage])
+  context.say(oneLine(roster.title), isOver && 'The meeting is over. Counted motions stand.', '')
   if (current === undefined) context.say('No motion has been worded.')
   else
     context.say(
@@ -163,25 +163,15 @@ function printMeeting(
 
   context.end({
     meeting: id,
-    roster: draft.uuid,
+    roster: roster.uuid,
     isOver,
     current: current?.number,
     motions: motions.map(motionJson),
   })
 }
 
-function motionJson({ record, number, stage }: MeetingMotion): object {
-  const figures = recordFigures(record)
-  const { roll: members, voters } = turnoutOf(figures)
-  const { uuid: election, questions } = record.draft
-  const { question } = questions[0]!
-  return {
-    number,
-    election,
-    question,
-    stage,
-    members,
-    voted: Number(voters.sum),
-    ...resultFields(decide(figures)),
-  }
+function motionJson(motion: Motion): object {
+  const { number, uuid: election, questions, stage } = motion
+  const { figures, members, voted } = countMotion(motion)
+  return { number, election, question: questions[0]!.question, stage, members, voted, ...resultFields(decide(figures)) }
 }

@@ -27,7 +27,7 @@ export async function runDraft(
 
   const roster = drafted!.plan.content.drafts[0]!
   const { uuid } = roster
-  const id = seriesIdIn(uuid)!
+  const id = placeIdOf(uuid)!
   const more = sparesArgs({ ...roster, draft: roster })
   const { folder } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
@@ -48,11 +48,10 @@ export async function runDraft(
 }
 
 /** Tells a person what follows the accepted roll of a meeting's members. Says nothing about other rolls. */
-export function sayMeetingStep(record: ElectionRecord, context: CommandContext): void {
-  const id = seriesIdIn(record.draft.uuid)
-  if (id === undefined || !isRoster(record)) return
+export function sayMeetingStep({ membership, isVotedOn }: Member, context: CommandContext): void {
+  if (isVotedOn) return
 
-  const prepare = shell`psephos meeting prepare ${id} FOLDER ${context.given.network}`
+  const prepare = shell`psephos meeting prepare ${membership!.id} FOLDER ${context.given.network}`
   context.say(atTerminal('The maker of the codes now prepares the motions:', `  ${prepare}`))
 }
 

@@ -1,4 +1,4 @@
-/** Reads what the last tasks of an election depend on: its group, its ties, and the seats that lack a holder. */
+/** Reads what the last tasks of an election depend on: its group, and the validators' decisions. */
 
 import type { GroupModel } from '../../../client/group/model.ts'
 import { maxOf } from '../../../core/base/collections.ts'
@@ -34,8 +34,8 @@ export async function noteForWholeVote(
 }
 
 /** Returns the time of the latest declaration among these elections; 0 if there is none. */
-export function declaredAt(records: readonly ElectionRecord[]): number {
-  return maxOf(records, ({ ending }) => ending?.declaration?.time ?? 0, 0)
+export function declaredAt(members: readonly Member[]): number {
+  return maxOf(members, (member) => member.declaredAt ?? 0, 0)
 }
 
 /** Reads the validators' decisions; undefined if the network has never answered. */

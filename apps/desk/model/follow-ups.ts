@@ -20,19 +20,19 @@ export async function readFollowUps(
 ): Promise<Pick<DeskFiles, 'followedUp' | 'spareLetters' | 'inherited'>> {
   const { folder, network, now } = desk
   const originals = await findCodeSharers(desk, election)
-  const inherited = originals.flatMap((record) => lastSpareLetters(record, now))
+  const inherited = originals.flatMap((original) => lastSpareLetters(original, now))
 
   const followedUp: Record<string, readonly string[]> = {}
-  for (const { draft } of [...recordsOf(election), ...originals])
-    followedUp[draft.uuid] = (await followUpsFile(folder, draft.uuid).read()).done
-  const due = [...requestsOf(recordsOf(election), now), ...inherited].filter(
-    ({ id, record, follows }) => follows === 'spare-letter' && !followedUp[record.draft.uuid]!.includes(id),
+  for (const { uuid } of [...election.members, ...originals])
+    followedUp[uuid] = (await followUpsFile(folder, uuid).read()).done
+  const due = [...requestsOf(election.members, now), ...inherited].filter(
+    ({ id, member, follows }) => follows === 'spare-letter' && !followedUp[member.uuid]!.includes(id),
   )
 
   const spareLetters = new Map<string, SpareLetter>()
-  for (const record of setOf(due, (request) => request.record)) {
-    const home = originals.includes(record)
-      ? await resolveElection(network!, new ElectionFolder(folder, record.draft.uuid))
+  for (const uuid of setOf(due, ({ member }) => member.uuid)) {
+    const home = uuidsOf(originals).includes(uuid)
+      ? await resolveElection(network!, new ElectionFolder(folder, uuid))
       : election
     // A damaged register must not hide the task. The page of the spare codes reports the fault.
     for (const [id, letter] of await loadSpareLetters(home).catch(() => [])) spareLetters.set(id, letter)
@@ -44,12 +44,12 @@ export async function readFollowUps(
 async function findCodeSharers(
   { folder }: Desk,
   election: PublishedElection,
-): Promise<readonly ElectionRecord[]> {
-  const copy = ownRecord(election)
+): Promise<readonly Member[]> {
+  const copy = election.single
   if (copy === undefined || !isBeforeCount(copy)) return []
 
-  const originals = originalsIn(election, copy)
-  const folders = [copy, ...originals].map(({ draft }) => new ElectionFolder(folder, draft.uuid))
+  const originals = originalsOf(copy, election.versions)
+  const folders = [copy, ...originals].map(({ uuid }) => new ElectionFolder(folder, uuid))
   const successors = await mapAsync(folders, ({ progress }) => progress.read())
   const end = originals.findIndex((original, i) => successors[i]!.needsLetters || !keepsCodes(original, copy))
   return end < 0 ? originals : originals.slice(0, end)
@@ -64,5 +64,5 @@ export async function finishFollowUp(
   const made = requestsIn(snapshot).filter(
     (request) => request.missing === 0 && groupOf(request, snapshot) === group,
   )
-  for (const { id, record } of made) await markFollowUp(folder, record.draft.uuid, id)
+  for (const { id, member } of made) await markFollowUp(folder, member.uuid, id)
 }

@@ -51,21 +51,21 @@ export async function readMeetingId(network: NetworkCache, uuid: string): Promis
   if (known !== undefined) return { value: known }
 
   const { value: group, ...reading } = await network.wholeGroup(uuid)
-  if (group?.kind !== 'meeting') return reading
+  if (group?.roster === undefined) return reading
   meetingIdsIn(network).set(uuid, group.id)
   return { value: group.id }
 }
 
-export function seatIn({ folder, keyring }: Desk, { id }: Pick<MeetingProceedings, 'id'>): Seat {
+export function seatIn({ folder, keyring }: Desk, { id }: Pick<Meeting, 'id'>): Seat {
   return seatsIn(folder).getOrInsertComputed(id, () => ({ keyring: keyring.separate(UNLOCKED_MS) }))
 }
 
 /** Returns the offices that this desk holds in a meeting. */
 export async function officesIn(
   { folder }: Desk,
-  { roster: { record } }: MeetingProceedings,
+  { roster }: Meeting,
 ): Promise<readonly DeskOffice[]> {
-  const holders = { administrator: [administratorOf(record)], registrar: registrarsOf(record) }
+  const holders = { administrator: [roster.administrator], registrar: roster.registrars }
   return (await heldOffices(folder))
     .filter(({ office, publicKey }) => includesBytes(holders[office], publicKey))
     .map(({ office }) => office)
@@ -74,7 +74,7 @@ export async function officesIn(
 /** Returns the unlocked keys of those offices, after trying `passphrase` on the locked ones. */
 export async function meetingKeys(
   desk: Desk,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   passphrase = '',
 ): Promise<Partial<Record<DeskOffice, SigningKey>>> {
   const keys: Partial<Record<DeskOffice, SigningKey>> = {}
@@ -86,11 +86,11 @@ export async function meetingKeys(
 }
 
 /** Returns the uuid under which the desk knows a meeting. */
-export function rosterIdOf({ roster }: MeetingProceedings): string {
-  return roster.record.draft.uuid
+export function rosterIdOf({ roster }: Meeting): string {
+  return roster.uuid
 }
 
-export function rosterFolder({ folder }: Desk, meeting: MeetingProceedings): ElectionFolder {
+export function rosterFolder({ folder }: Desk, meeting: Meeting): ElectionFolder {
   return new ElectionFolder(folder, rosterIdOf(meeting))
 }
 
@@ -98,22 +98,22 @@ export function rosterFolder({ folder }: Desk, meeting: MeetingProceedings): Ele
  * Returns the rolls of the motions, from their file or from the accepted voting codes. Returns undefined if the
  * clerk has yet to bring the file.
  */
-export async function loadMotions(desk: Desk, meeting: MeetingProceedings): Promise<Seat['motions']> {
+export async function loadMotions(desk: Desk, meeting: Meeting): Promise<Seat['motions']> {
   const seat = seatIn(desk, meeting)
-  const { record } = meeting.roster
-  const path = findMotions(rosterFolder(desk, meeting), acceptedRoll(record).hash)
+  const { roster } = meeting
+  const path = findMotions(rosterFolder(desk, meeting), roster.roll!.hash)
   const codes = path ? undefined : await findCodes(desk, meeting)
   if (path === undefined && codes === undefined) return undefined
   if (seat.motions !== undefined) return seat.motions
 
-  const text = await (path ? readText(path, MOTIONS_BYTES_MAX) : motionsText(record, codes!))
-  seat.motions = { text, rolls: motionRollsIn(text, record) }
+  const text = await (path ? readText(path, MOTIONS_BYTES_MAX) : motionsText(roster, codes!))
+  seat.motions = { text, rolls: motionRollsIn(text, roster) }
   return seat.motions
 }
 
 /** Returns the directory with the codes of the accepted roll, if this desk has them. */
-async function findCodes(desk: Desk, meeting: MeetingProceedings): Promise<string | undefined> {
-  const accepted = toHex(acceptedRoll(meeting.roster.record).hash)
+async function findCodes(desk: Desk, meeting: Meeting): Promise<string | undefined> {
+  const accepted = toHex(meeting.roster.roll!.hash)
   const { folder } = await acceptedCodes(rosterFolder(desk, meeting), accepted)
   const roll = folder.roll()
   if (roll === undefined || (await rollHash(roll, accepted)) !== accepted) return undefined
@@ -123,9 +123,9 @@ async function findCodes(desk: Desk, meeting: MeetingProceedings): Promise<strin
 /** Returns the roll of a motion; undefined without the file of the motions. */
 export async function loadMotionRoll(
   desk: Desk,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   { number }: MeetingMotion,
 ): Promise<RollFile | undefined> {
   const motions = await loadMotions(desk, meeting)
-  return motions && motionRoll(motions.rolls, meeting.roster.record, number)
+  return motions && motionRoll(motions.rolls, meeting.roster, number)
 }

@@ -68,7 +68,7 @@ export type NamedChange =
 
 export interface NamedRelease extends ReleasePlan {
   /** All elections of the id, also those that need no release. */
-  readonly records: readonly ElectionRecord[]
+  readonly members: readonly Member[]
   /** Plans the step that follows the signature, if the plan is a revocation and the registrar can go on. */
   planNext(isMade: boolean): ((session: SigningSession) => Promise<NamedRelease>) | undefined
 }
@@ -103,20 +103,20 @@ export async function planNamedRelease(
 ): Promise<NamedRelease> {
   const whole = await session.client.wholeGroup(id)
   const group = groupForActs(whole)
-  const records = selectedRecords(group)
-  requireCurrent(records)
+  const members = group.selected
+  requireCurrent(members)
   if (files && !hasPapers(whole))
     throw usageError('registers are only for several ballot papers; give the id of their series')
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
   const { reason, acceptDisclosure, earlierPaper } = options
-  const plan = planRelease(records, session.key, { ...facts, reason, acceptDisclosure, earlierPaper })
+  const plan = planRelease(members, session.key, { ...facts, reason, acceptDisclosure, earlierPaper })
   requireCancellationFirst(plan, group, session)
   const planNext: NamedRelease['planNext'] = (isMade) =>
     plan.revocation && (isMade || plan.revocation.hasNext)
       ? (later) => planNamedRelease(later, id, options, files)
       : undefined
-  return { ...plan, records, planNext }
+  return { ...plan, members, planNext }
 }
 
 export interface NamedDeclaration {

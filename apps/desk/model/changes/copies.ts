@@ -1,4 +1,4 @@
-/** Finds the corrected copies that hold no place yet: on the network, and among the drafts of this desk. */
+/** Finds the corrected copies that hold no place yet, and the work that is left once a copy has taken its place. */
 
 import { sortBy, sortDescending } from '../../../../core/base/lists.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
@@ -16,7 +16,7 @@ export interface OwnCopy {
   /** The id of the election or series that it corrects. */
   readonly corrects: string
   /** Undefined until it is published. */
-  readonly record: ElectionRecord | undefined
+  readonly member: Member | undefined
 }
 
 /** Returns the id of the election or series that a folder's draft corrects, if any. */
@@ -36,23 +36,56 @@ export async function loadOwnCopies(
     const corrects = await correctedBy(folder).catch(ignoreError)
     if (corrects === undefined || !ids.includes(corrects) || (await fetchPublishedPoll(folder, network!)))
       continue
-    copies.push({ uuid, corrects, record: await network!.record(uuid) })
+    copies.push({ uuid, corrects, member: await network!.member(uuid) })
   }
 
-  return sortBy(copies, ({ record }) => (record ? -draftedAt(record) : 0))
+  return sortBy(copies, ({ member }) => -(member?.draftedAt ?? 0))
 }
 
 /** Returns the published copies of an election that wait for their roll, the newest first. */
-export async function fetchPendingCopies(
-  { network }: Desk,
-  original: ElectionRecord,
-): Promise<readonly ElectionRecord[]> {
-  if (!hasEndedWithoutResult(original) || original.course?.successor !== undefined) return []
+export async function fetchPendingCopies({ network }: Desk, original: Member): Promise<readonly Member[]> {
+  if (!hasEndedWithoutResult(original) || original.successor !== undefined) return []
 
-  const drafts = ((await network!.elections()).value ?? []).filter(isDraft)
-  const records = await network!.records(drafts.map(({ uuid }) => uuid))
-  return sortDescending(
-    liveAmong(records).filter((record) => companionOf(record).corrects === original.draft.uuid),
-    draftedAt,
-  )
+  const drafts = await network!.knownMembers(uuidsOf(((await network!.elections()).value ?? []).filter(isDraft)))
+  const copies = liveAmong(drafts).filter(({ corrects }) => corrects === original.uuid)
+  return sortDescending(copies, ({ draftedAt }) => draftedAt)
+}
+
+export async function afterCorrections(
+  desk: Desk,
+  election: PublishedElection,
+): Promise<Pick<DeskFiles, 'unnoticed' | 'lagging'>> {
+  const copies = election.members.filter((member) => member.corrects && isBeforeCount(member))
+  const unnoticed: string[] = []
+  for (const copy of copies) if (await isUnnoticed(desk, election, copy)) unnoticed.push(copy.uuid)
+  return {
+    unnoticed,
+    lagging: election.papers && copies.length > 0 ? await findLagging(election, desk.now) : [],
+  }
+}
+
+/** Whether no voter could vote before the correction, and the letters are still right. */
+async function isUnnoticed(
+  { folder }: Desk,
+  election: PublishedElection,
+  copy: Member,
+): Promise<boolean> {
+  const originals = originalsOf(copy, election.versions)
+  for (const [i, original] of originals.entries()) {
+    if (original.roll === undefined) continue
+    const { progress } = new ElectionFolder(folder, (originals[i - 1] ?? copy).uuid)
+    const keepsTimes = original.opensAt === copy.opensAt && original.planned.closesAt === copy.closesAt
+    if (!keepsTimes || namedIn(original) > 0 || (await progress.read()).needsLetters) return false
+  }
+  return originals.length > 0
+}
+
+/** A code that is revoked between the making and the signing of a copy's roll stays valid in the copy. */
+async function findLagging(election: PublishedElection, now: number): Promise<readonly string[]> {
+  // The page of the spare codes reports a damaged register.
+  const register = await loadChangedRegister(election).catch(ignoreError)
+  const asked = setOf(waitingRequests(election.members, now), ({ request }) => requestId(request))
+  return (register?.changes ?? [])
+    .filter(({ state, requests }) => state === 'waiting' && !includesAny(asked, requests))
+    .map(({ requests }) => requests[0]!)
 }

@@ -40,7 +40,7 @@ export interface CorrectionInput {
   readonly draft: DraftContent
   readonly publication: PublicationPlan
   /** The faulty election, or all ballot papers of a series that has no signed roll. */
-  readonly originals: readonly ElectionRecord[]
+  readonly originals: readonly Member[]
   readonly reason: string
 }
 
@@ -71,7 +71,7 @@ export async function planCorrection(
   const publishes = ending?.act !== 'change' || signaturesUnder(ending.requests, desk.now).missing <= 1
   const original = originals[0]!
   const copy = plannedRecords(publication)[0]!
-  const maker = findNamedCodeMaker(copy) ?? original.roll?.registrar ?? printerOf(copy.draft)
+  const maker = findCopyMaker(copy, original)
   const voters =
     publishes && accessOf(draft) === 'letters' && isOwnKey(snapshot, maker) ? progress.voters : undefined
 
@@ -111,7 +111,7 @@ async function planEnding(
   const asked = cancellationsOf({ original, edit: uuid }, desk.now)
   const joined = asked.find((request) => awaits(request, registrar))
   const hasSigned = joined === undefined && asked.some(({ signed }) => hasOwnKey(snapshot, signed))
-  if (hasSigned || isRemoved || !hasOwnKey(snapshot, registrarsOf(original))) return 'awaited'
+  if (hasSigned || isRemoved || !isRegistrarOf(original, registrar)) return 'awaited'
   return planChange(live, { kind: 'cancel' }, joined?.asked?.reason ?? reason, { publicKey: registrar! })
 }
 
@@ -164,13 +164,13 @@ async function signRoll(
   if (planned === undefined) return false
   const { problems, keepsCodes, count, onRolls } = planned
   const { disclosure } = planRollSecrecy(
-    copy.members.map(({ record }) => ({
-      election: record,
-      original: originalsIn(copy, record)[0],
-      ...onRolls.get(record.draft.uuid)!,
+    copy.members.map((member) => ({
+      election: member,
+      original: originalsOf(member, copy.versions)[0],
+      ...onRolls.get(member.uuid)!,
     })),
   )
-  const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)
+  const hasNewVoters = originals[0]!.roll !== undefined && count > originals[0]!.voters
   if (problems.length > 0 || disclosure?.codes.length || keepsCodes !== content.keepsLetters || hasNewVoters)
     return false
 

@@ -23,18 +23,15 @@ export async function withLatestCopies(
 ): Promise<readonly ElectionListEntry[]> {
   const known = originsIn(network)
 
-  // Only its record shows that an election without a place, or with an unlisted original, is a copy.
+  // Only its draft shows that an election without a place, or with an unlisted original, is a copy.
   const unread = sortDescending(
-    entries.filter(({ uuid }) => !known.has(uuid) && !seriesIdIn(uuid) && !pollIdIn(uuid)),
+    entries.filter(({ uuid }) => !known.has(uuid) && !placeIdOf(uuid)),
     (entry) => Number(hasEnded(entry)),
   )
   const read = async ({ uuid }: ElectionListEntry): Promise<void> => {
-    const record = await network.record(uuid)
-    if (record === undefined) return
-    const { value: [first] = [] } = await network.combine((source) => readOriginals(source, record))
-    const origin = first?.record ?? record
-    if (!isCorrectedElectionCopy(origin))
-      known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
+    let origin = await network.member(uuid)
+    while (origin?.corrects !== undefined) origin = await network.member(origin.corrects)
+    if (origin) known.set(uuid, { uuid: origin.uuid, name: origin.title })
   }
   await mapAsync(unread.slice(-REQUESTS_READ_MAX), read)
 

@@ -49,21 +49,21 @@ export const copyPage: DeskPage = electionPage({
   path: 'copy',
   show: (_, { uuid }) => goToPage('election', uuid),
   submit: async (request, election, form) => {
-    const record = ownRecord(election)
-    const copies = await loadOwnCopies(request, [record ? originalOf(record) : election.uuid])
-    const begun = copies.find((candidate) => candidate.record === undefined)
+    const { single } = election
+    const copies = await loadOwnCopies(request, [single ? originalOf(single) : election.uuid])
+    const begun = copies.find((candidate) => candidate.member === undefined)
     const copy = folderOf(request, begun?.uuid ?? form.text('copy'))
     if (!copy.hasDraft) {
       // A copy that has lapsed still has the clerk's edit.
-      const latest = hasEndedWithoutResult(record) ? (copies[0]?.record ?? record) : record
+      const latest = hasEndedWithoutResult(single) ? (copies[0]?.member ?? single) : single
       const copyInto = await (latest
         ? prepareCorrection(request, election, latest)
         : prepareRedraft(request, election))
       if (copyInto === undefined) return goToPage('change', election.uuid, { act: 'correct' })
 
       const content = withReachableOpening(await copyInto(copy), request.now)
-      const paper = latest && membershipOf(latest)
-      await copyVoters(folderOf(request, paper?.id ?? latest?.draft.uuid ?? election.uuid), copy, paper)
+      const paper = latest?.membership
+      await copyVoters(folderOf(request, paper?.id ?? latest?.uuid ?? election.uuid), copy, paper)
       const trustees = form.isYes('trustees') && NETWORKS_TRUSTEES
       await copy.draft.change(() => ({ ...content, ...trustees, uuid: copy.uuid }))
     }
@@ -77,8 +77,8 @@ export function isRedrafted({ papers, members, snapshot }: DeskElection): boolea
   return (
     papers !== undefined &&
     members.every(
-      ({ record }) =>
-        !record.roll && isChangeable(record, snapshot.now) && isAdministratorOf(record, snapshot),
+      (member) =>
+        !member.roll && isChangeable(member, snapshot.now) && isAdministratorOf(member, snapshot),
     )
   )
 }
@@ -90,11 +90,11 @@ async function prepareRedraft(
   const source = isRedrafted(election) ? await loadCopySource(request, election.uuid) : undefined
   if (source === undefined) return undefined
 
-  const { record } = election.members[0]!
-  const officers = await loadOfficers(request, record)
+  const member = election.members[0]!
+  const officers = await loadOfficers(request, member)
   return async (folder) => {
     await folder.progress.set({ replaces: election.uuid })
-    return withKeptTerms({ ...(await source.copyInto(folder)), ...officers }, record)
+    return withKeptTerms({ ...(await source.copyInto(folder)), ...officers }, member)
   }
 }
 
@@ -102,15 +102,15 @@ async function prepareRedraft(
 async function prepareCorrection(
   request: DeskPageRequest,
   { snapshot }: DeskElection,
-  record: ElectionRecord,
+  member: Member,
 ): Promise<CopySource['copyInto'] | undefined> {
-  const { uuid, closesAt } = record.draft
-  if (isTooOld(record) || !isAdministratorOf(record, snapshot) || !isCorrectable(record, request.now))
+  const { uuid, closesAt, planned } = member
+  if (isTooOld(member) || !isAdministratorOf(member, snapshot) || !isCorrectable(member, request.now))
     return undefined
-  if (whyUncorrectable(asIfCancelled(record, request.now)) !== undefined) return undefined
+  if (findCopyObstacle(afterCancelling(member, request.now))) return undefined
 
-  const officers = await loadOfficers(request, record)
-  const certified = closingOf(record) !== closesAt && recordToDraft(record)
+  const officers = await loadOfficers(request, member)
+  const certified = closesAt !== planned.closesAt && draftOf(member)
   const closing = certified && objectFrom(CLOSING, (key) => certified[key])
 
   const source = await loadCopySource(request, uuid)
@@ -118,23 +118,23 @@ async function prepareCorrection(
     source &&
     (async (folder) =>
       withKeptTerms(
-        { ...(await source.copyInto(folder)), ...officers, ...closing, corrects: originalOf(record) },
-        record,
+        { ...(await source.copyInto(folder)), ...officers, ...closing, corrects: originalOf(member) },
+        member,
       ))
   )
 }
 
 /** Writes the terms of a published election into its draft, so that the form shows them. */
-function withKeptTerms(draft: DraftContent, record: ElectionRecord): DraftContent {
-  const latestClosing = draft.latestClosing ?? recordToDraft(record)?.latestClosing ?? false
-  return draftContent.parse(withTerms({ ...draft, latestClosing }, keptTermsOf(record), 0))
+function withKeptTerms(draft: DraftContent, member: Member): DraftContent {
+  const latestClosing = draft.latestClosing ?? draftOf(member)?.latestClosing ?? false
+  return draftContent.parse(withTerms({ ...draft, latestClosing }, keptTermsOf(member), 0))
 }
 
 /** The desk's own draft leaves the officers to the network's defaults, which can have changed since. */
-async function loadOfficers(request: DeskPageRequest, record: ElectionRecord): Promise<object> {
-  const copy = copyOf(record, await request.network!.knownOffices())
+async function loadOfficers(request: DeskPageRequest, member: Member): Promise<object> {
+  const copy = copyOf(member, await request.network!.knownOffices())
   // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
-  const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
+  const maker = member.terms.maker && { maker: true, printer: undefined }
   return { ...objectFrom(OFFICERS, (key) => copy[key]), ...maker }
 }
 
@@ -152,21 +152,21 @@ export function editLinks({ correction: t }: LocalTexts, uuid: string): Html {
 export function correctButton(
   { texts, now }: DeskPageRequest,
   election: DeskElection,
-  paper?: ElectionRecord,
+  paper?: Member,
 ): PageContent {
-  const { snapshot, kind } = election
+  const { snapshot, group } = election
   const label = actName(texts, 'correct')
   if (isRedrafted(election))
     return paper === undefined && editForm(election.uuid, button(label, undefined, 'plain'))
-  const record = paper ?? ownRecord(election)
+  const member = paper ?? election.single
   // The copy of an electorate must keep its ballot.
-  if (!record || kind === 'meeting' || election.group?.kind === 'poll' || !isChangeable(record, now))
+  if (!member?.isVotedOn || group?.addsUp || !isChangeable(member, now))
     return false
 
-  const { uuid, name } = record.draft
+  const { uuid, title: name } = member
   const named = { 'aria-label': paper && `${label}: ${name}` }
   const text = paper ? userText(name) : label
-  if (isAdministratorOf(record, snapshot)) return editForm(uuid, button(text, undefined, 'plain', named))
+  if (isAdministratorOf(member, snapshot)) return editForm(uuid, button(text, undefined, 'plain', named))
   return isRegistrar(snapshot) && linkParagraph(linkTo('change', uuid, { act: 'correct' }), text, named)
 }
 
@@ -174,19 +174,19 @@ export function correctButton(
 export async function copyOffer(
   request: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
+  member: Member,
 ): Promise<PageContent> {
   const { texts } = request
-  if ((await prepareCorrection(request, election, record)) === undefined) return false
+  if ((await prepareCorrection(request, election, member)) === undefined) return false
 
   return [
-    await showPart(texts, viewWithdrawn(record)),
-    lettersOfCopyHtml(texts, election.snapshot, record),
-    electionForm('copy', record.draft.uuid, [
+    await showPart(texts, viewWithdrawn(member)),
+    lettersOfCopyHtml(texts, election.snapshot, member),
+    electionForm('copy', member.uuid, [
       newId('copy'),
-      statusOf(record) !== 'cancelled' && trusteesField(request),
+      member.status !== 'cancelled' && trusteesField(request),
       submitRow(
-        statusOf(record) === 'failed' || isCancelledAfterCount(record)
+        member.status === 'failed' || member.isVoided
           ? texts.ending.again
           : texts.plans.copy,
         undefined,
@@ -200,20 +200,20 @@ export async function copyOffer(
 export async function copyHtml(
   request: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
+  member: Member,
 ): Promise<Html> {
   const { texts } = request
   const { plans: t, elections } = texts
   const { uuid, voteId, papers, snapshot } = election
-  if (record.course?.successor !== undefined) return buttonLine('election', voteId, t.toCopy)
+  if (member.successor !== undefined) return buttonLine('election', voteId, t.toCopy)
 
-  const offer = !papers && (await copyOffer(request, election, record))
-  if (!snapshot.files.hasDraft) return stack([offer, drawDraftLinks(texts, uuid, record)])
+  const offer = !papers && (await copyOffer(request, election, member))
+  if (!snapshot.files.hasDraft) return stack([offer, drawDraftLinks(texts, uuid, member)])
 
-  const from = (!papers && statusOf(record) === 'cancelled' && (await findPollDraft(request, uuid))) || uuid
+  const from = (!papers && member.status === 'cancelled' && (await findPollDraft(request, uuid))) || uuid
   return stack([
-    offer || (await showPart(texts, viewWithdrawn(record))),
-    offer && lettersOfCopyHtml(texts, snapshot, record) && !hasDigits(snapshot) && paragraph(t.againStory),
+    offer || (await showPart(texts, viewWithdrawn(member))),
+    offer && lettersOfCopyHtml(texts, snapshot, member) && !hasDigits(snapshot) && paragraph(t.againStory),
     postForm('new', [
       newId(),
       hidden('from', from),
@@ -227,7 +227,7 @@ export async function copyHtml(
 export function lettersOfCopyHtml(
   texts: LocalTexts,
   snapshot: ElectionSnapshot,
-  { roll }: Partial<Pick<Member, 'roll'>>,
+  { roll }: Member,
 ): Html | false {
   const { copyStory } = hasDigits(snapshot) ? texts.digits : texts.plans
   return !snapshot.files.logsIn && roll !== undefined && paragraph(copyStory)

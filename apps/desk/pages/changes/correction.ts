@@ -51,7 +51,7 @@ async function reviewCorrection(
   const title = actName(texts, 'correct')
   const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
   const corrected = await resolveElection(network!, folderOf(request, corrects))
-  const originals = recordsOf(corrected)
+  const originals = corrected.members
   if (originals.length === 0) return refusal(paragraph(texts.errors['no-peer']))
   if (!snapshot.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
   if (originals.length > 1 && originals.some(({ roll }) => roll))
@@ -79,7 +79,7 @@ async function reviewCorrection(
   if (plan === undefined) return leadOnward(request, edit)
 
   const frame = { title, path: PATH, fields: { election: uuid, opening: draft.opensAt } }
-  const onPaper = countPaperVoters(plan, corrected.lineage)
+  const onPaper = countPaperVoters(plan, corrected.versions)
   const carry = form?.text('carry') ?? ''
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return askAboutEarlierPaper(request, frame, onPaper)
 
@@ -105,28 +105,28 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
   const { uuid, snapshot, acceptedRoll, slowest } =
     (edit.poll && (await loadElection(request, edit.poll))) || edit
   const hasFile =
-    snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.record.draft.registrars.length > 1)
-  const hasCodes = !hasEndedWithoutResult(slowest?.record) && (hasFile || isToDo(snapshot, 'codes'))
+    snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.registrars.length > 1)
+  const hasCodes = !hasEndedWithoutResult(slowest) && (hasFile || isToDo(snapshot, 'codes'))
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
   if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
   return messageScreen(actName(texts, 'correct'), linkButton(goTo, texts.continue))
 }
 
 /** The opening is left out, because it can still move before the copy is published. */
-function writeReason(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly DifferenceRow[]): string {
+function writeReason(texts: LocalTexts, { title }: Member, rows: readonly DifferenceRow[]): string {
   const t = texts.correction
   const pairs = rows
     .filter(({ label }) => label !== texts.draft.opens)
     .map(({ label, before, after, brief }): readonly [string, string] =>
       before + after === '' ? [label, t.outcome] : [brief?.[0] ?? before, brief?.[1] ?? after],
     )
-  return correctionReason(t.title, pairs.length > 0 ? pairs : [[draft.name, t.outcome]])
+  return correctionReason(t.title, pairs.length > 0 ? pairs : [[title, t.outcome]])
 }
 
 /** Counts the earlier paper voters, if this signature covers the copy's roll. */
 function countPaperVoters(
   { content, publication }: CorrectionPlan,
-  lineage: readonly ElectionRecord[],
+  lineage: readonly Member[],
 ): number {
   if (content.list === undefined) return 0
   return earlierPaperVoters(plannedRecords(publication)[0]!, lineage)

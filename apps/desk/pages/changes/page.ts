@@ -53,73 +53,37 @@ export const changesPage: DeskPage = electionPage({ path: 'changes', show })
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
   const { texts, now } = request
-  const { uuid, snapshot } = election
+  const { slowest } = election
   const t = texts.plans
-  const { record } = election.slowest ?? {}
-  if (record === undefined) return messageScreen(t.title, whyNoRecord(request, election))
+  if (slowest === undefined) return messageScreen(t.title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
-  const records = recordsIn(affectedBy('close', group, now))
-  const selected = group.kind === 'meeting' ? records : selectedRecords(group)
-  const words = await loadChangeLocale(texts, record)
+  const members = affectedBy('close', group, now)
+  const words = await loadChangeLocale(texts, slowest)
   // A change of one voter has another id on each ballot paper.
-  const wholes = groupBy(requestsIn(records, now), ([id, [first]]) =>
-    first!.whole ? toHex(first!.whole.id) : id,
-  )
+  const wholes = groupBy(requestsIn(members, now), ([id, [first]]) => (first!.whole ? toHex(first!.whole.id) : id))
   const requests = Array.from(wholes.values(), (parts) =>
-    requestHtml(
-      request,
-      election,
-      words,
-      parts.flatMap(([, parts]) => parts),
-    ),
+    requestHtml(request, election, words, parts.flatMap(([, parts]) => parts)),
   )
 
-  const offered = CHANGE_ACTS.filter(
-    (act) => act !== 'correct' && act !== 'reopen' && findOffer(act, group, snapshot).ok,
-  )
-  // The withdrawal of a draft needs fewer signatures than its cancellation.
-  const offers: PageContent[] = without(offered, offered.includes('draft') ? ['cancel'] : []).map((act) =>
-    link(linkTo('change', uuid, { act }), actName(texts, act)),
-  )
-  if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
-    offers.unshift(linkToPage('spares', uuid, texts.spares.title))
-  offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
-  if (isRegistrar(snapshot) && awaitsTotals(record)) offers.push(taskLink(texts, 'totals', uuid))
-  if (requestsOf(selected, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
-    offers.push(taskLink(texts, 'release', uuid))
-  const correction = correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections)
-  if (correction) offers.push(correction)
-
-  const { earliest = Infinity, leastVoters = 0 } = provisionsOf(record).closing ?? {}
-  if (
-    !isRoster(record) &&
-    isBeforeClosing(record) &&
-    earliest < record.draft.closesAt &&
-    record.voted < leastVoters
-  )
-    offers.push(withDetailBelow(actName(texts, 'close'), texts.meeting.tooFew({ count: leastVoters })))
-
+  const offers = await drawOffers(request, election, group, group.roster ? members : group.selected)
   const offices = await request.network!.knownOffices()
-  const history = records
-    .filter((member) => madeChanges(member).length > 0)
-    .map((member) => [
-      records.length > 1 && paragraph(recordName(member)),
-      historyHtml(request, offices, member, words),
-    ])
-  const outages = outageLines(record, words)
+  const history = members
+    .filter(({ changes }) => changes.length > 0)
+    .map((member) => [members.length > 1 && paragraph(recordName(member)), historyHtml(request, offices, member, words)])
+  const { outages } = wordCourse(slowest, words)
 
   return {
     title: t.title,
-    statesDeadline: latestCountStartOf(record) !== undefined,
+    statesDeadline: slowest.countBeginsBy !== undefined,
     body: [
-      awaitsCount(record) ? await waitHtml(request, election, record) : await courseHtml(request, record),
-      records.some(lacksRequiredPaperTotals) &&
-        reopeningProblems(records, now).map(({ message }) => drawMessage(texts, message)),
+      awaitsCount(slowest) ? await waitHtml(request, election, slowest) : await courseHtml(request, slowest),
+      members.some(({ lacksPaperTotals }) => lacksPaperTotals) &&
+        reopeningProblems(members, now).map(({ message }) => drawMessage(texts, message)),
       requests.length > 0 && [heading(t.requests), requests],
       listBelow(heading(t.offers), offers, 'rows'),
-      hasEndedWithoutResult(record)
-        ? await copyHtml(request, election, record)
+      hasEndedWithoutResult(slowest)
+        ? await copyHtml(request, election, slowest)
         : offers.length === 0 && paragraph(t.nothing),
       await papersHtml(request, election),
       history.length > 0 && details(words.changes.headings.history, history),
@@ -128,18 +92,40 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   }
 }
 
-function historyHtml(
-  { texts }: DeskPageRequest,
-  offices: CertifiedGenesis,
-  record: ElectionRecord,
-  words: ChangeLocale,
-): Html {
-  const rows = madeChanges(record).map((made) => {
-    const names = words.format.names(registrarNames(record, made.signers, offices, made.time))
-    const line = lineHtml(madeText(made, record, words))
-    return names === ''
-      ? line
-      : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)
+/** Links to the acts that this clerk can do with the selected members. */
+async function drawOffers(
+  request: DeskPageRequest,
+  election: DeskElection,
+  group: GroupModel,
+  selected: readonly Member[],
+): Promise<readonly PageContent[]> {
+  const { texts, now } = request
+  const { uuid, snapshot, slowest } = election
+  const hasSeat = isRegistrar(snapshot)
+  const offered = without(CHANGE_ACTS, ['correct', 'reopen']).filter((act) => findOffer(act, group, snapshot).ok)
+  // The withdrawal of a draft needs fewer signatures than its cancellation.
+  const changes = without(offered, offered.includes('draft') ? ['cancel'] : [])
+
+  const { terms, isVotedOn, planned, voted } = slowest!
+  const { earliest = Infinity, leastVoters = 0 } = terms.closing ?? {}
+  const lacksBallots = isVotedOn && isBeforeClosing(slowest!) && earliest < planned.closesAt && voted < leastVoters
+
+  return compact<PageContent>([
+    ...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)),
+    hasSeat && selected.some(takesVoterChanges) && linkToPage('spares', uuid, texts.spares.title),
+    ...changes.map((act) => link(linkTo('change', uuid, { act }), actName(texts, act))),
+    hasSeat && awaitsTotals(slowest!) && taskLink(texts, 'totals', uuid),
+    hasSeat && requestsOf(selected, now).some(({ kind }) => kind === 'release') && taskLink(texts, 'release', uuid),
+    correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections),
+    lacksBallots && withDetailBelow(actName(texts, 'close'), texts.meeting.tooFew({ count: leastVoters })),
+  ])
+}
+
+function historyHtml({ texts }: DeskPageRequest, offices: CertifiedGenesis, member: Member, words: ChangeLocale): Html {
+  const rows = listMadeChanges(member, words).map((made) => {
+    const names = words.format.names(signerNames(made, offices))
+    const line = lineHtml(made.text)
+    return names === '' ? line : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)
   })
   return list(rows, 'rows')
 }

@@ -14,7 +14,7 @@ import { previewFormatOf } from '../frame/format.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 
-export async function loadChangeLocale(texts: Texts, election: WithCompanion): Promise<ChangeLocale> {
+export async function loadChangeLocale(texts: Texts, election: Parameters<typeof zoneOfElection>[0]): Promise<ChangeLocale> {
   return {
     changes: await loadTexts(texts.tag),
     format: previewFormatOf(texts),
@@ -24,7 +24,7 @@ export async function loadChangeLocale(texts: Texts, election: WithCompanion): P
 }
 
 /** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
-export async function courseHtml({ texts }: DeskPageRequest, record: ElectionRecord): Promise<Html> {
-  const lines = courseLines(record, await loadChangeLocale(texts, record))
+export async function courseHtml({ texts }: DeskPageRequest, member: Member): Promise<Html> {
+  const lines = wordCourse(member, await loadChangeLocale(texts, member)).state
   return stack(isolatedParagraphs(lines))
 }

@@ -40,36 +40,30 @@ import { buttonParagraph, foldedText } from '../parts.ts'
 import { timeText } from '../phrases.ts'
 import { changeSigningPage } from './signing.ts'
 
-/** The acts whose figures only a page of their own can show. */
-const PAGE_OF_ACT = {
+/** The acts that only a page of their own can show: with their figures, or with the person whom they are about. */
+const PAGE_OF_ACT: Readonly<Record<string, string>> = {
   totals: 'totals',
   release: 'release',
   declare: 'declare',
   succeed: 'successor',
   dispose: 'disposal',
-} as const
+  unstrike: 'unstrike',
+  replace: 'spares',
+  proxy: 'spares',
+  add: 'spares',
+  remove: 'spares',
+}
 
 export const requestPage: DeskPage = actPage('request', answerRequest, ['changes'])
 
 /** Returns each signed request by its id, with its state in every election that has it. */
 export function requestsIn(
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
   now: number,
 ): ReadonlyMap<string, readonly AnyStatus[]> {
-  return groupBy([...waitingActs(records, now), ...dormantRequests(records, now)], idOf)
+  return groupBy([...waitingActs(members, now), ...dormantRequests(members, now)], idOf)
 }
 
-/** Returns the elections in which this clerk can sign a request, or retract from it. */
-function selectOpen(
-  does: 'sign' | 'retract',
-  outcomes: readonly AnyStatus[],
-  { registrar }: ElectionSnapshot,
-): readonly AnyStatus[] {
-  return outcomes.filter((outcome) => {
-    const seat = registrar ? registrarSeatOf(outcome.record, registrar) : -1
-    return (does === 'sign' ? awaitedBy(outcome) : outcome.signers).includes(seat)
-  })
-}
 
 /** Draws a request with its signers, and with what this clerk can do about it. */
 export function requestHtml(
@@ -81,25 +75,26 @@ export function requestHtml(
   const t = texts.plans
   const { askThem, awaits } = texts.elections
   const first = outcomes[0]!
-  const { record, request: asked, signers, missing, outdatedBy } = first
+  const { member, request: asked, signers, missing, outdatedBy } = first
   const id = idOf(first)
   const namesOf = (some: readonly number[]): string =>
-    words.format.names(some.map((i) => snapshot.nameOf(registrarsOf(record)[i]!)))
+    words.format.names(some.map((i) => snapshot.nameOf(member.registrars[i]!)))
   const awaited = awaitedBy(first)
   const until = timeText(texts, lapsesAt(first))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
+  const can = (does: 'sign' | 'retract'): boolean => outcomes.some((one) => canAnswer(one, does, snapshot.registrar))
   const to = (does: string): string => linkTo('request', uuid, { request: id, does })
 
   return sheet([
-    subheading(lineHtml(changeText(asked.change, record, words))),
+    subheading(lineHtml(wordAct(member, asked.change, words))),
     asked.reason !== '' && paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
-    paragraph(html`${t.appliesTo}: ${listed(outcomes.map((outcome) => outcome.record.draft.name))}`),
+    paragraph(html`${t.appliesTo}: ${listed(outcomes.map((outcome) => outcome.member.title))}`),
     paragraph(html`${translate(say.signing.signed, texts.tag)}: ${namesOf(signers)}`),
     outdatedBy
       ? [paragraph(words.changes.outdated), list(describeDecisions(outdatedBy, words).map(lineHtml))]
       : remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
-    selectOpen('sign', outcomes, snapshot).length > 0 && buttonParagraph(to('sign'), t.check),
-    selectOpen('retract', outcomes, snapshot).length > 0 && [
+    can('sign') && buttonParagraph(to('sign'), t.check),
+    can('retract') && [
       // The message leads to the page of changes, which an ended election lacks.
       !outdatedBy &&
         asked.change.kind !== 'dispose' &&
@@ -120,57 +115,71 @@ async function answerRequest(
   const id = form?.text('request') ?? query.request ?? ''
   const does = (form?.does ?? query.does) === 'sign' ? 'sign' : 'retract'
   const group = await readGroupAt(request, election)
-  const outcomes = requestsIn(currentRecords(group), now).get(id) ?? []
-  const signings = selectOpen(does, outcomes, snapshot)
+  const outcomes = requestsIn(group.members, now).get(id) ?? []
+  const open = outcomes.find((one) => canAnswer(one, does, snapshot.registrar))
   const common = { title: t[does], back: [linkTo('changes', uuid), t.title] as const }
   // The list of requests says what has outdated this one.
-  if (signings.length === 0 && outcomes[0]?.outdatedBy) return goToPage('changes', uuid)
-  if (signings.length === 0) return messageScreen(common, t.gone)
+  if (!open && outcomes[0]?.outdatedBy) return goToPage('changes', uuid)
+  if (!open) return messageScreen(common, t.gone)
 
-  const elsewhere = does === 'sign' && (await findSigningPage(request, uuid, group, signings[0]!))
+  const elsewhere = does === 'sign' && (await findSigningPage(request, uuid, group, open))
   if (elsewhere) return elsewhere
 
-  let plan: AnyPlan
-  try {
-    const signer = { publicKey: snapshot.registrar! }
-    // The page offers the requests of all members.
-    const asked = narrowToRequest({ ...group, selected: group.members.map(({ read }) => read) }, id)
-    plan =
-      does === 'sign' ? planCosigning(asked, id, signer) : planRetraction(currentRecords(asked), id, signer)
-  } catch (error) {
-    if (isFailure(error, 'change-invalid')) return { ...common, body: errorHtml(texts, error) }
-    throw error
-  }
-
-  return changeSigningPage(request, election, { plan, path: 'request', fields: { request: id, does } }, form)
+  const plan = offerOf(() => planAnswer(group, id, does, { publicKey: snapshot.registrar! }))
+  if (!plan.ok) return { ...common, body: errorHtml(texts, plan.error) }
+  return changeSigningPage(request, election, { plan: plan.value, path: 'request', fields: { request: id, does } }, form)
 }
 
 /** Leads to the page that signs a request, if that is another one. */
 async function findSigningPage(
   request: DeskPageRequest,
   uuid: string,
-  group: ElectionGroup,
+  { roster }: GroupModel,
   status: AnyStatus,
 ): Promise<PageResponse | undefined> {
-  const {
-    record,
-    request: { change },
-  } = status
-  const home = await fetchVotersHome(request, record)
-  const query = { request: idOf(status) }
+  const { change } = status.request
+  // Only the meeting's page checks that a motion's codes are still valid.
+  if (change.kind === 'open') return roster && goToPage('meeting', roster.uuid)
+  const page = PAGE_OF_ACT[change.kind]
+  if (page !== 'spares' && page !== 'unstrike')
+    return page === undefined ? undefined : goToPage(page, page === 'totals' ? status.member.uuid : uuid)
 
+  const home = await fetchVotersHome(request, status.member)
   if (change.kind === 'remove') {
     // The page for spare codes would remove the voter from all ballot papers.
     const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
-    if (missed.some((one) => isSameRegistrarAct(one.change, change))) return goToPage('release', home)
+    if (missed.some((one) => equalBytes(one.change.credential, change.credential))) return goToPage('release', home)
   }
-  if (change.kind === 'unstrike') return goToPage('unstrike', home, query)
-  if (!isPlanChange(change))
-    return goToPage(PAGE_OF_ACT[change.kind], change.kind === 'totals' ? record.draft.uuid : uuid)
-  // Only the page for spare codes can show which person a request is about.
-  if (isVoterChange(change)) return goToPage('spares', home, query)
-  // Only the meeting's page checks that a motion's codes are still valid.
-  return change.kind === 'open' && group.kind === 'meeting'
-    ? goToPage('meeting', currentRecords(group)[0]!.draft.uuid)
-    : undefined
+  return goToPage(page, home, { request: idOf(status) })
+}
+
+/** Leads any change, or the retraction from any request, to the signing page. */
+export async function changeSigningPage(
+  request: DeskPageRequest,
+  election: DeskElection,
+  signing: Pick<ActSigning<AnyPlan>, 'plan' | 'path' | 'fields' | 'more'>,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
+  const { plan, path, fields } = signing
+  const isDisposal = plan.requests[0]?.request.change.kind === 'dispose'
+  const page = path === 'spares' ? path : isDisposal ? 'disposal' : 'changes'
+  const { spares, plans, elections } = request.texts
+  const back = [
+    linkTo(page, election.uuid),
+    { spares: spares.title, changes: plans.title, disposal: elections.tasks.disposal }[page],
+  ] as const
+
+  // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.
+  const isOfPaper = hasPapers(election.group) && election.papers === undefined
+  const isCorrection = plan.act === 'change' && actOf(plan.requests[0]!) === 'correct'
+  const next = isCorrection || isOfPaper ? linkTo('election', election.voteId) : back[0]
+
+  // A key that is unlocked for a meeting also signs its end. Changes of voters need the codes, which it does not open.
+  const seat = election.group?.roster && page === 'changes' && seatIn(request, election.group)
+  const keyring = seat && (await seat.keyring.key(plan.office)) ? seat.keyring : request.keyring
+  return signAct(
+    { ...request, keyring },
+    { ...signing, act: REQUEST_ACT, fields: { ...fields, election: election.uuid }, back, next },
+    form,
+  )
 }

@@ -26,8 +26,8 @@ export const holdPage: DeskPage = actPage(
     const { texts, network } = request
     const { uuid, snapshot } = election
     if (form === undefined || !election.slowest) return goToPage('disposal', uuid)
-    const records = await fetchHeldRecords(await network!.client(), uuid)
-    const office = findHolder(election, records)?.office
+    const members = await fetchHeldMembers(await network!.client(), uuid)
+    const office = findHolder(election, members)?.office
     if (office === undefined) return goToPage('disposal', uuid)
 
     const title = texts.elections.tasks.disposal
@@ -36,12 +36,12 @@ export const holdPage: DeskPage = actPage(
     const fault = wordReasonError(texts, reason)
     if (fault) {
       const errors = { why: fault }
-      return { title, back, errors, body: drawHoldForm(request, election, records, errors, form) }
+      return { title, back, errors, body: drawHoldForm(request, election, members, errors, form) }
     }
 
     try {
       const plan = planHold(
-        records,
+        members,
         { publicKey: snapshot[office]! },
         { office, reason, isLifting: form.isYes('lift') },
       )
@@ -61,23 +61,23 @@ export const holdPage: DeskPage = actPage(
 )
 
 /** Chooses this desk's key whose hold stands, or else the first that can hold. */
-function findHolder({ snapshot }: DeskElection, records: readonly ElectionRecord[]) {
+function findHolder({ snapshot }: DeskElection, members: readonly Member[]) {
   const holders = listHolderOffices(snapshot).map((office) => ({
     office,
-    isHolding: records.some((record) => findStandingHold(record, snapshot[office]!)),
+    isHolding: isHolding(members, snapshot[office]!),
   }))
-  return holders.find(({ isHolding }) => isHolding) ?? holders[0]
+  return holders.find((holder) => holder.isHolding) ?? holders[0]
 }
 
 /** Offers to lift this desk's hold, or else to place one. */
 export function drawHoldForm(
   { texts }: DeskPageRequest,
   election: DeskElection,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
   errors: FieldErrors = {},
   form?: SubmittedForm,
 ): PageContent {
-  const holder = findHolder(election, records)
+  const holder = findHolder(election, members)
   if (holder === undefined) return undefined
   const name = translate(say.disposal.hold[holder.isHolding ? 'lift' : 'place'], texts.tag)
   return [

@@ -32,9 +32,9 @@ export const copiesPage: DeskPage = actPage('disposal-copies', async (request, e
   const { texts, network } = request
   const { uuid } = election
   const t = texts.disposal
-  const records = election.slowest ? await fetchHeldRecords(await network!.client(), uuid) : []
-  const ids = listFolderIds(election, records)
-  const paths = records.length > 0 && records.every(isDisposed) ? findBallotCopies(request, ids) : []
+  const members = election.slowest ? await fetchHeldMembers(await network!.client(), uuid) : []
+  const ids = listFolderIds(election, members)
+  const paths = members.length > 0 && members.every(({ isDisposed }) => isDisposed) ? findBallotCopies(request, ids) : []
   if (form && paths.length > 0) await deleteBallotCopies(request, ids)
   if (form || paths.length === 0) return goToPage('disposal', uuid)
 
@@ -53,15 +53,15 @@ export const copiesPage: DeskPage = actPage('disposal-copies', async (request, e
 
 function listFolderIds(
   { uuid, voteId }: DeskElection,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
 ): readonly string[] {
-  return [uuid, voteId, ...uuidsOf(records)]
+  return [uuid, voteId, ...uuidsOf(members)]
 }
 
 export async function drawOwnFiles(
   request: DeskPageRequest,
   election: DeskElection,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
 ): Promise<PageContent> {
   const { texts } = request
   const { uuid, folder } = election
@@ -69,7 +69,7 @@ export async function drawOwnFiles(
   const t = texts.disposal
   const left = await flatMapAsync(await findFoldersToClear(request, election), findFileGroups)
   const groups = FILE_GROUP_IDS.filter((id) => left.includes(id))
-  const hasCopies = findBallotCopies(request, listFolderIds(election, records)).length > 0
+  const hasCopies = findBallotCopies(request, listFolderIds(election, members)).length > 0
 
   return [
     heading(t.own),
@@ -78,7 +78,7 @@ export async function drawOwnFiles(
     list(
       [
         ...groups.map((id) => link(linkTo('destroy', uuid, { what: id }), places[id].name)),
-        hasCopies && (records.every(isDisposed) ? linkToPage('disposal-copies', uuid, t.copies) : t.copies),
+        hasCopies && (members.every(({ isDisposed }) => isDisposed) ? linkToPage('disposal-copies', uuid, t.copies) : t.copies),
       ],
       'rows',
     ),

@@ -75,13 +75,9 @@ async function answer(
 
 /** Whether this desk's registrar can give a signature now. */
 function canSign({ election, group }: Visit): boolean {
-  const { registrar, isRemoved } = election.snapshot
-  return (
-    group.obstacle === undefined &&
-    !isRemoved &&
-    group.members.some((one) => isRegistrarOf(one, registrar)) &&
-    pendingRequestsFor('dispose', group.members, election).signed.length === 0
-  )
+  const { snapshot } = election
+  const hasSigned = pendingRequestsFor('dispose', group.members, election).signed.length > 0
+  return !snapshot.isRemoved && !hasSigned && offerOf(() => checkDisposal(group, snapshot)).ok
 }
 
 async function drawOverview(
@@ -91,8 +87,8 @@ async function drawOverview(
 ): Promise<PageResponse> {
   const { request, election, group } = visit
   const { texts, network } = request
-  const state = await showPart(texts, viewDisposalState(group.records, await network!.knownOffices()))
-  const isDecided = group.records.some(({ disposal }) => disposal?.scheduled)
+  const state = await showPart(texts, viewDisposalState(group.reached, await network!.knownOffices()))
+  const isDecided = group.reached.some(({ isDisposalScheduled }) => isDisposalScheduled)
   return {
     title: texts.elections.tasks.disposal,
     errors,
@@ -100,8 +96,8 @@ async function drawOverview(
       !isDecided && paragraph(texts.disposal.none),
       state,
       !isDecided && (await drawRequest(visit, errors, form)),
-      !group.records.every(isDisposed) && drawHoldForm(request, election, group.records),
-      isDecided && (await drawOwnFiles(request, election, group.records)),
+      !group.reached.every(({ isDisposed }) => isDisposed) && drawHoldForm(request, election, group.reached),
+      isDecided && (await drawOwnFiles(request, election, group.reached)),
     ],
   }
 }
@@ -111,12 +107,10 @@ async function drawRequest(visit: Visit, errors: FieldErrors, form?: SubmittedFo
   const { request, election, group } = visit
   const { texts, network } = request
   const t = texts.disposal
-  try {
-    checkDisposal(group, election.snapshot)
-  } catch (error) {
-    // The state above has named the hold.
-    return !isFailure(error, 'disposal-held') && errorHtml(texts, error, election.uuid)
-  }
+  const offer = offerOf(() => checkDisposal(group, election.snapshot))
+  // The state above has named the hold, and an administrator comes here only to place one.
+  if (!offer.ok)
+    return !isFailure(offer.error, 'disposal-held', 'unknown-registrar') && errorHtml(texts, offer.error, election.uuid)
 
   const asked = pendingRequestsFor('dispose', group.members, election)
   if (asked.signed.length > 0) return signedHtml(request, election, asked)

@@ -21,7 +21,7 @@ export const declarationPage: DeskPage = electionPage({ path: 'declaration', sho
 export const declarationFilePage: DeskPage = electionPage({
   path: 'declaration-file',
   show: async (request, election) => {
-    if (declaredAt(jointRecords(election.snapshot)) === 0) return unknownElection(request)
+    if (declaredAt(jointMembers(election.snapshot)) === 0) return unknownElection(request)
     const vote = wholeVoteOf(request, election)
     const page = await declarationFile(vote.id, await request.network!.connection(), request.texts.tag)
     return { ...printable(page), saveAs: downloadName(vote, '-declaration.html') }
@@ -31,7 +31,7 @@ export const declarationFilePage: DeskPage = electionPage({
 function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageResponse {
   const t = texts.ending
   const title = texts.elections.tasks.declaration
-  if (declaredAt(jointRecords(snapshot)) === 0)
+  if (declaredAt(jointMembers(snapshot)) === 0)
     return messageScreen(title, texts.elections.obstacles['not-declared'])
   const file = linkTo('declaration-file', uuid)
   return {
@@ -47,7 +47,7 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
 /** Marks the declaration as printed, for all electorates of a poll, brings the report up to date, and leads to it. */
 async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, snapshot } = election
-  const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
+  const printed = { printedDeclaration: declaredAt(jointMembers(snapshot)), isPrintedByBallots: true }
   await noteForWholeVote(request, election, printed)
   if (!isToDo(snapshot, 'put-away')) return goToPage('election', uuid)
   const { isUpToDate } = await loadRecountStanding(wholeVoteOf(request, election))

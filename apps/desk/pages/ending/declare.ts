@@ -54,29 +54,26 @@ async function answerDeclaration(
   const { texts, query, now } = request
   const { uuid, slowest, snapshot } = election
   const t = texts.ending
-  const title = texts.elections.tasks[election.kind === 'meeting' ? 'declare-all' : 'declare']
+  const title = translate(say.declaration.title({ kind: election.kind }), texts.tag)
   if (slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
-  const records = currentRecords(group)
-  const { registrar: publicKey } = snapshot
-  const due = requestsOf(records, now).filter(({ kind }) => kind === 'declare')
-  if (due.length === 0 && declaredAt(records) > 0) return goToPage('declaration', uuid)
-  const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
-  if (due.length === 0 || (group.kind === 'poll' && obstacle))
-    return messageScreen(title, texts.elections.obstacles[obstacle ?? 'no-result'])
-  if (publicKey === undefined || !due.some(({ record }) => holdsSeat(record, publicKey)))
-    return messageScreen(title, t.ofRegistrars)
+  const { members } = group
+  const publicKey = snapshot.registrar!
+  const due = requestsOf(members, now).filter(({ kind }) => kind === 'declare')
+  if (due.length === 0 && declaredAt(members) > 0) return goToPage('declaration', uuid)
+  // The form for uncertain ballots leads to the sealed ones that are in the way.
+  const offer = findOffer('declare', group, snapshot)
+  if (!offer.ok && (offer.error.code !== 'difference-open' || !members.some((one) => isRegistrarOf(one, snapshot.registrar))))
+    return { title, body: errorHtml(texts, offer.error) }
 
   const { isNotSound, isNotSoundStory } = texts.afterwards.result
   const vote = wholeVoteOf(request, election)
-  const counted = vote.counted.filter(({ folder }) =>
-    due.some(({ record }) => record.draft.uuid === folder.uuid),
-  )
+  const counted = vote.counted.filter(({ folder }) => due.some(({ member }) => member.uuid === folder.uuid))
   if ((await loadRecountStanding({ ...vote, counted })).problem !== undefined)
     return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
 
-  const asked = pendingRequestsFor('declare', records, election)
+  const asked = pendingRequestsFor('declare', members, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
   const otherWay = linkParagraph(linkTo('declare', uuid, { own: 'yes' }), t.other)
   if (isOwn || asked.open.length + asked.signed.length === 0)
@@ -102,7 +99,7 @@ async function answerDeclaration(
 async function askAcceptance(
   request: DeskPageRequest,
   election: DeskElection,
-  group: ElectionGroup,
+  group: GroupModel,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { acceptance: earlier = '', ...drawn } = takeLotEntries(form)
@@ -111,7 +108,7 @@ async function askAcceptance(
   if (uncertain.length === 0) return askLots(request, election, group, drawn, form)
 
   const isAnswer = form?.names.includes('acceptance')
-  const canWait = uncertain.length < countWhere(contests, ({ records }) => records.every(isReady))
+  const canWait = uncertain.length < countWhere(contests, ({ members }) => members.every(isReady))
   if (isAnswer && canWait && form!.does === 'later') {
     const later = uncertain.map((one) => one.election)
     return askLots(request, election, group, { ...drawn, later }, form)
@@ -129,21 +126,21 @@ async function askAcceptance(
   return drawAcceptance(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
 
-function isReady(record: ElectionRecord): boolean {
-  return statusOf(record) === 'tallied' && !lacksRequiredPaperTotals(record)
+function isReady({ status, lacksPaperTotals }: Member): boolean {
+  return status === 'tallied' && !lacksPaperTotals
 }
 
 /** Leaves out the papers that the clerk has put off, unless no other one can be declared. */
-function selectDue(group: ElectionGroup, { later }: Pick<LotEntries, 'later'>): ElectionGroup {
-  const due = currentRecords(group).filter(({ draft }) => !later.includes(draft.uuid))
-  return group.kind !== 'poll' && due.some(isReady) ? narrowGroup(group, due) : group
+function selectDue(group: GroupModel, { later }: Pick<LotEntries, 'later'>): GroupModel {
+  const due = narrowToContests(group, (contest) => !includesAny(later, uuidsOf(contest)))
+  return due.members.some(isReady) ? due : group
 }
 
 /** Asks for the lots of all ties, and then shows the plan. */
 async function askLots(
   request: DeskPageRequest,
   election: DeskElection,
-  group: ElectionGroup,
+  group: GroupModel,
   answers: LotEntries,
   form?: SubmittedForm,
 ): Promise<PageResponse> {

@@ -27,7 +27,7 @@ export async function drawAcceptance(
   typed: string,
 ): Promise<DeskScreen> {
   const t = texts.ending.difference
-  const nameOf = ({ records }: DeclaredContest) => recordName(records[0]!)
+  const nameOf = ({ members }: DeclaredContest) => recordName(members[0]!)
   const isSingle = contests.length === 1 && !canWait
 
   const links = contests
@@ -42,7 +42,7 @@ export async function drawAcceptance(
   const sealed = contests.filter((contest) => listDecisiveSealed(contest, now).length > 0)
   const opening = sealed.flatMap((contest) => {
     const members = listDecisiveSealed(contest, now)
-    if (!members.some(({ record }) => hasSealedBallots(record))) return members.map(countingLink)
+    if (areOpened(members)) return members.map(countingLink)
     const page = linkTo('release', uuid, { open: 'yes', paper: contest.election })
     return link(page, isSingle ? t.open : html`${t.open}: ${nameOf(contest)}`)
   })

@@ -121,8 +121,7 @@ export function drawLotForm({ texts }: DeskPageRequest, asked: LotForm, form?: S
   const { uuid, overview, ties, drawn, canWait, errors } = asked
   const t = texts.ending.lot
   const groups = ties.map((tie, index) => {
-    const record = tie.contest.records[0]!
-    const { draft } = record
+    const member = tie.contest.members[0]!
     const options = [
       { value: '', text: texts.choose },
       ...tie.answers.map((answer, i) => ({ value: `${answer}`, text: tie.names[i]! })),
@@ -131,13 +130,13 @@ export function drawLotForm({ texts }: DeskPageRequest, asked: LotForm, form?: S
       const chosen = isAbout(ties, form) ? form.text(name) : ''
       return selectField({ name, label: t.place({ number: i + 1 }), chosen, options }, errors)
     })
-    const { question } = draft.questions[tie.question]!
+    const { question } = member.questions[tie.question]!
     // The name of a motion is its number and its question.
-    const names = isMeetingMotion(record)
-      ? [draft.name]
-      : draft.uuid === uuid
+    const names = isOfMeeting(member)
+      ? [member.title]
+      : member.uuid === uuid
         ? [question]
-        : [draft.name, question]
+        : [member.title, question]
     const legend = html`<h2>${names.map((name, i) => html`${i > 0 ? ': ' : ''}${userText(name)}`)}</h2>`
     return fieldGroup(legend, [paragraph(html`${t.tied} ${listed(tie.names)}`), places])
   })

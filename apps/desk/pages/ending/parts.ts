@@ -31,20 +31,18 @@ export interface PendingRequests {
 
 export function pendingRequestsFor(
   kind: WholeAct['kind'],
-  members: readonly (ElectionRecord | Member)[],
+  members: readonly Member[],
   { snapshot: { registrar, now } }: DeskElection,
 ): PendingRequests {
-  const parts = waitingActs(recordsIn(members.map(asMember)), now).filter(
+  const parts = waitingActs(members, now).filter(
     ({ request }) => request.change.kind === kind,
   )
   const whole = [...groupBy(parts, idOf).values()].filter(
     (statuses) => statuses.length === statuses[0]!.whole?.elections,
   )
-  const having = (seats: (part: AnyStatus) => readonly number[]): PendingRequests['open'] =>
-    whole.filter((statuses) =>
-      statuses.some((part) => registrar && seats(part).includes(registrarSeatOf(part.record, registrar))),
-    )
-  return { signed: having(({ signers }) => signers), open: having(awaitedBy) }
+  const open = (does: 'sign' | 'retract'): PendingRequests['open'] =>
+    whole.filter((statuses) => statuses.some((part) => canAnswer(part, does, registrar)))
+  return { signed: open('retract'), open: open('sign') }
 }
 
 /** Says that the clerk has signed, who must follow, and how to take the signature back. */
@@ -53,7 +51,7 @@ export async function signedHtml(
   election: DeskElection,
   { signed }: PendingRequests,
 ): Promise<PageContent> {
-  const words = await loadChangeLocale(request.texts, signed[0]![0]!.record)
+  const words = await loadChangeLocale(request.texts, signed[0]![0]!.member)
   return [
     heading(request.texts.meeting.waits),
     signed.map((parts) => requestHtml(request, election, words, parts)),

@@ -83,16 +83,16 @@ async function answerRelease(
   if (election.slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
-  const all = currentRecords(group)
+  const all = group.members
   const { registrar: publicKey } = election.snapshot
   const uncounted = all.filter(awaitsTotals)
   // Sealed ballots, and too few for a count, are released only at the clerk's wish.
   const isOpening = (request.query.open ?? form?.text('open')) === 'yes'
-  const sealed = all.filter((record) => isOpening && needsAcceptance(record, now))
-  const due = requestsOf(all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
+  const sealed = all.filter((member) => isOpening && needsAcceptance(member, now))
+  const due = requestsOf(all, now).flatMap(({ kind, member }) => (kind === 'release' ? [member] : []))
   if (
     publicKey === undefined ||
-    ![...due, ...uncounted, ...sealed].some((record) => holdsSeat(record, publicKey))
+    ![...due, ...uncounted, ...sealed].some((member) => isRegistrarOf(member, publicKey))
   )
     return hasReleased(request, election)
       ? goToPage('election', election.uuid)
@@ -105,13 +105,13 @@ async function answerRelease(
   const earlier = readEarlierPaper(form)
   if (!open && sealed.length > 0) {
     const named = sealed.filter(
-      (record) => group.kind === 'poll' || record.draft.uuid === (request.query.paper ?? form?.text('paper')),
+      (member) => group.addsUp || member.uuid === (request.query.paper ?? form?.text('paper')),
     )
     const chosen = named.length > 0 ? named : sealed
     const facts = chosen.every(hasCountBegun) ? { group: all } : await loadFacts(request, group)
     if ('obstacle' in facts) return { title, body: facts.obstacle }
     const opening = planRelease(chosen, { publicKey }, { ...facts, ...earlier, acceptDisclosure: true, now })
-    const fields = { open: 'yes', paper: named[0]?.draft.uuid ?? '' }
+    const fields = { open: 'yes', paper: named[0]?.uuid ?? '' }
     const bar = await showBar(request, title, signingAt('release', election, opening, fields), facts)
     return bar ?? signAct(request, signingAt('release', election, opening, { ...fields, ...earlier }), form)
   }
@@ -151,10 +151,8 @@ async function showBar(
   const bars = plan.problems.filter(({ isBarring }) => isBarring)
   if (bars.length === 0) return undefined
 
-  const copies = recordsIn(plan.requests).filter(({ draft }) =>
-    bars.some(({ field }) => field?.[0] === draft.uuid),
-  )
-  const voters = copies.flatMap(({ draft }) => uncarried?.get(draft.uuid) ?? [])
+  const copies = plan.requests.map(memberOf).filter(({ uuid }) => bars.some(({ field }) => field?.[0] === uuid))
+  const voters = copies.flatMap(({ uuid }) => uncarried?.get(uuid) ?? [])
   const homes = unique(await mapAsync(copies, (copy) => fetchVotersHome(request, copy)))
   const body = [
     bars.map(({ code, message }) => drawMessage(texts, message, code)),
@@ -178,20 +176,21 @@ async function answerForOthers(
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, now } = request
-  const { uuid, slowest, snapshot } = election
+  const { uuid, snapshot } = election
   const next = linkTo('election', uuid)
   const group = election.papers && (await readGroupAt(request, election))
-  const papers = findHeldUpPapers(group)
-  const { registrar: publicKey } = snapshot
-  if (!slowest || !group || !papers || !publicKey || !isRegistrar(snapshot)) return { goTo: next }
+  const offer = group && findOffer('count-others', group, snapshot)
+  if (!group || !offer?.ok) return { goTo: next }
 
+  const papers = offer.value
+  const publicKey = snapshot.registrar!
   const title = texts.elections.tasks['count-others']
   const releaseFacts = await loadFacts(request, group)
   if ('obstacle' in releaseFacts) return { title, body: releaseFacts.obstacle }
-  const figures = wordShortages(group, papers, await loadChangeLocale(texts, slowest.record))
+  const figures = wordShortages(group, papers, await loadChangeLocale(texts, group.slowest))
   const newReason = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
   const reason =
-    listRequests(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
+    requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
   const earlier = readEarlierPaper(form)
   const plan = planCountOfOthers(group, reason, { publicKey }, { ...releaseFacts, ...earlier, now })
   if (plan.revocation) return showRevocation(request, election, 'count-others', plan, plan.revocation, form)
@@ -201,13 +200,13 @@ async function answerForOthers(
 
 /** What the registrar signs just before a release, with the same click. */
 interface PriorActs {
-  /** Returns a record as it will be after these acts. */
-  readonly expect: (record: ElectionRecord) => ElectionRecord
+  /** Returns an election as it will be after these acts. */
+  readonly expect: (member: Member) => Member
   /** The id of the election whose ticked voters they strike off. */
   readonly strikesIn?: string | undefined
 }
 
-const NO_ACTS: PriorActs = { expect: (record) => record }
+const NO_ACTS: PriorActs = { expect: (member) => member }
 
 /** Plans a release with all checks of its page. Returns undefined unless that page would show only the figures. */
 export async function planPlainRelease(
@@ -218,9 +217,9 @@ export async function planPlainRelease(
   const { now } = request
   const group = await readGroupAt(request, election)
   const signer = { publicKey: election.snapshot.registrar! }
-  const all = currentRecords(group).map(prior.expect)
+  const all = group.members.map(prior.expect)
   const isDue = requestsOf(all, now).some(
-    ({ kind, record }) => kind === 'release' && holdsSeat(record, signer.publicKey),
+    ({ kind, member }) => kind === 'release' && isRegistrarOf(member, signer.publicKey),
   )
   if (!isDue || findPriorCancellation(group, signer, now)) return undefined
 
@@ -233,10 +232,10 @@ export async function planPlainRelease(
 /** Loads what the checks of a release need, or else draws the work that must come first. */
 async function loadFacts(
   request: DeskPageRequest,
-  group: ElectionGroup,
+  group: GroupModel,
   { expect, strikesIn }: PriorActs = NO_ACTS,
 ): Promise<ReleaseFacts<KnownVoter> | { readonly obstacle: PageContent }> {
-  const all = currentRecords(group)
+  const all = group.members
   const closed = all.filter(awaitsCount)
   const homes: DeskElection[] = []
   for (const id of new Set(await mapAsync(closed, (one) => fetchVotersHome(request, one)))) {
@@ -266,30 +265,30 @@ async function showSigning(
   request: DeskPageRequest,
   election: DeskElection,
   plan: AnyPlan,
-  all: readonly ElectionRecord[],
+  all: readonly Member[],
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const t = texts.ending
   const title = texts.elections.tasks.release
-  const records = recordsIn(plan.requests)
+  const members = plan.requests.map(memberOf)
   const hasPaper = election.snapshot.files.allowsPaper !== false
   const despite = hashOfPlan(plan)
   const fields = { ...readEarlierPaper(form), despite }
-  const doubtful = records.filter(({ draft }) =>
-    plan.problems.some(({ code, field }) => code !== 'request-waits' && field?.[0] === draft.uuid),
+  const doubtful = members.filter(({ uuid }) =>
+    plan.problems.some(({ code, field }) => code !== 'request-waits' && field?.[0] === uuid),
   )
   const lacksCopy = plan.problems.some(({ code }) => code === 'paper-cancelled')
   if ((doubtful.length > 0 || lacksCopy) && form?.text('despite') !== despite) {
     // Ballot papers share their pages for strikes and totals. Each electorate of a poll has its own.
-    const homes = await mapAsync(records, (one) => fetchVotersHome(request, one))
+    const homes = await mapAsync(members, (one) => fetchVotersHome(request, one))
     const body = [
-      await showPart(texts, listChecks(records, all)),
+      await showPart(texts, listChecks(members, all)),
       mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
       heading(t.canMend),
-      [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, members]) => [
-        new Set(homes).size > 1 && subheading(recordName(members[0]!)),
-        mendsHtml(request, home, members),
+      [...groupBy(doubtful, (one) => homes[members.indexOf(one)]!)].map(([home, papers]) => [
+        new Set(homes).size > 1 && subheading(recordName(papers[0]!)),
+        mendsHtml(request, home, papers),
       ]),
       lacksCopy && linkLine('election', election.uuid, texts.draft.toTasks),
       doubtful.length > 0 && paragraph(t.despiteStory),
@@ -301,7 +300,7 @@ async function showSigning(
     return { title, body, errors: refuseStalePlan(request, form) }
   }
 
-  const more = hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!.record]))
+  const more = hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!]))
   return signAct(
     request,
     { ...signingAt('release', election, plan, fields), more, statesDeadline: true },
@@ -313,12 +312,12 @@ async function showSigning(
 function mendsHtml(
   { texts }: DeskPageRequest,
   election: string,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
 ): PageContent {
   return list([
     taskLink(texts, 'paper', election),
-    records.some(takesUnstrikes) && linkToPage('unstrike', election, texts.unstrike.agreed),
-    records.some(({ ending }) => ending?.totals !== undefined) && taskLink(texts, 'totals', election),
+    members.some(takesUnstrikes) && linkToPage('unstrike', election, texts.unstrike.agreed),
+    members.some(({ hasPaperTotals }) => hasPaperTotals) && taskLink(texts, 'totals', election),
   ])
 }
 
@@ -340,10 +339,10 @@ async function strikesHtml(
 
 function totalsHtml(
   { texts: { elections: t } }: DeskPageRequest,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
 ): PageContent {
-  const links = records.map(({ draft }) =>
-    linkToPage('totals', draft.uuid, html`${t.tasks.totals}: ${userText(draft.name)}`),
+  const links = members.map(({ uuid, title }) =>
+    linkToPage('totals', uuid, html`${t.tasks.totals}: ${userText(title)}`),
   )
   return [paragraph(t.obstacles['no-totals']), list(links)]
 }
@@ -354,13 +353,13 @@ async function showRevocation(
   election: DeskElection,
   path: string,
   plan: AnyPlan,
-  { record, isSigned }: NonNullable<ReleasePlan['revocation']>,
+  revocation: NonNullable<ReleasePlan['revocation']>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  if (isSigned)
+  if (revocation.isSigned)
     return {
       title: request.texts.elections.tasks.release,
-      body: await signedHtml(request, election, pendingRequestsFor('remove', [record], election)),
+      body: await signedHtml(request, election, pendingRequestsFor('remove', [memberOf(revocation)], election)),
     }
   return signAct(request, signingAt(path, election, plan), form)
 }
@@ -369,13 +368,12 @@ async function showRevocation(
 async function standingHtml(
   request: DeskPageRequest,
   { uuid, slowest, snapshot }: DeskElection,
-  all: readonly ElectionRecord[],
+  all: readonly Member[],
 ): Promise<PageContent> {
   const { texts } = request
-  const { record } = slowest!
-  const lines = waitLines(all.find(awaitsCount) ?? record, await loadChangeLocale(texts, record))
+  const lines = wordCourse(all.find(awaitsCount) ?? slowest!, await loadChangeLocale(texts, slowest!)).wait
   const obstacle =
-    findTask(snapshot, 'release')?.obstacle ?? (hasEndedWithoutResult(record) ? 'abandoned' : 'not-closed')
+    findTask(snapshot, 'release')?.obstacle ?? (hasEndedWithoutResult(slowest) ? 'abandoned' : 'not-closed')
   if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
   return [
     paragraphs(lines.length > 0 ? lines : [texts.ending.begun]),

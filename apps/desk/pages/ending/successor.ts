@@ -42,62 +42,44 @@ async function answerSuccession(
   const { uuid, slowest, snapshot } = election
   const t = texts.successor
   const title = texts.elections.tasks.successor
-  if (!slowest || !(await fetchDecisions(network!)))
-    return messageScreen(title, whyNoRecord(request, election))
+  const known = slowest && (await fetchDecisions(network!))
+  if (!slowest || !known) return messageScreen(title, whyNoRecord(request, election))
 
   // Unlike the list of tasks, this page also offers the seats that only a disposal needs.
-  const { hasDisposals } = await readDecisions({ client: await network!.client(), trust: network!.trust })
-  const decisions = { ...(await fetchDecisions(network!))!, hasDisposals: hasDisposals === true }
-  const all = currentRecords(await readGroupAt(request, election))
-  const vacant = vacanciesOf(all, decisions)
-  const orphaned = vacant.filter((one) => awaitsAdministrator(one, snapshot.administrator))
-  const standsIn = orphaned.length > 0
-  const publicKey = standsIn ? snapshot.administrator : snapshot.registrar
-  const vacancies = standsIn
-    ? orphaned
-    : vacant.filter(({ records, orphans }) => orphans.length < records.length)
+  const { hasDisposals = false } = await readDecisions({ client: await network!.client(), trust: network!.trust })
+  const decisions = { ...known, hasDisposals }
+  const genesis = await network!.knownOffices()
+  const scope = findOffer('successor', await readGroupAt(request, election), { ...snapshot, decisions, genesis })
+  if (!scope.ok)
+    return { title, body: [paragraph(errorText(texts, scope.error)), buttonLine('election', uuid, texts.continue)] }
 
-  const toTasks = buttonLine('election', uuid, texts.continue)
-  if (vacancies.length === 0)
-    return { title, body: [paragraph(vacant.length > 0 ? t.standIn : t.none), toTasks] }
-  if (!publicKey || !(standsIn || all.some((one) => holdsSeat(one, publicKey))))
-    return messageScreen(title, texts.ending.ofRegistrars)
-
-  const offices = await network!.knownOffices()
-  const offers = vacancies.flatMap(({ office, leaving, successors }) =>
-    successors.map(({ name, publicKey: joining }) => {
-      const act = { kind: 'succeed', office, leaving, joining } as const
-      return { act, key: keyOf(act), from: nameOf(offices, office, leaving), to: name }
-    }),
-  )
-  if (offers.length === 0) return messageScreen(title, texts.elections.obstacles['no-successor'])
-
-  const asked = pendingRequestsFor('succeed', standsIn ? [] : all, election)
+  const { members, office, choices: offers } = scope.value
+  const asked = pendingRequestsFor('succeed', office === 'registrar' ? members : [], election)
   const act = asked.open[0]?.[0]?.request.change
   const isChoosing = query.own !== undefined
   const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
   const isPlain = !form && !isChoosing && offers.length === 1 && asked.signed.length === 0
-  const offer = isPlain ? offers[0] : offers.find(({ key }) => key === wanted)
+  const offer = isPlain ? offers[0] : offers.find((one) => keyOf(one) === wanted)
   const otherWay = offers.length > 1 && linkParagraph(linkTo('successor', uuid, { own: 'yes' }), t.other)
   if (!offer && !form && !isChoosing && asked.signed.length > 0)
     return { title, body: [await signedHtml(request, election, asked), otherWay] }
 
-  const words = await loadChangeLocale(texts, slowest.record)
+  const words = await loadChangeLocale(texts, slowest)
   if (offer === undefined) {
     const errors = form ? { seat: t.who } : {}
     const options = offers.map((one) => ({
-      value: one.key,
-      text: userText(one.to),
-      hint: html`${changeText(one.act, slowest.record, words)}: ${userText(one.from)}`,
+      value: keyOf(one),
+      text: userText(one.name),
+      hint: html`${wordAct(slowest, one, words)}: ${userText(nameOf(genesis, one.office, one.leaving))}`,
     }))
     const fields = [choices({ name: 'seat', legend: t.who, options }, errors), submitRow(texts.continue)]
     return { title, errors, body: electionForm('successor', uuid, fields) }
   }
 
-  const plan = planSuccession(all, offer.act, decisions, { publicKey }, { now })
+  const plan = planSuccession(members, offer, decisions, { publicKey: snapshot[office]! }, { now })
   return signAct(
     request,
-    { ...signingAt('successor', election, plan, { seat: offer.key }), more: otherWay },
+    { ...signingAt('successor', election, plan, { seat: keyOf(offer) }), more: otherWay },
     form,
   )
 }

@@ -52,24 +52,25 @@ import { resultHtml } from '../results/tables.ts'
 const PAUSES = { 'data-pauses': true }
 
 /** Draws the wording as the network has it, or the verdict. */
-export async function drawMotion(texts: Texts, { record, stage }: MeetingMotion): Promise<PageContent> {
-  if (stage === 'decided') return resultHtml(texts, recordFigures(record))
+export async function drawMotion(texts: Texts, motion: Motion): Promise<PageContent> {
+  const { stage, changes, questions } = motion
+  if (stage === 'decided') return resultHtml(texts, countMotion(motion).figures)
 
-  const reason = cancellationOf(record)?.request.reason
-  const wording = await showPart(texts, viewWording(record))
+  const reason = changes.find(({ request }) => request.change.kind === 'cancel')?.request.reason
+  const wording = await showPart(texts, viewWording(motion))
   // After the signing, the wording is folded, so that turnout and buttons fit on a laptop's screen.
   return [
-    stage === 'unsigned' ? wording : details(userText(record.draft.questions[0]!.question), wording),
+    stage === 'unsigned' ? wording : details(userText(questions[0]!.question), wording),
     reason !== undefined && paragraph(userText(reason)),
-    await drawWait(texts, record),
+    await drawWait(texts, motion),
   ]
 }
 
 /** Says why the count of a motion waits or has failed, and leads to the registrars' remedy. */
-async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageContent> {
-  const words = await loadChangeLocale(texts, record)
-  const election = record.draft.uuid
-  const remedy = hasTooFewBallots(record)
+async function drawWait(texts: Texts, motion: Motion): Promise<PageContent> {
+  const { wait, failure } = wordCourse(motion, await loadChangeLocale(texts, motion))
+  const election = motion.uuid
+  const remedy = hasTooFewBallots(motion)
     ? linkButton(
         linkTo('change', election, { act: 'cancel' }),
         translate(say.motion.cancel, texts.tag),
@@ -77,20 +78,20 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
       )
     : sideButton('release', election, texts.elections.tasks.release)
   return [
-    isolatedParagraphs([...waitLines(record, words), ...failureLines(record, words)]),
-    statusOf(record) === 'closed' && paragraph(remedy),
+    isolatedParagraphs([...wait, ...failure]),
+    motion.status === 'closed' && paragraph(remedy),
   ]
 }
 
 /** Draws the turnout and the quorum, which the page updates without reloading. */
-export function drawMotionTurnout(texts: Texts, motion: MeetingMotion): PageContent {
+export function drawMotionTurnout(texts: Texts, motion: Motion): PageContent {
   const turnout = sayTurnout(motion)
   if (turnout === undefined) return undefined
 
-  const { roll = 0, voters } = turnoutOf(recordFigures(motion.record))
+  const { members = 0, voted: count } = countMotion(motion)
   const voted = translate(turnout, texts.tag)
-  const quorum = quorumText(texts, {}, motion.record)
-  const bar = html`<progress max="${roll}" value="${Number(voters.sum)}" aria-label="${voted}"></progress>`
+  const quorum = quorumText(texts, {}, motion)
+  const bar = html`<progress max="${members}" value="${count}" aria-label="${voted}"></progress>`
   return block({ id: 'turnout', 'data-live': true }, [
     lead(voted),
     paragraph(bar),
@@ -101,8 +102,8 @@ export function drawMotionTurnout(texts: Texts, motion: MeetingMotion): PageCont
 /** A registrar in front of a motion. */
 export interface MotionFloor {
   readonly texts: Texts
-  readonly meeting: MeetingProceedings
-  readonly motion: MeetingMotion
+  readonly meeting: Meeting
+  readonly motion: Motion
   readonly registrar: Uint8Array
   readonly roll: RollFile
 }
@@ -152,7 +153,7 @@ function drawActForm(
 function drawNextStep(floor: MotionFloor): PageContent {
   const { texts, meeting, motion, registrar, roll } = floor
   const t = texts.meeting
-  const { record, stage, time } = motion
+  const { stage, time } = motion
   const waiting = paragraph(t.waits, { class: 'waiting' })
 
   const offer = (kind: 'open' | 'close'): PageContent => {
@@ -166,20 +167,17 @@ function drawNextStep(floor: MotionFloor): PageContent {
     )
   }
 
-  const standing = rollStatusOf(record, roll)
-  const outdated =
-    record.roll !== undefined && standing?.accepted !== true && reminder(texts.errors['motion-outdated'])
-  if (stage === 'open') {
-    const count = provisionsOf(record).closing?.leastVoters ?? 0
-    return [outdated, record.voted < count ? remark(t.tooFew({ count })) : offer('close')]
-  }
+  const act = stage === 'open' ? 'close' : stage === 'unsigned' ? 'sign' : 'open'
+  const checked = offerOf(() => checkMotion(act, meeting, { registrar }))
+  const outdated = findOutdatedRoll(motion, roll)
+  const warning = outdated && reminder(errorText(texts, outdated))
+  if (act === 'close') return [warning, checked.ok ? offer(act) : remark(errorText(texts, checked.error))]
+  if (!checked.ok) return reminder(errorText(texts, checked.error))
+  if (act === 'open') return warning || offer(act)
 
-  if (listUnusualTerms(meeting.roster.record, motion).length > 0)
-    return reminder(texts.errors['motion-unusual'])
-  if (stage !== 'unsigned') return outdated || offer('open')
-  if (hasSignedRoll(record, registrar, roll.hash, [])) return waiting
-
-  const isLast = (standing?.signers.length ?? 0) + 1 >= record.draft.registrarThreshold
+  const signers = listRollSigners(motion, roll)
+  if (includesBytes(signers, registrar)) return waiting
+  const isLast = signers.length + 1 >= motion.registrarThreshold
   return [
     drawEffect(floor, 'sign'),
     actions(

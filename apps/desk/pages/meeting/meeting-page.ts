@@ -31,10 +31,10 @@ const SEEN_FIELD = 'seen'
 
 export function meetingPage(
   path: string,
-  show: (request: DeskPageRequest, meeting: MeetingProceedings) => Promise<PageResponse>,
+  show: (request: DeskPageRequest, meeting: Meeting) => Promise<PageResponse>,
   submit: (
     request: DeskPageRequest,
-    meeting: MeetingProceedings,
+    meeting: Meeting,
     form: SubmittedForm,
   ) => Promise<PageResponse>,
 ): DeskPage {
@@ -49,7 +49,7 @@ export function meetingPage(
 async function withMeeting(
   request: DeskPageRequest,
   uuid: string,
-  use: (request: DeskPageRequest, meeting: MeetingProceedings) => Promise<PageResponse>,
+  use: (request: DeskPageRequest, meeting: Meeting) => Promise<PageResponse>,
 ): Promise<PageResponse> {
   if (!isUuid(uuid)) return unknownElection(request)
 
@@ -58,24 +58,22 @@ async function withMeeting(
   const { value, problem = unread } = id === undefined ? {} : await request.network!.meeting(id)
   if (value === undefined) return { title: request.texts.problem, body: errorHtml(request.texts, problem) }
 
-  const { record } = value.roster
-  if (record.roll === undefined) return { goTo: linkIn(value, 'election') }
+  const meeting = meetingOf(value)
+  const { roster } = meeting
+  if (roster.roll === undefined) return { goTo: linkIn(meeting, 'election') }
 
-  const subject = {
-    name: record.draft.name,
-    timeZone: await electionZone(request, record.draft.uuid, record),
-  }
+  const subject = { name: roster.title, timeZone: await electionZone(request, roster.uuid, roster) }
   return about(request, subject, async (local) => {
-    const answer = await use(local, value)
+    const answer = await use(local, meeting)
     if (!('body' in answer)) return answer
-    const end = facts([[local.texts.meeting.closes.label, timeText(local.texts, closingOf(record))]])
+    const end = facts([[local.texts.meeting.closes.label, timeText(local.texts, roster.closesAt)]])
     return { ...answer, body: [answer.body, end] }
   })
 }
 
 /** Returns the address of a page about the meeting or its roster. */
 export function linkIn(
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   path: string,
   more: Readonly<Record<string, string | number>> = {},
 ): string {
@@ -85,7 +83,7 @@ export function linkIn(
 interface MeetingAct<P extends ActPlan> {
   /** The hash of the plan that the clerk has seen. */
   readonly shown: string
-  readonly plan: (meeting: MeetingProceedings) => P | Promise<P>
+  readonly plan: (meeting: Meeting) => P | Promise<P>
   readonly act: UnreportedAct<P>
   /** The page and the form that asked for the act. */
   readonly path: string
@@ -98,7 +96,7 @@ interface MeetingAct<P extends ActPlan> {
  */
 export async function signMeetingAct<P extends ActPlan>(
   request: DeskPageRequest,
-  known: MeetingProceedings,
+  known: Meeting,
   office: DeskOffice,
   asked: MeetingAct<P>,
 ): Promise<PageResponse> {
@@ -112,7 +110,7 @@ export async function signMeetingAct<P extends ActPlan>(
 
   await work.begin(goTo, async (reporter) => {
     const session = await beginSigning(folder, await network!.connection(), office, key, reporter)
-    const meeting = await followMeeting(session.client, known.id, known)
+    const meeting = meetingOf(await followMeeting(session.client, known.id, known))
     try {
       const plan = acceptDisclosure(
         await addConsequences(request, await asked.plan(meeting)),
@@ -130,12 +128,12 @@ export async function signMeetingAct<P extends ActPlan>(
 /** Draws the consequences that the clerk has not seen or accepted, with the same form again. Else reads the acceptance. */
 async function previewConsequences<P extends ActPlan>(
   request: DeskPageRequest,
-  known: MeetingProceedings,
+  known: Meeting,
   { shown, plan: makePlan, path, form, act }: MeetingAct<P>,
 ): Promise<{ readonly screen: PageResponse } | DisclosureOptions> {
   let bare: P
   try {
-    bare = await makePlan(await followMeeting(await request.network!.client(), known.id, known))
+    bare = await makePlan(meetingOf(await followMeeting(await request.network!.client(), known.id, known)))
   } catch (error) {
     // The meeting's page reports such a failure, when the background work meets it.
     if (isFailure(error)) return {}
@@ -164,4 +162,11 @@ async function previewConsequences<P extends ActPlan>(
     ]),
   }
   return { screen }
+}
+
+/** Leads from a motion or a past meeting to the meeting's page, because neither has tasks of its own. */
+export function meetingDetour({ slowest, group }: DeskElection): RedirectResponse | undefined {
+  if (!group?.roster || !slowest) return undefined
+  const isPast = slowest.roll !== undefined && hasEndedWithoutResult(slowest)
+  return slowest.isVotedOn || isPast ? goToPage('meeting', group.roster.uuid) : undefined
 }

@@ -48,7 +48,7 @@ export const motionPage: DeskPage = meetingPage('motion', show, submit)
 /** The names under which `toFieldErrors` reports the fields of the first question. */
 const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
 
-async function show(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageResponse> {
+async function show(request: DeskPageRequest, meeting: Meeting): Promise<PageResponse> {
   const { worded } = seatIn(request, meeting)
   const keys = await meetingKeys(request, meeting)
   if (keys.administrator === undefined) return { goTo: linkIn(meeting, 'meeting') }
@@ -65,7 +65,7 @@ async function show(request: DeskPageRequest, meeting: MeetingProceedings): Prom
 
 async function drawWording(
   { texts }: DeskPageRequest,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   wording: MotionWording,
   errors: FieldErrors = {},
   typedSeats = `${wording.seats}`,
@@ -136,7 +136,7 @@ function wordingFrom(form: SubmittedForm, request: DeskPageRequest): MotionWordi
   return { ...common, answers: linesOf(form.text('candidates')), seats, majority: takeShare(form, NEEDS) }
 }
 
-function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingProceedings): FieldErrors {
+function findMistakes(wording: MotionWording, texts: Texts, { roster }: Meeting): FieldErrors {
   const { question, answers, seats = 1, quorum } = wording
   const isShort = answers.length < seats || countDistinct(answers, nameKey) < answers.length
   // With placeholders for what the chair types, the rules are checked even if the wording is wrong.
@@ -144,7 +144,7 @@ function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingP
   const ruled = readRuled({
     questions: [{ ...writtenQuestion({ ...wording, ...placeholders }), max: 1 }],
     quorum,
-    weightScale: companionOf(roster.record).rules?.weightScale,
+    weightScale: roster.rules?.weightScale,
   })
 
   return {
@@ -156,7 +156,7 @@ function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingP
 
 async function submit(
   request: DeskPageRequest,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   form: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
@@ -187,8 +187,8 @@ async function submit(
 }
 
 /** Plans to cancel the signed motions that a new wording replaces. */
-function planReplacements(meeting: MeetingProceedings, reason: string): MotionPlan[] {
-  const replaced = meeting.motions.filter((motion) => isOnFloor(motion) && motion.record.roll !== undefined)
+function planReplacements(meeting: Meeting, reason: string): MotionPlan[] {
+  const replaced = meeting.motions.filter((motion) => isOnFloor(motion) && motion.roll !== undefined)
   return replaced.map((motion) => planMotion(meeting, motion, 'cancel', reason))
 }
 

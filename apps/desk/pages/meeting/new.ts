@@ -108,8 +108,8 @@ async function fetchMeetingFields(
   { network }: DeskPageRequest,
   roster: string,
 ): Promise<Record<string, string> | undefined> {
-  const record = isUuid(roster) ? await network!.record(roster) : undefined
-  const { series, rules, provisions = {} } = record ? companionOf(record) : {}
+  const member = isUuid(roster) ? await network!.member(roster) : undefined
+  const { series, rules, terms: provisions = {} } = member ?? {}
   if (series?.kind !== 'meeting') return undefined
 
   return {
@@ -249,10 +249,6 @@ async function review(
   }
 
   const fields = { ...typedIn(form), at: `${now}` }
-  const sign: typeof PUBLICATION.sign = async (approved, session) => {
-    await PUBLICATION.sign(approved, session)
-    await finishDraft(request, form, draft.uuid)
-  }
   const more = postForm('new-meeting', [
     hiddenFields(fields),
     button(request.texts.back, 'back', 'secondary'),
@@ -260,7 +256,8 @@ async function review(
   return signAct(
     request,
     {
-      act: { ...PUBLICATION, sign },
+      act: PUBLICATION,
+      onSigned: () => finishDraft(request, form, draft.uuid),
       plan: { ...plan, voters: voters || undefined },
       more,
       path: 'new-meeting',

@@ -76,22 +76,22 @@ import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 
 export const chairPage: DeskPage = meetingPage('meeting', show, redrawing(submit, drawMeeting))
 
-async function show(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageResponse> {
+async function show(request: DeskPageRequest, meeting: Meeting): Promise<PageResponse> {
   const motions = request.query.file && (await loadMotions(request, meeting))
   return motions ? savedFile(MOTIONS_FILE, motions.text, 'json') : drawMeeting(request, meeting)
 }
 
 async function drawMeeting(
   request: DeskPageRequest,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   errors: FieldErrors = {},
 ): Promise<DeskScreen> {
   const { texts, work, network } = request
   const t = texts.meeting
-  const { draft } = meeting.roster.record
   const pageUrl = linkIn(meeting, 'meeting')
-  const motion = currentMotion(meeting.motions)
-  const isOver = hasEndedWithoutResult(meeting.roster.record) && !meeting.motions.some(isOnFloor)
+  const current = currentMotion(meeting.motions)
+  const motion = current && memberOf(current)
+  const isOver = hasEndedWithoutResult(meeting.roster) && !meeting.motions.some(isOnFloor)
   if (isOver) seatIn(request, meeting).keyring.lock()
   const isWorking = work.isRunningAt(pageUrl)
 
@@ -121,7 +121,7 @@ async function drawMeeting(
     'data-version': versionOf(stack([above, below]).text),
   }
   return {
-    title: draft.name,
+    title: meeting.roster.title,
     back: isOver ? ['elections', texts.elections.title] : [linkIn(meeting, 'election'), t.toTasks],
     errors,
     body: [
@@ -133,9 +133,9 @@ async function drawMeeting(
 }
 
 /** Leads to a request to end the meeting, because the other registrars stay on this page. */
-function drawEndRequest({ texts, now }: DeskPageRequest, meeting: MeetingProceedings): PageContent {
-  const { record } = meeting.roster
-  const requests = requestsOf([record], now, [record, ...recordsIn(meeting.motions)])
+function drawEndRequest({ texts, now }: DeskPageRequest, meeting: Meeting): PageContent {
+  const { roster, motions } = meeting
+  const requests = requestsOf([roster], now, [roster, ...motions])
   if (!requests.some(({ asked, missing }) => asked?.change.kind === 'cancel' && missing > 0)) return undefined
   const end = link(linkIn(meeting, 'changes'), actName(texts, 'end'))
   return panel(html`${texts.plans.requests}: ${end}`)
@@ -144,7 +144,7 @@ function drawEndRequest({ texts, now }: DeskPageRequest, meeting: MeetingProceed
 /** Asks for what the clerk must give once: the passphrase, and then the file of the motions. */
 async function drawPreparation(
   request: DeskPageRequest,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   errors: FieldErrors,
 ): Promise<PageContent> {
   const { texts } = request
@@ -172,8 +172,8 @@ async function drawPreparation(
 
 async function drawControls(
   request: DeskPageRequest,
-  meeting: MeetingProceedings,
-  motion: MeetingMotion | undefined,
+  meeting: Meeting,
+  motion: Motion | undefined,
 ): Promise<PageContent> {
   const { administrator, registrar } = await meetingKeys(request, meeting)
   const roll = registrar && motion && (await loadMotionRoll(request, meeting, motion))
@@ -186,11 +186,12 @@ async function drawControls(
 
 function wordingLinks(
   { texts }: DeskPageRequest,
-  meeting: MeetingProceedings,
-  motion: MeetingMotion | undefined,
+  meeting: Meeting,
+  motion: Motion | undefined,
 ): PageContent {
   const t = texts.meeting
-  if (meeting.motions.length === meeting.uuids.length) return remark(texts.errors['motions-used'])
+  const offer = offerOf(() => checkWording(meeting, meeting.roster))
+  if (!offer.ok) return remark(errorText(texts, offer.error))
 
   const to = (kind: string): string => linkIn(meeting, 'motion', { kind })
   const again = link(to('again'), t.reword)
@@ -204,12 +205,12 @@ function wordingLinks(
 
 function drawMotionList(
   { texts }: DeskPageRequest,
-  { motions, uuids }: MeetingProceedings,
-  stages: Readonly<Record<MeetingMotion['stage'], string>>,
+  { motions, uuids }: Meeting,
+  stages: Readonly<Record<Motion['stage'], string>>,
 ): PageContent {
-  const rows = motions.map(({ record: { draft }, stage }) => {
+  const rows = motions.map(({ uuid, title, stage }) => {
     const page = stage === 'decided' ? 'result' : 'changes'
-    return rowLink(linkTo(page, draft.uuid), userText(draft.name), stages[stage])
+    return rowLink(linkTo(page, uuid), userText(title), stages[stage])
   })
   return [
     heading(texts.meeting.used({ count: motions.length, most: uuids.length })),
@@ -220,25 +221,24 @@ function drawMotionList(
 /** Leads to the declaration of all results that are provisional, and to the sheets of the declared ones. */
 function endingLinks(
   { texts, now }: DeskPageRequest,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   isOver: boolean,
 ): PageContent {
   const { tasks } = texts.elections
-  const records = recordsIn(meeting.motions)
-  const isDue = requestsOf(records, now).some(({ kind }) => kind === 'declare')
+  const isDue = requestsOf(meeting.motions, now).some(({ kind }) => kind === 'declare')
   const kind = isOver ? 'primary' : 'secondary'
   if (isDue) return buttonParagraph(linkIn(meeting, 'declare'), tasks['declare-all'], kind)
-  return declaredAt(records) > 0 && buttonParagraph(linkIn(meeting, 'declaration'), tasks.declaration, kind)
+  return declaredAt(meeting.motions) > 0 && buttonParagraph(linkIn(meeting, 'declaration'), tasks.declaration, kind)
 }
 
-async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageContent> {
+async function moreLinks(request: DeskPageRequest, meeting: Meeting): Promise<PageContent> {
   const { texts } = request
   const t = texts.meeting
   const { keyring } = seatIn(request, meeting)
   const { letters } = await rosterFolder(request, meeting).progress.read()
   const page = letters?.page ?? (await presentSettings(request)).page[0]
   const { series } = await loadResults(texts.tag)
-  const isOver = hasEndedWithoutResult(meeting.roster.record)
+  const isOver = hasEndedWithoutResult(meeting.roster)
   const hall = writeLink({ page: 'results', id: meeting.id, place: 'hall' }, '')
 
   return [
@@ -262,14 +262,14 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
 }
 
 /** Offers the file of the motions for a registrar who has not got it with the roll. */
-async function drawMotionsFile(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageContent> {
+async function drawMotionsFile(request: DeskPageRequest, meeting: Meeting): Promise<PageContent> {
   const t = request.texts.meeting
-  const { uuid, registrars } = meeting.roster.record.draft
+  const { uuid, registrars } = meeting.roster
   const { keyring } = seatIn(request, meeting)
   if (!(await meetingKeys(request, meeting)).registrar || !(await loadMotions(request, meeting)))
     return undefined
 
-  const roster = registrars.length > 1 && { uuid, slowest: memberOf(meeting.roster) }
+  const roster = registrars.length > 1 && { uuid, slowest: meeting.roster }
   const content = [
     roster && (await handoverForm({ ...request, keyring }, roster, 'meeting')),
     linkParagraph(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile),
@@ -279,7 +279,7 @@ async function drawMotionsFile(request: DeskPageRequest, meeting: MeetingProceed
 
 async function submit(
   request: DeskPageRequest,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   form: SubmittedForm,
 ): Promise<PageResponse> {
   const does = form.does
@@ -330,7 +330,7 @@ async function submit(
 /** Stores another registrar's file, encrypted or plain, if it fits. */
 async function bring(
   request: DeskPageRequest,
-  meeting: MeetingProceedings,
+  meeting: Meeting,
   form: SubmittedForm,
 ): Promise<void> {
   let bytes = (await form.file('motions'))?.bytes
@@ -341,9 +341,9 @@ async function bring(
 
   const text = new TextDecoder().decode(bytes)
   try {
-    motionRollsIn(text, meeting.roster.record)
-  } catch {
-    refuseForm({ motions: request.texts.errors['motions-unfit'] })
+    motionRollsIn(text, meeting.roster)
+  } catch (error) {
+    refuseForm({ motions: errorText(request.texts, error) })
   }
 
   await saveMotions(rosterFolder(request, meeting), text)

@@ -174,7 +174,7 @@ export function requireOpened(contests: readonly DeclaredContest[], group: Elect
     const sealed = listDecisiveSealed(contest, now)
     if (sealed.length === 0) continue
     const message = say.release.decisive({ names: sealed.map(({ title }) => title) })
-    if (!recordsIn(sealed).some(hasSealedBallots))
+    if (areOpened(sealed))
       throw new Refusal('difference-open', message, 'count-opened', { id: sealed[0]!.uuid })
     const id = modelOf(group).addsUp ? group.id : contest.election
     throw new Refusal('difference-open', message, 'open-sealed', { id })
@@ -231,4 +231,9 @@ export function declarationProblems(
       )
   })
   return castMail ? [...problems, castMail] : problems
+}
+
+/** Whether these sealed ballots are opened already, so that only the paper totals must be signed again. */
+export function areOpened(sealed: readonly Member[]): boolean {
+  return !recordsIn(sealed).some(hasSealedBallots)
 }

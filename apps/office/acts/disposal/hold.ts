@@ -156,3 +156,8 @@ export const HOLD_ACT: Act<HoldPlan, ElectionRecord, HoldReport> = {
     }
   },
 }
+
+/** Whether a hold of this key stands in one of these elections. */
+export function isHolding(vote: readonly Member[], key: Uint8Array): boolean {
+  return vote.some(({ record }) => findStandingHold(record, key))
+}

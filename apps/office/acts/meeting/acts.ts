@@ -204,6 +204,11 @@ export function findOutdatedRoll({ record, number }: MeetingMotion, roll: RollFi
   return new Refusal('motion-outdated', say.motionError.outdated({ number }))
 }
 
+/** Returns the registrars that have signed this roll of a motion. */
+export function listRollSigners({ record }: MeetingMotion, roll: RollFile): readonly Uint8Array[] {
+  return rollStatusOf(record, roll)?.signers ?? []
+}
+
 /** The check that offer and plan share. */
 function requireMotionFit(act: MotionAct, meeting: MeetingProceedings, motion: MeetingMotion): void {
   const { record, number } = motion

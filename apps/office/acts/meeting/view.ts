@@ -44,7 +44,8 @@ export const MOTION: UnreportedAct<MotionPlan, ChangeStatus | undefined> = {
   sign: signMotion,
 }
 
-export function viewWording(election: WithCompanion): Part {
+export function viewWording(motion: WithCompanion | Member): Part {
+  const election = 'record' in motion ? motion.record : motion
   const description = readDescription(election.draft.description).text
   return (_, locale) => ({ sheet: [{ description, ...wordQuestions({ election }, locale) }] })
 }
@@ -54,11 +55,21 @@ export function viewReplaced({ motions }: MeetingProceedings): Part {
   return motions.filter(isOnFloor).map(({ number }) => say.motion.replaces({ number }))
 }
 
-export function sayTurnout({ record, stage }: MeetingMotion): TranslatableMessage | undefined {
-  const { roll = 0, voters } = turnoutOf(recordFigures(record))
-  return stage === 'open' || stage === 'counting'
-    ? say.motion.voted({ voted: `${voters.sum}`, all: `${roll}` })
-    : undefined
+/** Returns the figures of a motion, with the number of members who may vote and who have voted. */
+export function countMotion({ record }: MeetingMotion): {
+  readonly figures: ElectionFigures
+  readonly members: number | undefined
+  readonly voted: number
+} {
+  const figures = recordFigures(record)
+  const { roll: members, voters } = turnoutOf(figures)
+  return { figures, members, voted: Number(voters.sum) }
+}
+
+export function sayTurnout(motion: MeetingMotion): TranslatableMessage | undefined {
+  if (motion.stage !== 'open' && motion.stage !== 'counting') return undefined
+  const { voted, members = 0 } = countMotion(motion)
+  return say.motion.voted({ voted: `${voted}`, all: `${members}` })
 }
 
 /** Says what a registrar's act means. */

@@ -92,16 +92,16 @@ export async function noteCarried(
 /** Compares a copy with an original by the note of {@link noteCarried}. */
 export async function compareByNote(
   session: SigningSession,
-  copy: ElectionRecord,
-  original: ElectionRecord,
+  copy: Member,
+  original: Member,
 ): Promise<CarryComparison<Carried> | 'void'> {
-  const words = (await loadNote(session, 'carried', nameComparison(copy.draft.uuid, original))) ?? []
+  const words = (await loadNote(session, 'carried', nameComparison(copy.uuid, original.record))) ?? []
   if (words.includes('void')) return 'void'
 
   const voters = collect(words, (word) => fromHex(word.replace('+', ''))).map((credential) => ({
     credential,
   }))
-  const settled = mayHaveRejoined(copy) ? [] : words.filter((word) => word === '-')
+  const settled = mayHaveRejoined(copy.record) ? [] : words.filter((word) => word === '-')
   return {
     found: collect(words, fromHex).length + settled.length,
     uncarried: await fetchUncarried(session.client, copy, voters),
@@ -116,10 +116,11 @@ export function mayHaveRejoined(copy: ElectionRecord): boolean {
 /** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */
 export async function fetchUncarried<V extends Carried>(
   client: Client,
-  copy: ElectionRecord,
+  election: ElectionRecord | Member,
   voters: readonly V[],
 ): Promise<readonly V[]> {
   if (voters.length === 0) return []
+  const copy = asMember(election).record
 
   const kind = (await fetchRollExchanges(client, copy)).length > 0 ? 'tickets' : 'credentials'
   const settled = [await struckKeys(client, copy.draft.uuid), await takenBackKeys(client, copy)]
@@ -142,10 +143,10 @@ export interface CarryComparison<V> {
  */
 export async function checkCarried<V>(
   client: Client,
-  record: ElectionRecord,
+  { record }: Member,
   compare: (
-    copy: ElectionRecord,
-    original: ElectionRecord,
+    copy: Member,
+    original: Member,
   ) => Promise<CarryComparison<V> | 'void' | undefined>,
 ): Promise<readonly V[] | undefined> {
   const check = async (
@@ -153,7 +154,7 @@ export async function checkCarried<V>(
     [original, ...earlier]: readonly ElectionRecord[],
   ): Promise<readonly V[] | undefined> => {
     if (original === undefined || provisionsOf(copy).paper === false) return []
-    const compared = await compare(copy, original)
+    const compared = await compare(memberFor(copy), memberFor(original))
     if (compared === 'void') return []
 
     const { found = 0, uncarried = [] } = compared ?? {}

@@ -68,7 +68,7 @@ export interface Registers<Voter = unknown> {
   /** Loads the voters of a series of ballot papers; undefined without their register. `warn` gets any doubt. */
   loadVoters(series: string, warn: (warning: Problem) => void): Promise<VoterRegister | undefined>
   /** Finds the paper voters of a copy's original who lack their strike; undefined if it cannot tell. */
-  findUncarried(copy: ElectionRecord): Promise<readonly Voter[] | undefined>
+  findUncarried(copy: Member): Promise<readonly Voter[] | undefined>
 }
 
 /** What the checks need beside the released elections. {@link loadReleaseFacts} returns it. */
@@ -114,7 +114,7 @@ export async function loadReleaseFacts<Voter>(
   const uncarried = new Map<string, readonly Voter[]>()
   for (const copy of copies) {
     originals.push(...recordsIn(await readOriginals(client, copy)))
-    const voters = await registers.findUncarried(copy)
+    const voters = await registers.findUncarried(memberFor(copy))
     if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
   }
 
@@ -407,4 +407,15 @@ function findDifference(record: ElectionRecord): readonly Problem[] {
   const problem = { code: 'paper-differs', field: [record.draft.uuid, ballots, voters], message, isAdvisory }
   if (ballots === voters) return [problem]
   return [{ ...problem, shared: { name, message: (names) => say.ending.severalDiffer({ names }) } }]
+}
+
+/** Returns the figures that registrars compare before a release, as JSON. */
+export function reconciliationJson({ record, uuid }: Member): object {
+  const { deadline, releasedAt, ...figures } = reconciliationOf(record)
+  return { election: uuid, ...figures, deadline: deadline && isoTime(deadline), releasedAt: releasedAt && isoTime(releasedAt) }
+}
+
+/** Whether the totals of an election leave out paper ballots that are sealed. */
+export function hasSealedPaper({ record }: Member): boolean {
+  return Boolean(record.secrecy?.sealedPaper)
 }

@@ -50,7 +50,7 @@ export function findPriorCancellation(
   { publicKey }: RequestSigner,
   now: number = Date.now(),
 ): SignatureRequest | undefined {
-  const requests = listRequests(findHeldUpPapers(group)?.short ?? [], now)
+  const requests = requestsOf(findHeldUpPapers(group)?.short ?? [], now)
   return requests.find((request) => request.asked?.change.kind === 'cancel' && awaits(request, publicKey))
 }
 

@@ -53,3 +53,8 @@ function quote(texts: readonly [string, string]): string {
     .map((text) => `${start > 0 ? '…' : ''}${text.slice(start, end).join('')}${text.length > end ? '…' : ''}`)
     .join(ARROW)
 }
+
+/** Returns the registrar who makes the codes of an announced copy. */
+export function findCopyMaker(copy: Parameters<typeof findNamedCodeMaker>[0], original: Member): Uint8Array {
+  return findNamedCodeMaker(copy) ?? original.roll?.registrar ?? printerOf(copy.draft)
+}

@@ -99,7 +99,8 @@ export function outcomeLines(outcome: AnyStatus, genesis: Names): readonly strin
   ]
 }
 
-function signerNames(outcome: AnyStatus, genesis: Names): readonly string[] {
+/** Names the signers. For an act that is made, names those who held the seats then. */
+export function signerNames(outcome: AnyStatus, genesis: Names): readonly string[] {
   return registrarNames(outcome.record, outcome.signers, genesis, agreementOn(outcome)?.time)
 }
 
@@ -144,4 +145,16 @@ function changeJson(
 /** Returns the names of the answers that a lot orders. */
 export function namesInLot({ questions }: ElectionDraft, { question, order }: Lot): readonly string[] {
   return order.map((answer) => [questions[question]?.answers[answer]].flat()[0]!)
+}
+
+/** Returns the request that another registrar can complete by its id alone; undefined if there is none. */
+export function findCompletable(
+  outcomes: readonly AnyStatus[],
+): { readonly uuid: string; readonly id: string; readonly isDisclosure: boolean } | undefined {
+  const waiting = outcomes.find(
+    (status) => status.state === 'waiting' && status.missing > 0 && awaitedBy(status).length >= status.missing,
+  )
+  // A disposal needs each signer's own evidence.
+  if (waiting === undefined || waiting.request.change.kind === 'dispose') return undefined
+  return { uuid: waiting.member.uuid, id: idOf(waiting), isDisclosure: isDisclosureReason(waiting.request.reason) }
 }

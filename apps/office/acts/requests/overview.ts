@@ -1,4 +1,4 @@
-/** The table of a whole vote, as a part of a view. */
+/** Words how an election stands, and draws the table of a whole vote. */
 
 import { hasTurnout, stateText } from '../../../../client/changes/status.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
@@ -27,4 +27,34 @@ export function overviewPaper(
 export function drawPapers(papers: readonly OverviewPaper[], locale: ViewLocale): Drawing {
   const rows = papers.flatMap((paper) => overviewRows(paper, locale, locale.chart && { texts: locale.chart }))
   return drawOverview(rows, locale.verdict)
+}
+
+/** Words what has changed an election's course, why its count waits or has failed, and the network's outages. */
+export function wordCourse(
+  { record }: Member,
+  words: ChangeLocale,
+): Readonly<Record<'state' | 'wait' | 'failure' | 'outages', readonly string[]>> {
+  return {
+    state: courseLines(record, words),
+    wait: waitLines(record, words),
+    failure: failureLines(record, words),
+    outages: outageLines(record, words),
+  }
+}
+
+/** Says what an act does to an election. */
+export function wordAct({ record }: Member, act: WholeAct, words: ChangeLocale): string {
+  return changeText(act, record, words)
+}
+
+/** Returns the changes that are made, oldest first, each with its time and its sentence. */
+export function listMadeChanges(
+  { record, changes }: Member,
+  words: ChangeLocale,
+): readonly (AnyStatus & { readonly time: number; readonly text: string })[] {
+  return changes.map((made) => ({
+    ...outcomeOf({ record, request: made.request }),
+    time: made.time,
+    text: madeText(made, record, words),
+  }))
 }

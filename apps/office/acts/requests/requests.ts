@@ -169,3 +169,9 @@ export function partsOf(wishes: readonly ProposedChange<WholeAct>[]): { uuid: st
 export function toWish({ record, request }: AnyRequested): ProposedChange<WholeAct> {
   return { record, change: request.change }
 }
+
+/** Whether a registrar can sign a waiting request in this election, or has a signature to take back. */
+export function canAnswer(status: AnyStatus, does: 'sign' | 'retract', registrar: Uint8Array | undefined): boolean {
+  const seats = does === 'sign' ? awaitedBy(status) : status.signers
+  return registrar !== undefined && seats.includes(registrarSeatOf(status.record, registrar))
+}

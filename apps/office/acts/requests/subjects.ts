@@ -146,3 +146,8 @@ export function candidatesOf(
         }
   return [...candidates.values()]
 }
+
+/** Returns the id of the poll or series in which a uuid claims a place; undefined if it claims none. */
+export function placeIdOf(uuid: string): string | undefined {
+  return seriesIdIn(uuid) ?? pollIdIn(uuid)
+}

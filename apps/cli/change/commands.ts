@@ -1,6 +1,5 @@
 /** Defines the commands with which registrars change a published election. */
 import type { Command } from '../command.ts'
-import { defineVoterChanges } from './voter-commands.ts'
 
 const ID = 'the election, or the id of a poll or series for all its elections'
 

@@ -38,7 +38,7 @@ import {
 } from '../page.ts'
 import { actName } from '../phrases.ts'
 import { lettersOfCopyHtml } from './copy.ts'
-import { changeSigningPage } from './signing.ts'
+import { changeSigningPage } from './request.ts'
 
 export const newRequestPage: DeskPage = actPage('change', answerChange, ['changes'])
 

@@ -1,18 +1,9 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
-import { changeText } from '../../../../client/changes/lines.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
-import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
-import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
-import { registrarSeatOf, registrarsOf } from '../../../../core/ledger/record/registrars.ts'
-import { isSameRegistrarAct } from '../../../../core/ledger/record/requests-ssz.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { narrowToRequest } from '../../../office/acts/cosign.ts'
-import { type AnyPlan, planCosigning, planRetraction } from '../../../office/acts/requests/plan.ts'
+import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
-import { isFailure } from '../../../office/base/error.ts'
 import { type Html, html, listed } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { describeDecisions } from '../../../office/network/queries/later-decisions.ts'
@@ -28,7 +19,6 @@ import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { findMissedRevocations } from '../../model/paper/carried.ts'
 import { fetchVotersHome } from '../../model/spares.ts'
-import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { list, paragraph, remark, sheet, subheading } from '../frame/components.ts'
@@ -38,7 +28,6 @@ import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { buttonParagraph, foldedText } from '../parts.ts'
 import { timeText } from '../phrases.ts'
-import { changeSigningPage } from './signing.ts'
 
 /** The acts that only a page of their own can show: with their figures, or with the person whom they are about. */
 const PAGE_OF_ACT: Readonly<Record<string, string>> = {
@@ -64,7 +53,6 @@ export function requestsIn(
   return groupBy([...waitingActs(members, now), ...dormantRequests(members, now)], idOf)
 }
 
-
 /** Draws a request with its signers, and with what this clerk can do about it. */
 export function requestHtml(
   { texts }: DeskPageRequest,
@@ -82,7 +70,8 @@ export function requestHtml(
   const awaited = awaitedBy(first)
   const until = timeText(texts, lapsesAt(first))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
-  const can = (does: 'sign' | 'retract'): boolean => outcomes.some((one) => canAnswer(one, does, snapshot.registrar))
+  const can = (does: 'sign' | 'retract'): boolean =>
+    outcomes.some((one) => canAnswer(one, does, snapshot.registrar))
   const to = (does: string): string => linkTo('request', uuid, { request: id, does })
 
   return sheet([
@@ -127,7 +116,12 @@ async function answerRequest(
 
   const plan = offerOf(() => planAnswer(group, id, does, { publicKey: snapshot.registrar! }))
   if (!plan.ok) return { ...common, body: errorHtml(texts, plan.error) }
-  return changeSigningPage(request, election, { plan: plan.value, path: 'request', fields: { request: id, does } }, form)
+  return changeSigningPage(
+    request,
+    election,
+    { plan: plan.value, path: 'request', fields: { request: id, does } },
+    form,
+  )
 }
 
 /** Leads to the page that signs a request, if that is another one. */
@@ -148,7 +142,8 @@ async function findSigningPage(
   if (change.kind === 'remove') {
     // The page for spare codes would remove the voter from all ballot papers.
     const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
-    if (missed.some((one) => equalBytes(one.change.credential, change.credential))) return goToPage('release', home)
+    if (missed.some((one) => equalBytes(one.change.credential, change.credential)))
+      return goToPage('release', home)
   }
   return goToPage(page, home, { request: idOf(status) })
 }

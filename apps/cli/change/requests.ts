@@ -1,32 +1,37 @@
 /** Implements the commands of `psephos change` that name no voter. `list`, `sign` and `retract` take any request. */
 
-import { madeText } from '../../../client/changes/lines.ts'
+import { type Member, memberOf } from '../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { madeChanges } from '../../../core/ledger/record/course.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { planNamedRetraction, planNamedSignature } from '../../office/acts/by-name.ts'
+import {
+  type NamedChange,
+  type NamedSuccession,
+  planNamedChange,
+  planNamedRetraction,
+  planNamedSignature,
+  planNamedSuccession,
+} from '../../office/acts/by-name.ts'
 import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
 import { electionName } from '../../office/acts/requests/faults.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/acts/requests/outcome.ts'
+import { listMadeChanges } from '../../office/acts/requests/overview.ts'
+import { changePlan } from '../../office/acts/requests/plan.ts'
 import { planRollRetraction, ROLL_RETRACTION } from '../../office/acts/requests/retract.ts'
-import { selectedRecords } from '../../office/acts/requests/subjects.ts'
+import { groupForActs } from '../../office/acts/requests/subjects.ts'
+import { usageError } from '../../office/base/error.ts'
 import { ENGLISH_CHANGES } from '../../office/base/format/english.ts'
 import { indent, oneLine } from '../../office/base/format/text.ts'
 import { requestJson, requestText } from '../../office/documents/text/requests.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
-import {
-  type AnyStatus,
-  dormantRequests,
-  outcomeOf,
-  waitingActs,
-} from '../../office/network/queries/request-status.ts'
+import { type AnyStatus, dormantRequests, waitingActs } from '../../office/network/queries/request-status.ts'
 import { requestsOf, type SignatureRequest } from '../../office/network/queries/requests.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { confirmAndSign } from './signing.ts'
+import { releaseCounts } from '../election/ending.ts'
+import { atTerminal } from '../layout/layout.ts'
+import { confirmAndSign, leftOutJson } from './signing.ts'
 
 type AskOptions = OfficeKeyOptions & DisclosureOptions
 

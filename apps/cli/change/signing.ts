@@ -1,12 +1,13 @@
 /** Signs any request at the terminal. */
 
+import { memberOf } from '../../../client/group/member.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { isDisclosureReason } from '../../../core/ledger/record/secrecy.ts'
 import { REQUEST_ACT, type RequestReport } from '../../office/acts/requests/act.ts'
 import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
+import { findCompletable } from '../../office/acts/requests/outcome.ts'
 import { type AnyPlan, requireInTime, settledOutcomes } from '../../office/acts/requests/plan.ts'
 import { viewerOf } from '../../office/acts/view-lines.ts'
-import { type AnyStatus, awaitedBy, idOf } from '../../office/network/queries/request-status.ts'
+import type { AnyStatus } from '../../office/network/queries/request-status.ts'
 import type { SigningSession } from '../../office/network/session.ts'
 import { printReport, runAct, warnOfProblems } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'

@@ -3,28 +3,27 @@
 import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/lines.ts'
-import type { ElectionGroup } from '../../../client/queries/group.ts'
+import { type Member, memberOf } from '../../../client/group/member.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
 import { readDescription } from '../../../client/queries/translations.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { jsonFileText } from '../../../core/base/text.ts'
-import { companionOf, shownDraft } from '../../../core/ledger/record/companion.ts'
-import { provisionsOf, votersOnPaper, withdrawalsOf } from '../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { filesOf } from '../../../core/election/rules/appearance.ts'
 import { REQUEST_ACT } from '../../office/acts/requests/act.ts'
 import { planDraftWithdrawal } from '../../office/acts/requests/changes.ts'
 import { electionName } from '../../office/acts/requests/faults.ts'
 import { checkedReason } from '../../office/acts/requests/requests.ts'
-import { selectedRecords } from '../../office/acts/requests/subjects.ts'
-import { OfficeError, usageError } from '../../office/base/error.ts'
+import { groupForActs } from '../../office/acts/requests/subjects.ts'
+import { usageError } from '../../office/base/error.ts'
 import { requireFree, writeNewFile } from '../../office/base/files/read-write.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { joinLines } from '../../office/base/lists.ts'
 import { copyWithFiles } from '../../office/importing/drafts/appearance/copy.ts'
-import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/importing/drafts/copy.ts'
+import { copyOf, findCopyObstacle, originalOf, pollCopyOf } from '../../office/importing/drafts/copy.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { recordsIn, uuidsOf } from '../../office/network/queries/records.ts'
+import { fetchModel, fetchWholeModel } from '../../office/network/queries/members.ts'
+import { uuidsOf } from '../../office/network/queries/records.ts'
 import { requireCurrent } from '../../office/network/require-version.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
@@ -196,11 +195,7 @@ function codesNotes(original: Member, roll: string): string {
   )
 }
 
-function listCopyWarnings(
-  member: Member,
-  hasExchange: boolean,
-  isElectorate: boolean,
-): readonly string[] {
+function listCopyWarnings(member: Member, hasExchange: boolean, isElectorate: boolean): readonly string[] {
   const hasFile = readDescription(member.description).file !== undefined
   return compact([
     member.planned.opensAt <= Date.now() && 'opensAt has passed; write a new time into the file',

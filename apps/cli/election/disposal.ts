@@ -1,9 +1,9 @@
 /** Implements `psephos election dispose` and `election hold`. */
 
 import { shell } from '../../../core/base/shell.ts'
-import type { ElectionRecord, HolderOffice } from '../../../core/ledger/types.ts'
-import { fetchHeldRecords, HOLD_ACT, planNamedHold } from '../../office/acts/disposal/hold.ts'
-import { planNamedDisposal } from '../../office/acts/disposal/plan.ts'
+import type { HolderOffice } from '../../../core/ledger/types.ts'
+import { fetchHeldMembers, HOLD_ACT, planNamedHold } from '../../office/acts/disposal/hold.ts'
+import { type NamedDisposal, planNamedDisposal } from '../../office/acts/disposal/plan.ts'
 import { disposalFields, viewDisposalState } from '../../office/acts/disposal/view.ts'
 import { englishLines } from '../../office/acts/view-lines.ts'
 import { usageError } from '../../office/base/error.ts'
@@ -36,9 +36,7 @@ export async function runDispose(
   await withOffice('registrar', options, context, async (session) => {
     const { client, trust } = session
     const verify: NamedDisposal['evidence'] =
-      dossier &&
-      ((records) =>
-        verifyKeptPaths(dossier, { records, trust, reporter: context }))
+      dossier && ((records) => verifyKeptPaths(dossier, { records, trust, reporter: context }))
     const plan = await planNamedDisposal(session, id, { evidence: keepNoDossier ? 'none' : verify, reason })
     const reported = await confirmAndSign(session, plan, context)
 

@@ -1,17 +1,17 @@
 /** Implements `psephos election release`, `election declare` and `meeting declare`. */
 
-import { reconciliationOf } from '../../../client/result/reconciliation.ts'
-import { isoTime } from '../../../core/base/iso-time.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import {
   type NamedDeclaration,
   type NamedRelease,
   planNamedDeclaration,
   planNamedRelease,
 } from '../../office/acts/by-name.ts'
-import type { EarlierPaperOptions } from '../../office/acts/release/release.ts'
+import {
+  type EarlierPaperOptions,
+  hasSealedPaper,
+  reconciliationJson,
+} from '../../office/acts/release/release.ts'
 import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
 import { isFailure, OfficeError } from '../../office/base/error.ts'
 import { resultFields } from '../../office/base/terminal/result-text.ts'
@@ -78,7 +78,6 @@ export async function releaseCounts(
   const reconciliations = plan.members.filter(({ isVotedOn }) => isVotedOn).map(reconciliationJson)
   context.end({ ...reported, leftOut: leftOutJson(plan), reconciliations })
 }
-
 
 export function runDeclare(id: string, options: EndingOptions, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {

@@ -8,17 +8,21 @@ import {
   type MeetingProceedings,
   type MotionStage,
 } from '../../../client/queries/motions.ts'
-import { recordFigures } from '../../../client/queries/record-figures.ts'
-import { turnoutOf } from '../../../client/result/model.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { decide } from '../../../client/verdict/decide.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../core/ledger/record/status.ts'
 import { withConsequences } from '../../office/acts/consequences/consequences.ts'
-import { type MotionAct, planWording } from '../../office/acts/meeting/acts.ts'
+import { type Motion, type MotionAct, meetingOf, planWording } from '../../office/acts/meeting/acts.ts'
 import type { MotionWording } from '../../office/acts/meeting/drafts.ts'
 import { completeWording, planNamedMotion } from '../../office/acts/meeting/named.ts'
-import { MOTION, sayTurnout, viewMotionRequests, WORDING } from '../../office/acts/meeting/view.ts'
+import {
+  countMotion,
+  MOTION,
+  sayTurnout,
+  viewMotionRequests,
+  WORDING,
+} from '../../office/acts/meeting/view.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
 import { englishLines } from '../../office/acts/view-lines.ts'
 import { oneLine, table } from '../../office/base/format/text.ts'
@@ -135,11 +139,7 @@ function standingLines(
   ]
 }
 
-function printMeeting(
-  meeting: MeetingProceedings,
-  genesis: CertifiedGenesis,
-  context: CommandContext,
-): void {
+function printMeeting(meeting: MeetingProceedings, genesis: CertifiedGenesis, context: CommandContext): void {
   const { id, roster, motions } = meetingOf(meeting)
   const current = currentMotion(motions)
   const isOver = hasEndedWithoutResult(roster)
@@ -173,5 +173,13 @@ function printMeeting(
 function motionJson(motion: Motion): object {
   const { number, uuid: election, questions, stage } = motion
   const { figures, members, voted } = countMotion(motion)
-  return { number, election, question: questions[0]!.question, stage, members, voted, ...resultFields(decide(figures)) }
+  return {
+    number,
+    election,
+    question: questions[0]!.question,
+    stage,
+    members,
+    voted,
+    ...resultFields(decide(figures)),
+  }
 }

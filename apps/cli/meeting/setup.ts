@@ -1,13 +1,13 @@
 /** Implements `psephos meeting draft` and `psephos meeting prepare`. */
 
+import type { Member } from '../../../client/group/member.ts'
 import { writeLink } from '../../../client/links.ts'
 import { followMeeting } from '../../../client/queries/motions.ts'
 import { ok } from '../../../core/base/result.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { isRoster, seriesIdIn } from '../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { planMeeting } from '../../office/acts/meeting/drafts.ts'
 import { writeMotions } from '../../office/acts/meeting/named.ts'
+import { placeIdOf } from '../../office/acts/requests/subjects.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { type OfficeKeyOptions, withNetwork } from '../connect.ts'
@@ -28,7 +28,7 @@ export async function runDraft(
   const roster = drafted!.plan.content.drafts[0]!
   const { uuid } = roster
   const id = placeIdOf(uuid)!
-  const more = sparesArgs({ ...roster, draft: roster })
+  const more = sparesArgs(roster)
   const { folder } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
   const generate = shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`

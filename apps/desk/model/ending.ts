@@ -1,8 +1,8 @@
 /** Reads what the last tasks of an election depend on: its group, and the validators' decisions. */
 
+import type { Member } from '../../../client/group/member.ts'
 import type { GroupModel } from '../../../client/group/model.ts'
 import { maxOf } from '../../../core/base/collections.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { readGroupForActs } from '../../office/acts/requests/subjects.ts'
 import type { ValidatorDecisions } from '../../office/acts/succession.ts'
 import { afterwardsFile, type ClosingSteps } from '../store/afterwards.ts'

@@ -1,15 +1,16 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
 
+import { type Member, originalsOf } from '../../../client/group/member.ts'
 import { setOf } from '../../../core/base/collections.ts'
 import { mapAsync } from '../../../core/base/lists.ts'
 import { isBeforeCount } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { uuidsOf } from '../../office/network/queries/records.ts'
 import { lastSpareLetters, requestsOf } from '../../office/network/queries/requests.ts'
 import { keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile, markFollowUp } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'
-import { originalsIn, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
+import { type PublishedElection, resolveElection } from './members.ts'
 import { loadSpareLetters, type SpareLetter } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
 import { type DeskFiles, type ElectionSnapshot, requestsIn } from './tasks/task.ts'
@@ -41,10 +42,7 @@ export async function readFollowUps(
 }
 
 /** Returns the corrected elections whose letters can still vote in a copy. */
-async function findCodeSharers(
-  { folder }: Desk,
-  election: PublishedElection,
-): Promise<readonly Member[]> {
+async function findCodeSharers({ folder }: Desk, election: PublishedElection): Promise<readonly Member[]> {
   const copy = election.single
   if (copy === undefined || !isBeforeCount(copy)) return []
 

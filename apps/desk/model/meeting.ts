@@ -4,10 +4,10 @@
  */
 
 import { existsSync } from 'node:fs'
-import type { MeetingMotion, MeetingProceedings } from '../../../client/queries/motions.ts'
+import type { MeetingMotion } from '../../../client/queries/motions.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { memoize } from '../../../core/base/memoize.ts'
-import { administratorOf, registrarsOf } from '../../../core/ledger/record/registrars.ts'
+import type { Meeting } from '../../office/acts/meeting/acts.ts'
 import type { MotionWording } from '../../office/acts/meeting/drafts.ts'
 import { readText } from '../../office/base/files/read-write.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/base/limits.ts'
@@ -15,7 +15,6 @@ import { includesBytes } from '../../office/base/lists.ts'
 import type { SigningKey } from '../../office/network/session.ts'
 import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 import {
-  acceptedRoll,
   type MotionRolls,
   motionRoll,
   motionRollsIn,
@@ -61,10 +60,7 @@ export function seatIn({ folder, keyring }: Desk, { id }: Pick<Meeting, 'id'>): 
 }
 
 /** Returns the offices that this desk holds in a meeting. */
-export async function officesIn(
-  { folder }: Desk,
-  { roster }: Meeting,
-): Promise<readonly DeskOffice[]> {
+export async function officesIn({ folder }: Desk, { roster }: Meeting): Promise<readonly DeskOffice[]> {
   const holders = { administrator: [roster.administrator], registrar: roster.registrars }
   return (await heldOffices(folder))
     .filter(({ office, publicKey }) => includesBytes(holders[office], publicKey))

@@ -1,15 +1,20 @@
 /** Finds the corrected copies that hold no place yet, and the work that is left once a copy has taken its place. */
 
-import { sortBy, sortDescending } from '../../../../core/base/lists.ts'
+import { type Member, originalsOf } from '../../../../client/group/member.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { includesAny, sortBy, sortDescending } from '../../../../core/base/lists.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
 import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { hasEndedWithoutResult, isBeforeCount, isDraft } from '../../../../core/ledger/record/status.ts'
+import { uuidsOf } from '../../../office/network/queries/records.ts'
+import { requestId, waitingRequests } from '../../../office/network/queries/request-status.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { fetchPublishedPoll } from '../groups.ts'
-import { liveAmong } from '../members.ts'
+import { liveAmong, type PublishedElection } from '../members.ts'
+import { namedIn } from '../paper/copies.ts'
+import { loadChangedRegister } from '../spares.ts'
+import type { DeskFiles } from '../tasks/task.ts'
 
 export interface OwnCopy {
   readonly uuid: string
@@ -46,7 +51,9 @@ export async function loadOwnCopies(
 export async function fetchPendingCopies({ network }: Desk, original: Member): Promise<readonly Member[]> {
   if (!hasEndedWithoutResult(original) || original.successor !== undefined) return []
 
-  const drafts = await network!.knownMembers(uuidsOf(((await network!.elections()).value ?? []).filter(isDraft)))
+  const drafts = await network!.knownMembers(
+    uuidsOf(((await network!.elections()).value ?? []).filter(isDraft)),
+  )
   const copies = liveAmong(drafts).filter(({ corrects }) => corrects === original.uuid)
   return sortDescending(copies, ({ draftedAt }) => draftedAt)
 }
@@ -65,11 +72,7 @@ export async function afterCorrections(
 }
 
 /** Whether no voter could vote before the correction, and the letters are still right. */
-async function isUnnoticed(
-  { folder }: Desk,
-  election: PublishedElection,
-  copy: Member,
-): Promise<boolean> {
+async function isUnnoticed({ folder }: Desk, election: PublishedElection, copy: Member): Promise<boolean> {
   const originals = originalsOf(copy, election.versions)
   for (const [i, original] of originals.entries()) {
     if (original.roll === undefined) continue

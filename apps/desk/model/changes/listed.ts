@@ -1,13 +1,11 @@
 /** Gives an election and its corrected copies one line in the network's list. */
 
-import { readOriginals } from '../../../../client/queries/group.ts'
 import { groupBy, indexBy } from '../../../../core/base/collections.ts'
 import { mapAsync, sortDescending } from '../../../../core/base/lists.ts'
 import { memoize } from '../../../../core/base/memoize.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
-import { seriesIdIn } from '../../../../core/ledger/record/series.ts'
 import { hasEnded, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { placeIdOf } from '../../../office/acts/requests/subjects.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import type { ElectionListEntry, NetworkCache } from '../network-cache.ts'
 

@@ -2,33 +2,29 @@
 
 import type { Member } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
-import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { membershipOf } from '../../../../core/ledger/record/series.ts'
-import {
-  hasEndedWithoutResult,
-  isCancelledAfterCount,
-  statusOf,
-} from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { viewWithdrawn } from '../../../office/acts/draft/correction.ts'
 import { isChangeable } from '../../../office/acts/requests/subjects.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
-import { copyOf, originalOf, whyUncorrectable } from '../../../office/importing/drafts/copy.ts'
+import {
+  afterCancelling,
+  copyOf,
+  findCopyObstacle,
+  originalOf,
+} from '../../../office/importing/drafts/copy.ts'
 import { keptTermsOf, withTerms } from '../../../office/importing/drafts/default-terms.ts'
 import { isTooOld } from '../../../office/network/require-version.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
 import { folderOf } from '../../model/desk.ts'
-import { asIfCancelled } from '../../model/draft-context.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { ownRecord } from '../../model/members.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { type ElectionSnapshot, isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { type DraftContent, draftContent } from '../../store/draft.ts'
 import { drawDraftLinks } from '../draft/links.ts'
-import { type CopySource, findPollDraft, loadCopySource, recordToDraft } from '../draft/source.ts'
+import { type CopySource, findPollDraft, loadCopySource } from '../draft/source.ts'
 import { stepLink } from '../draft/steps.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
@@ -77,8 +73,7 @@ export function isRedrafted({ papers, members, snapshot }: DeskElection): boolea
   return (
     papers !== undefined &&
     members.every(
-      (member) =>
-        !member.roll && isChangeable(member, snapshot.now) && isAdministratorOf(member, snapshot),
+      (member) => !member.roll && isChangeable(member, snapshot.now) && isAdministratorOf(member, snapshot),
     )
   )
 }
@@ -160,8 +155,7 @@ export function correctButton(
     return paper === undefined && editForm(election.uuid, button(label, undefined, 'plain'))
   const member = paper ?? election.single
   // The copy of an electorate must keep its ballot.
-  if (!member?.isVotedOn || group?.addsUp || !isChangeable(member, now))
-    return false
+  if (!member?.isVotedOn || group?.addsUp || !isChangeable(member, now)) return false
 
   const { uuid, title: name } = member
   const named = { 'aria-label': paper && `${label}: ${name}` }
@@ -186,9 +180,7 @@ export async function copyOffer(
       newId('copy'),
       member.status !== 'cancelled' && trusteesField(request),
       submitRow(
-        member.status === 'failed' || member.isVoided
-          ? texts.ending.again
-          : texts.plans.copy,
+        member.status === 'failed' || member.isVoided ? texts.ending.again : texts.plans.copy,
         undefined,
         election.papers && 'secondary',
       ),

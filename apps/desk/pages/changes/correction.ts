@@ -1,7 +1,7 @@
 /** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type CorrectionPlan, viewCorrection } from '../../../office/acts/draft/correction.ts'
 import { type DifferenceRow, listDifferences } from '../../../office/acts/draft/differences.ts'
 import { plannedRecords } from '../../../office/acts/draft/view.ts'
@@ -14,7 +14,7 @@ import { folderOf } from '../../model/desk.ts'
 import { fetchDraftProblems } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
-import { recordsOf, resolveElection } from '../../model/members.ts'
+import { resolveElection } from '../../model/members.ts'
 import { planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { isToDo } from '../../model/tasks/index.ts'
@@ -104,8 +104,7 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
   const { texts, work } = request
   const { uuid, snapshot, acceptedRoll, slowest } =
     (edit.poll && (await loadElection(request, edit.poll))) || edit
-  const hasFile =
-    snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.registrars.length > 1)
+  const hasFile = snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.registrars.length > 1)
   const hasCodes = !hasEndedWithoutResult(slowest) && (hasFile || isToDo(snapshot, 'codes'))
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
   if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
@@ -124,10 +123,7 @@ function writeReason(texts: LocalTexts, { title }: Member, rows: readonly Differ
 }
 
 /** Counts the earlier paper voters, if this signature covers the copy's roll. */
-function countPaperVoters(
-  { content, publication }: CorrectionPlan,
-  lineage: readonly Member[],
-): number {
+function countPaperVoters({ content, publication }: CorrectionPlan, lineage: readonly Member[]): number {
   if (content.list === undefined) return 0
   return earlierPaperVoters(plannedRecords(publication)[0]!, lineage)
 }

@@ -1,26 +1,23 @@
 /** The page "Changes and corrections": the waiting requests, the changes that are possible, and those that were made. */
 
-import { madeText, outageLines } from '../../../../client/changes/lines.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
-import { without } from '../../../../core/base/lists.ts'
-import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { latestCountStartOf, madeChanges, provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
+import { compact, without } from '../../../../core/base/lists.ts'
 import { awaitsCount, hasEndedWithoutResult, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
 import { findOffer } from '../../../office/acts/offers.ts'
 import { awaitsTotals } from '../../../office/acts/release/release.ts'
 import { CHANGE_ACTS, reopeningProblems } from '../../../office/acts/requests/changes.ts'
-import { affectedBy, selectedRecords } from '../../../office/acts/requests/subjects.ts'
+import { signerNames } from '../../../office/acts/requests/outcome.ts'
+import { listMadeChanges, wordCourse } from '../../../office/acts/requests/overview.ts'
+import { affectedBy } from '../../../office/acts/requests/subjects.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
-import { recordsIn } from '../../../office/network/queries/records.ts'
-import { registrarNames } from '../../../office/network/queries/request-status.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
@@ -61,16 +58,26 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const members = affectedBy('close', group, now)
   const words = await loadChangeLocale(texts, slowest)
   // A change of one voter has another id on each ballot paper.
-  const wholes = groupBy(requestsIn(members, now), ([id, [first]]) => (first!.whole ? toHex(first!.whole.id) : id))
+  const wholes = groupBy(requestsIn(members, now), ([id, [first]]) =>
+    first!.whole ? toHex(first!.whole.id) : id,
+  )
   const requests = Array.from(wholes.values(), (parts) =>
-    requestHtml(request, election, words, parts.flatMap(([, parts]) => parts)),
+    requestHtml(
+      request,
+      election,
+      words,
+      parts.flatMap(([, parts]) => parts),
+    ),
   )
 
   const offers = await drawOffers(request, election, group, group.roster ? members : group.selected)
   const offices = await request.network!.knownOffices()
   const history = members
     .filter(({ changes }) => changes.length > 0)
-    .map((member) => [members.length > 1 && paragraph(recordName(member)), historyHtml(request, offices, member, words)])
+    .map((member) => [
+      members.length > 1 && paragraph(recordName(member)),
+      historyHtml(request, offices, member, words),
+    ])
   const { outages } = wordCourse(slowest, words)
 
   return {
@@ -102,30 +109,42 @@ async function drawOffers(
   const { texts, now } = request
   const { uuid, snapshot, slowest } = election
   const hasSeat = isRegistrar(snapshot)
-  const offered = without(CHANGE_ACTS, ['correct', 'reopen']).filter((act) => findOffer(act, group, snapshot).ok)
+  const offered = without(CHANGE_ACTS, ['correct', 'reopen']).filter(
+    (act) => findOffer(act, group, snapshot).ok,
+  )
   // The withdrawal of a draft needs fewer signatures than its cancellation.
   const changes = without(offered, offered.includes('draft') ? ['cancel'] : [])
 
   const { terms, isVotedOn, planned, voted } = slowest!
   const { earliest = Infinity, leastVoters = 0 } = terms.closing ?? {}
-  const lacksBallots = isVotedOn && isBeforeClosing(slowest!) && earliest < planned.closesAt && voted < leastVoters
+  const lacksBallots =
+    isVotedOn && isBeforeClosing(slowest!) && earliest < planned.closesAt && voted < leastVoters
 
   return compact<PageContent>([
     ...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)),
     hasSeat && selected.some(takesVoterChanges) && linkToPage('spares', uuid, texts.spares.title),
     ...changes.map((act) => link(linkTo('change', uuid, { act }), actName(texts, act))),
     hasSeat && awaitsTotals(slowest!) && taskLink(texts, 'totals', uuid),
-    hasSeat && requestsOf(selected, now).some(({ kind }) => kind === 'release') && taskLink(texts, 'release', uuid),
+    hasSeat &&
+      requestsOf(selected, now).some(({ kind }) => kind === 'release') &&
+      taskLink(texts, 'release', uuid),
     correctionsHtml(request, election, (await loadVote(request, uuid))?.corrections),
     lacksBallots && withDetailBelow(actName(texts, 'close'), texts.meeting.tooFew({ count: leastVoters })),
   ])
 }
 
-function historyHtml({ texts }: DeskPageRequest, offices: CertifiedGenesis, member: Member, words: ChangeLocale): Html {
+function historyHtml(
+  { texts }: DeskPageRequest,
+  offices: CertifiedGenesis,
+  member: Member,
+  words: ChangeLocale,
+): Html {
   const rows = listMadeChanges(member, words).map((made) => {
     const names = words.format.names(signerNames(made, offices))
     const line = lineHtml(made.text)
-    return names === '' ? line : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)
+    return names === ''
+      ? line
+      : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)
   })
   return list(rows, 'rows')
 }

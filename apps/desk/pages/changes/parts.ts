@@ -1,11 +1,10 @@
 /** Prepares the texts about an election's changes. */
 
-import { courseLines } from '../../../../client/changes/lines.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
-import type { WithCompanion } from '../../../../core/ledger/record/companion.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { loadTexts } from '../../../locales/compiled/changes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { wordCourse } from '../../../office/acts/requests/overview.ts'
 import { zoneOfElection } from '../../../office/acts/view.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { isolated } from '../../../office/documents/report/locale.ts'
@@ -14,7 +13,10 @@ import { previewFormatOf } from '../frame/format.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
 
-export async function loadChangeLocale(texts: Texts, election: Parameters<typeof zoneOfElection>[0]): Promise<ChangeLocale> {
+export async function loadChangeLocale(
+  texts: Texts,
+  election: Parameters<typeof zoneOfElection>[0],
+): Promise<ChangeLocale> {
   return {
     changes: await loadTexts(texts.tag),
     format: previewFormatOf(texts),

@@ -1,9 +1,8 @@
 /** The form and the signing page with which a registrar or the administrator places or lifts a hold. */
 
-import { findStandingHold } from '../../../../core/ledger/record/disposal.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { fetchHeldRecords, HOLD_ACT, planHold } from '../../../office/acts/disposal/hold.ts'
+import { fetchHeldMembers, HOLD_ACT, isHolding, planHold } from '../../../office/acts/disposal/hold.ts'
 import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { isFailure } from '../../../office/base/error.ts'

@@ -1,9 +1,8 @@
 /** Says what the desk's own folder still has of a vote that is disposed of, and deletes its copy of the ballots. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { flatMapAsync } from '../../../../core/base/lists.ts'
-import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { fetchHeldRecords } from '../../../office/acts/disposal/hold.ts'
+import { fetchHeldMembers } from '../../../office/acts/disposal/hold.ts'
 import { deleteBallotCopies, findBallotCopies } from '../../model/disposal.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { uuidsOf } from '../../model/members.ts'
@@ -34,7 +33,8 @@ export const copiesPage: DeskPage = actPage('disposal-copies', async (request, e
   const t = texts.disposal
   const members = election.slowest ? await fetchHeldMembers(await network!.client(), uuid) : []
   const ids = listFolderIds(election, members)
-  const paths = members.length > 0 && members.every(({ isDisposed }) => isDisposed) ? findBallotCopies(request, ids) : []
+  const paths =
+    members.length > 0 && members.every(({ isDisposed }) => isDisposed) ? findBallotCopies(request, ids) : []
   if (form && paths.length > 0) await deleteBallotCopies(request, ids)
   if (form || paths.length === 0) return goToPage('disposal', uuid)
 
@@ -51,10 +51,7 @@ export const copiesPage: DeskPage = actPage('disposal-copies', async (request, e
   }
 })
 
-function listFolderIds(
-  { uuid, voteId }: DeskElection,
-  members: readonly Member[],
-): readonly string[] {
+function listFolderIds({ uuid, voteId }: DeskElection, members: readonly Member[]): readonly string[] {
   return [uuid, voteId, ...uuidsOf(members)]
 }
 
@@ -78,7 +75,10 @@ export async function drawOwnFiles(
     list(
       [
         ...groups.map((id) => link(linkTo('destroy', uuid, { what: id }), places[id].name)),
-        hasCopies && (members.every(({ isDisposed }) => isDisposed) ? linkToPage('disposal-copies', uuid, t.copies) : t.copies),
+        hasCopies &&
+          (members.every(({ isDisposed }) => isDisposed)
+            ? linkToPage('disposal-copies', uuid, t.copies)
+            : t.copies),
       ],
       'rows',
     ),

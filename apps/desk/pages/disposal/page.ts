@@ -1,12 +1,11 @@
 /** The page that says how a vote's disposal stands, and on which a registrar gives the evidence for one, and signs. */
 
-import { isRegistrarOf } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
-import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import type { KeptEvidence } from '../../../office/acts/disposal/evidence.ts'
 import { type DisposalGroup, fetchDisposalGroup } from '../../../office/acts/disposal/group.ts'
 import { checkDisposal, planDisposal } from '../../../office/acts/disposal/plan.ts'
 import { listSignatures, viewDisposalState, viewSignatures } from '../../../office/acts/disposal/view.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { isFailure } from '../../../office/base/error.ts'
 import { userText } from '../../../office/base/format/html.ts'
@@ -110,7 +109,10 @@ async function drawRequest(visit: Visit, errors: FieldErrors, form?: SubmittedFo
   const offer = offerOf(() => checkDisposal(group, election.snapshot))
   // The state above has named the hold, and an administrator comes here only to place one.
   if (!offer.ok)
-    return !isFailure(offer.error, 'disposal-held', 'unknown-registrar') && errorHtml(texts, offer.error, election.uuid)
+    return (
+      !isFailure(offer.error, 'disposal-held', 'unknown-registrar') &&
+      errorHtml(texts, offer.error, election.uuid)
+    )
 
   const asked = pendingRequestsFor('dispose', group.members, election)
   if (asked.signed.length > 0) return signedHtml(request, election, asked)

@@ -1,32 +1,31 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
 
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { isRegistrarOf, type Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
-import { compact, countWhere } from '../../../../core/base/lists.ts'
-import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { statusOf } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { compact, countWhere, includesAny } from '../../../../core/base/lists.ts'
 import { planSignature } from '../../../office/acts/cosign.ts'
-import { contestsOf } from '../../../office/acts/declaration/contests.ts'
+import { contestsOf, narrowToContests } from '../../../office/acts/declaration/contests.ts'
 import { listDecisiveSealed, planDeclaration } from '../../../office/acts/declaration/declaration.ts'
 import { listContests } from '../../../office/acts/declaration/view.ts'
+import { findOffer } from '../../../office/acts/offers.ts'
 import { reasonError } from '../../../office/acts/requests/requests.ts'
-import { narrowGroup } from '../../../office/acts/requests/subjects.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Problem } from '../../../office/base/diagnostics/problem.ts'
 import { isFailure } from '../../../office/base/error.ts'
+import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { idOf } from '../../../office/network/queries/request-status.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
-import { tasksOf } from '../../model/tasks/index.ts'
-import { holdsSeat } from '../../model/tasks/task.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { lead, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { refuseStalePlan, signAct } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
@@ -64,7 +63,10 @@ async function answerDeclaration(
   if (due.length === 0 && declaredAt(members) > 0) return goToPage('declaration', uuid)
   // The form for uncertain ballots leads to the sealed ones that are in the way.
   const offer = findOffer('declare', group, snapshot)
-  if (!offer.ok && (offer.error.code !== 'difference-open' || !members.some((one) => isRegistrarOf(one, snapshot.registrar))))
+  if (
+    !offer.ok &&
+    (offer.error.code !== 'difference-open' || !members.some((one) => isRegistrarOf(one, snapshot.registrar)))
+  )
     return { title, body: errorHtml(texts, offer.error) }
 
   const { isNotSound, isNotSoundStory } = texts.afterwards.result

@@ -4,13 +4,13 @@ import type { Member } from '../../../../client/group/member.ts'
 import { without } from '../../../../core/base/lists.ts'
 import type { DeclaredContest } from '../../../office/acts/declaration/contests.ts'
 import {
+  areOpened,
   isVoidable,
   lackingBallots,
   listDecisiveSealed,
 } from '../../../office/acts/declaration/declaration.ts'
 import { listFigures } from '../../../office/acts/declaration/view.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
-import { hasSealedBallots } from '../../../office/network/queries/sealed-totals.ts'
 import { actions, heading, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { showPart } from '../frame/view.ts'

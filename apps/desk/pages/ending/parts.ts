@@ -2,18 +2,11 @@
 
 import type { Member } from '../../../../client/group/member.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
-import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
-import type { ElectionRecord, WholeAct } from '../../../../core/ledger/types.ts'
+import type { WholeAct } from '../../../../core/ledger/types.ts'
 import { REQUEST_ACT } from '../../../office/acts/requests/act.ts'
-import { asMember } from '../../../office/acts/requests/faults.ts'
 import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
-import { recordsIn } from '../../../office/network/queries/records.ts'
-import {
-  type AnyStatus,
-  awaitedBy,
-  idOf,
-  waitingActs,
-} from '../../../office/network/queries/request-status.ts'
+import { canAnswer } from '../../../office/acts/requests/requests.ts'
+import { type AnyStatus, idOf, waitingActs } from '../../../office/network/queries/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
@@ -34,9 +27,7 @@ export function pendingRequestsFor(
   members: readonly Member[],
   { snapshot: { registrar, now } }: DeskElection,
 ): PendingRequests {
-  const parts = waitingActs(members, now).filter(
-    ({ request }) => request.change.kind === kind,
-  )
+  const parts = waitingActs(members, now).filter(({ request }) => request.change.kind === kind)
   const whole = [...groupBy(parts, idOf).values()].filter(
     (statuses) => statuses.length === statuses[0]!.whole?.elections,
   )

@@ -1,12 +1,12 @@
 /** The pages on which registrars compare ballots and voters, and release the count: of all ballot papers, or some. */
 
-import { waitLines } from '../../../../client/changes/count.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { isRegistrarOf, type Member, memberOf } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
 import { mapAsync, unique } from '../../../../core/base/lists.ts'
 import { awaitsCount, hasCountBegun, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { planSignature } from '../../../office/acts/cosign.ts'
+import { findOffer } from '../../../office/acts/offers.ts'
 import { hashOfPlan } from '../../../office/acts/plan.ts'
 import {
   awaitsTotals,
@@ -17,23 +17,22 @@ import {
   type ReleasePlan,
 } from '../../../office/acts/release/release.ts'
 import {
-  findHeldUpPapers,
   findPriorCancellation,
   planCountOfOthers,
   wordShortages,
 } from '../../../office/acts/release/short-papers.ts'
 import { listChecks } from '../../../office/acts/release/view.ts'
 import { announcingNothing } from '../../../office/acts/requests/announcement.ts'
+import { wordCourse } from '../../../office/acts/requests/overview.ts'
 import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
 import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { takesUnstrikes } from '../../../office/acts/strike/unstrike.ts'
 import { mergeProblems } from '../../../office/base/diagnostics/problem.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
 import { idOf } from '../../../office/network/queries/request-status.ts'
-import { listRequests, requestsOf } from '../../../office/network/queries/requests.ts'
+import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
-import { recordsIn } from '../../model/members.ts'
 import { registersOf } from '../../model/paper/carried.ts'
 import { isPlain } from '../../model/paper/joined-acts.ts'
 import { fetchLapsed } from '../../model/paper/late.ts'
@@ -41,7 +40,7 @@ import { needsOwnSignature } from '../../model/paper/status.ts'
 import { fetchVotersHome } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { leavesOutPapers } from '../../model/tasks/requests.ts'
-import { holdsSeat, isRegistrar } from '../../model/tasks/task.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { actPage } from '../elections/election-page.ts'
@@ -151,7 +150,9 @@ async function showBar(
   const bars = plan.problems.filter(({ isBarring }) => isBarring)
   if (bars.length === 0) return undefined
 
-  const copies = plan.requests.map(memberOf).filter(({ uuid }) => bars.some(({ field }) => field?.[0] === uuid))
+  const copies = plan.requests
+    .map(memberOf)
+    .filter(({ uuid }) => bars.some(({ field }) => field?.[0] === uuid))
   const voters = copies.flatMap(({ uuid }) => uncarried?.get(uuid) ?? [])
   const homes = unique(await mapAsync(copies, (copy) => fetchVotersHome(request, copy)))
   const body = [
@@ -309,11 +310,7 @@ async function showSigning(
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
-function mendsHtml(
-  { texts }: DeskPageRequest,
-  election: string,
-  members: readonly Member[],
-): PageContent {
+function mendsHtml({ texts }: DeskPageRequest, election: string, members: readonly Member[]): PageContent {
   return list([
     taskLink(texts, 'paper', election),
     members.some(takesUnstrikes) && linkToPage('unstrike', election, texts.unstrike.agreed),
@@ -337,10 +334,7 @@ async function strikesHtml(
   return (await fetchLapsed(request, home)).length > 0 ? drawLapsed(texts, home.uuid) : undefined
 }
 
-function totalsHtml(
-  { texts: { elections: t } }: DeskPageRequest,
-  members: readonly Member[],
-): PageContent {
+function totalsHtml({ texts: { elections: t } }: DeskPageRequest, members: readonly Member[]): PageContent {
   const links = members.map(({ uuid, title }) =>
     linkToPage('totals', uuid, html`${t.tasks.totals}: ${userText(title)}`),
   )
@@ -359,7 +353,11 @@ async function showRevocation(
   if (revocation.isSigned)
     return {
       title: request.texts.elections.tasks.release,
-      body: await signedHtml(request, election, pendingRequestsFor('remove', [memberOf(revocation)], election)),
+      body: await signedHtml(
+        request,
+        election,
+        pendingRequestsFor('remove', [memberOf(revocation)], election),
+      ),
     }
   return signAct(request, signingAt(path, election, plan), form)
 }

@@ -2,25 +2,20 @@
  * The page on which registrars, or else the administrator, give the seat of a removed key to its successor.
  */
 
-import { changeText } from '../../../../client/changes/lines.ts'
-import { currentRecords } from '../../../../client/queries/group.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import type { SuccessionAct } from '../../../../core/ledger/types.ts'
-import {
-  awaitsAdministrator,
-  planSuccession,
-  readDecisions,
-  vacanciesOf,
-} from '../../../office/acts/succession.ts'
+import { findOffer } from '../../../office/acts/offers.ts'
+import { wordAct } from '../../../office/acts/requests/overview.ts'
+import { planSuccession, readDecisions } from '../../../office/acts/succession.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import { fetchDecisions, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { holdsSeat } from '../../model/tasks/task.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
+import { errorText } from '../frame/errors.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
@@ -46,12 +41,22 @@ async function answerSuccession(
   if (!slowest || !known) return messageScreen(title, whyNoRecord(request, election))
 
   // Unlike the list of tasks, this page also offers the seats that only a disposal needs.
-  const { hasDisposals = false } = await readDecisions({ client: await network!.client(), trust: network!.trust })
+  const { hasDisposals = false } = await readDecisions({
+    client: await network!.client(),
+    trust: network!.trust,
+  })
   const decisions = { ...known, hasDisposals }
   const genesis = await network!.knownOffices()
-  const scope = findOffer('successor', await readGroupAt(request, election), { ...snapshot, decisions, genesis })
+  const scope = findOffer('successor', await readGroupAt(request, election), {
+    ...snapshot,
+    decisions,
+    genesis,
+  })
   if (!scope.ok)
-    return { title, body: [paragraph(errorText(texts, scope.error)), buttonLine('election', uuid, texts.continue)] }
+    return {
+      title,
+      body: [paragraph(errorText(texts, scope.error)), buttonLine('election', uuid, texts.continue)],
+    }
 
   const { members, office, choices: offers } = scope.value
   const asked = pendingRequestsFor('succeed', office === 'registrar' ? members : [], election)

@@ -5,24 +5,26 @@
  * Their signatures then do not add up, and one clerk must press the button again.
  */
 
-import { waitLines } from '../../../../client/changes/count.ts'
-import { failureLines } from '../../../../client/changes/lines.ts'
-import { isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/queries/motions.ts'
-import { recordFigures } from '../../../../client/queries/record-figures.ts'
-import { turnoutOf } from '../../../../client/result/model.ts'
-import { hasSignedRoll } from '../../../../core/ledger/changes/spares.ts'
-import { cancellationOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { statusOf } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { isOnFloor } from '../../../../client/queries/motions.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type MotionAct, planMotion, requestsFor } from '../../../office/acts/meeting/acts.ts'
-import { listUnusualTerms } from '../../../office/acts/meeting/drafts.ts'
-import { sayEffect, sayTurnout, viewWording } from '../../../office/acts/meeting/view.ts'
+import {
+  checkMotion,
+  findOutdatedRoll,
+  listRollSigners,
+  type Meeting,
+  type Motion,
+  type MotionAct,
+  planMotion,
+  requestsFor,
+} from '../../../office/acts/meeting/acts.ts'
+import { countMotion, sayEffect, sayTurnout, viewWording } from '../../../office/acts/meeting/view.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
 import { hashOfPlan } from '../../../office/acts/plan.ts'
 import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
-import { rollStatusOf } from '../../../office/acts/roll/roll-transactions.ts'
+import { wordCourse } from '../../../office/acts/requests/overview.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
+import { includesBytes } from '../../../office/base/lists.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
 import { rosterIdOf } from '../../model/meeting.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
@@ -38,7 +40,7 @@ import {
   remark,
   reminder,
 } from '../frame/components.ts'
-import { drawMessage } from '../frame/errors.ts'
+import { drawMessage, errorText } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { isolatedParagraphs, submitRow } from '../frame/patterns.ts'
@@ -77,10 +79,7 @@ async function drawWait(texts: Texts, motion: Motion): Promise<PageContent> {
         'secondary',
       )
     : sideButton('release', election, texts.elections.tasks.release)
-  return [
-    isolatedParagraphs([...wait, ...failure]),
-    motion.status === 'closed' && paragraph(remedy),
-  ]
+  return [isolatedParagraphs([...wait, ...failure]), motion.status === 'closed' && paragraph(remedy)]
 }
 
 /** Draws the turnout and the quorum, which the page updates without reloading. */

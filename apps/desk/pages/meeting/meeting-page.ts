@@ -1,10 +1,12 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
-import { followMeeting, type MeetingProceedings } from '../../../../client/queries/motions.ts'
+import type { DeskElection } from '../../model/desk-election.ts'
+import { followMeeting } from '../../../../client/queries/motions.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { type Meeting, meetingOf } from '../../../office/acts/meeting/acts.ts'
 import { type ActPlan, approve, hashOfPlan } from '../../../office/acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../../../office/acts/requests/disclosure.ts'
 import { type UnreportedAct, wordView } from '../../../office/acts/view.ts'
@@ -19,11 +21,17 @@ import { facts } from '../frame/components.ts'
 import { DISCLOSURE_FIELD, drawDisclosure, takeDisclosure } from '../frame/disclosure.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { hiddenFields, postForm } from '../frame/fields.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { goToPage, submitRow } from '../frame/patterns.ts'
 import { addConsequences, drawProblems } from '../frame/signing.ts'
 import { about } from '../frame/subject.ts'
 import { loadViewLocale } from '../frame/view.ts'
-import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  linkTo,
+  type PageResponse,
+  type RedirectResponse,
+} from '../page.ts'
 import { timeText } from '../phrases.ts'
 
 /** The name of the field with the hash of a plan whose consequences the clerk has seen. */
@@ -32,11 +40,7 @@ const SEEN_FIELD = 'seen'
 export function meetingPage(
   path: string,
   show: (request: DeskPageRequest, meeting: Meeting) => Promise<PageResponse>,
-  submit: (
-    request: DeskPageRequest,
-    meeting: Meeting,
-    form: SubmittedForm,
-  ) => Promise<PageResponse>,
+  submit: (request: DeskPageRequest, meeting: Meeting, form: SubmittedForm) => Promise<PageResponse>,
 ): DeskPage {
   return {
     path,

@@ -1,11 +1,11 @@
 /** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
 
-import { isOnFloor, type MeetingProceedings } from '../../../../client/queries/motions.ts'
+import { isOnFloor } from '../../../../client/queries/motions.ts'
 import { countDistinct } from '../../../../core/base/lists.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import {
+  type Meeting,
   type MotionPlan,
   planMotion,
   planWording,

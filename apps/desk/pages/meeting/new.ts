@@ -12,7 +12,6 @@ import {
 } from '../../../../core/election/rules/limits.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { MAX_VOTERS } from '../../../../core/ledger/limits.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { PUBLICATION } from '../../../office/acts/draft/view.ts'
 import { planMeeting } from '../../../office/acts/meeting/drafts.ts'
 import { USUAL_MOTIONS } from '../../../office/acts/meeting/limits.ts'

@@ -2,18 +2,20 @@
 
 import { memberOf } from '../../../../client/group/member.ts'
 import { writeLink } from '../../../../client/links.ts'
-import {
-  currentMotion,
-  isOnFloor,
-  type MeetingMotion,
-  type MeetingProceedings,
-} from '../../../../client/queries/motions.ts'
+import { currentMotion, isOnFloor } from '../../../../client/queries/motions.ts'
 import { utf8 } from '../../../../core/base/bytes.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { isHandover } from '../../../office/acts/handover.ts'
-import { motionOnFloor, planMotion } from '../../../office/acts/meeting/acts.ts'
+import {
+  checkWording,
+  type Meeting,
+  type Motion,
+  motionOnFloor,
+  planMotion,
+} from '../../../office/acts/meeting/acts.ts'
 import { MOTION, viewMotionRequests } from '../../../office/acts/meeting/view.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/codes/motion-rolls.ts'
@@ -30,7 +32,6 @@ import {
   rosterIdOf,
   seatIn,
 } from '../../model/meeting.ts'
-import { recordsIn } from '../../model/members.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { saveMotions } from '../../store/motions.ts'
 import { drawWidgetLines } from '../elections/widget.ts'
@@ -53,6 +54,7 @@ import {
   withDetail,
 } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
+import { errorText } from '../frame/errors.ts'
 import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
@@ -184,11 +186,7 @@ async function drawControls(
   ]
 }
 
-function wordingLinks(
-  { texts }: DeskPageRequest,
-  meeting: Meeting,
-  motion: Motion | undefined,
-): PageContent {
+function wordingLinks({ texts }: DeskPageRequest, meeting: Meeting, motion: Motion | undefined): PageContent {
   const t = texts.meeting
   const offer = offerOf(() => checkWording(meeting, meeting.roster))
   if (!offer.ok) return remark(errorText(texts, offer.error))
@@ -219,16 +217,15 @@ function drawMotionList(
 }
 
 /** Leads to the declaration of all results that are provisional, and to the sheets of the declared ones. */
-function endingLinks(
-  { texts, now }: DeskPageRequest,
-  meeting: Meeting,
-  isOver: boolean,
-): PageContent {
+function endingLinks({ texts, now }: DeskPageRequest, meeting: Meeting, isOver: boolean): PageContent {
   const { tasks } = texts.elections
   const isDue = requestsOf(meeting.motions, now).some(({ kind }) => kind === 'declare')
   const kind = isOver ? 'primary' : 'secondary'
   if (isDue) return buttonParagraph(linkIn(meeting, 'declare'), tasks['declare-all'], kind)
-  return declaredAt(meeting.motions) > 0 && buttonParagraph(linkIn(meeting, 'declaration'), tasks.declaration, kind)
+  return (
+    declaredAt(meeting.motions) > 0 &&
+    buttonParagraph(linkIn(meeting, 'declaration'), tasks.declaration, kind)
+  )
 }
 
 async function moreLinks(request: DeskPageRequest, meeting: Meeting): Promise<PageContent> {
@@ -328,11 +325,7 @@ async function submit(
 }
 
 /** Stores another registrar's file, encrypted or plain, if it fits. */
-async function bring(
-  request: DeskPageRequest,
-  meeting: Meeting,
-  form: SubmittedForm,
-): Promise<void> {
+async function bring(request: DeskPageRequest, meeting: Meeting, form: SubmittedForm): Promise<void> {
   let bytes = (await form.file('motions'))?.bytes
   if (bytes && isHandover(bytes)) {
     const roster = (await loadElection(request, rosterIdOf(meeting)))!

@@ -1,7 +1,10 @@
 /** The acts on a motion, and what their officers see: its wording as the network has it, its turnout and its requests. */
+
+import type { Member } from '../../../../client/group/member.ts'
 import { isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/queries/motions.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import { readDescription } from '../../../../client/queries/translations.ts'
+import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { turnoutOf } from '../../../../client/result/model.ts'
 import { openRequests } from '../../../../core/ledger/changes/allowed.ts'
 import type { WithCompanion } from '../../../../core/ledger/record/companion.ts'

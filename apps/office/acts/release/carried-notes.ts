@@ -7,6 +7,7 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { readOriginals } from '../../../../client/queries/group.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
@@ -23,6 +24,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { hasAdditions } from '../../register/codes/changes/added.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
+import { asMember } from '../requests/faults.ts'
 import { fetchRollExchanges } from '../strike/strike-keys.ts'
 
 interface Carried {
@@ -144,10 +146,7 @@ export interface CarryComparison<V> {
 export async function checkCarried<V>(
   client: Client,
   { record }: Member,
-  compare: (
-    copy: Member,
-    original: Member,
-  ) => Promise<CarryComparison<V> | 'void' | undefined>,
+  compare: (copy: Member, original: Member) => Promise<CarryComparison<V> | 'void' | undefined>,
 ): Promise<readonly V[] | undefined> {
   const check = async (
     copy: ElectionRecord,

@@ -6,6 +6,7 @@ import type { GroupModel } from '../../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup, readOriginals } from '../../../../client/queries/group.ts'
 import { shortageOf } from '../../../../client/queries/short-members.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { isoTime } from '../../../../core/base/iso-time.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import { countUnfinishedVoterStrikes } from '../../../../core/ledger/count/closed.ts'
 import { countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
@@ -412,7 +413,12 @@ function findDifference(record: ElectionRecord): readonly Problem[] {
 /** Returns the figures that registrars compare before a release, as JSON. */
 export function reconciliationJson({ record, uuid }: Member): object {
   const { deadline, releasedAt, ...figures } = reconciliationOf(record)
-  return { election: uuid, ...figures, deadline: deadline && isoTime(deadline), releasedAt: releasedAt && isoTime(releasedAt) }
+  return {
+    election: uuid,
+    ...figures,
+    deadline: deadline && isoTime(deadline),
+    releasedAt: releasedAt && isoTime(releasedAt),
+  }
 }
 
 /** Whether the totals of an election leave out paper ballots that are sealed. */

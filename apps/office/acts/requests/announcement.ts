@@ -3,8 +3,12 @@
  * after the cancellation. So the reason is all that other desks know of the edit, and its arrow tells them,
  * in any language, that a copy will follow.
  */
+
+import type { Member } from '../../../../client/group/member.ts'
 import { utf8 } from '../../../../core/base/bytes.ts'
 import { MAX_CHANGE_REASON_BYTES } from '../../../../core/ledger/limits.ts'
+import { findNamedCodeMaker } from '../../../../core/ledger/record/maker.ts'
+import { printerOf } from '../../../../core/ledger/record/registrars.ts'
 import type { ChangeRequest, WholeAct } from '../../../../core/ledger/types.ts'
 
 const ARROW = ' → '

@@ -7,6 +7,7 @@ import { groupBy } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
 import { shownDraft } from '../../../../core/ledger/record/companion.ts'
+import { isDisclosureReason } from '../../../../core/ledger/record/secrecy.ts'
 import type { ElectionDraft, Lot, WholeAct } from '../../../../core/ledger/types.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
@@ -152,9 +153,14 @@ export function findCompletable(
   outcomes: readonly AnyStatus[],
 ): { readonly uuid: string; readonly id: string; readonly isDisclosure: boolean } | undefined {
   const waiting = outcomes.find(
-    (status) => status.state === 'waiting' && status.missing > 0 && awaitedBy(status).length >= status.missing,
+    (status) =>
+      status.state === 'waiting' && status.missing > 0 && awaitedBy(status).length >= status.missing,
   )
   // A disposal needs each signer's own evidence.
   if (waiting === undefined || waiting.request.change.kind === 'dispose') return undefined
-  return { uuid: waiting.member.uuid, id: idOf(waiting), isDisclosure: isDisclosureReason(waiting.request.reason) }
+  return {
+    uuid: waiting.member.uuid,
+    id: idOf(waiting),
+    isDisclosure: isDisclosureReason(waiting.request.reason),
+  }
 }

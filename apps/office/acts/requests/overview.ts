@@ -1,5 +1,13 @@
 /** Words how an election stands, and draws the table of a whole vote. */
 
+import { waitLines } from '../../../../client/changes/count.ts'
+import {
+  changeText,
+  courseLines,
+  failureLines,
+  madeText,
+  outageLines,
+} from '../../../../client/changes/lines.ts'
 import { hasTurnout, stateText } from '../../../../client/changes/status.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
 import { drawOverview } from '../../../../client/drawing/overview.ts'
@@ -9,7 +17,9 @@ import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
 import { type OverviewPaper, overviewRows } from '../../../../client/verdict/overview.ts'
+import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { type AnyStatus, outcomeOf } from '../../network/queries/request-status.ts'
 import type { ViewLocale } from '../view.ts'
 import { asMember } from './faults.ts'
 

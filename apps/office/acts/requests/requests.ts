@@ -171,7 +171,11 @@ export function toWish({ record, request }: AnyRequested): ProposedChange<WholeA
 }
 
 /** Whether a registrar can sign a waiting request in this election, or has a signature to take back. */
-export function canAnswer(status: AnyStatus, does: 'sign' | 'retract', registrar: Uint8Array | undefined): boolean {
+export function canAnswer(
+  status: AnyStatus,
+  does: 'sign' | 'retract',
+  registrar: Uint8Array | undefined,
+): boolean {
   const seats = does === 'sign' ? awaitedBy(status) : status.signers
   return registrar !== undefined && seats.includes(registrarSeatOf(status.record, registrar))
 }

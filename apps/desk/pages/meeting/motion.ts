@@ -198,7 +198,8 @@ async function putMotion(
   plan: ApprovedPlan<WordingPlan>,
   session: SigningSession,
 ): Promise<void> {
-  const { meeting, content } = plan
+  const { content } = plan
+  const meeting = meetingOf(plan.meeting)
   seatIn(request, meeting).worded = content.wording
   const motion = await signWording(plan, session)
 

@@ -1,6 +1,5 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
-import type { DeskElection } from '../../model/desk-election.ts'
 import { followMeeting } from '../../../../client/queries/motions.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { without } from '../../../../core/base/lists.ts'
@@ -12,6 +11,7 @@ import { acceptDisclosure, type DisclosureOptions } from '../../../office/acts/r
 import { type UnreportedAct, wordView } from '../../../office/acts/view.ts'
 import { isFailure } from '../../../office/base/error.ts'
 import { beginSigning } from '../../model/desk.ts'
+import type { DeskElection } from '../../model/desk-election.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { meetingKeys, readMeetingId, rosterIdOf } from '../../model/meeting.ts'
 import type { DeskOffice } from '../../store/keys.ts'

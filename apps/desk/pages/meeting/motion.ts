@@ -7,6 +7,7 @@ import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import {
   type Meeting,
   type MotionPlan,
+  meetingOf,
   planMotion,
   planWording,
   signMotion,

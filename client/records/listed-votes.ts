@@ -7,9 +7,8 @@ import type { ElectionSummary } from '../../core/ledger/proofs/outline.ts'
 import { closingOf } from '../../core/ledger/record/course.ts'
 import { membershipOf, memberUuid, seriesIdIn } from '../../core/ledger/record/series.ts'
 import { type ElectionStatus, isDraft, statusOf } from '../../core/ledger/record/status.ts'
-import type { Client } from '../connection/client.ts'
 import { asResult, unlessUnknown } from '../error.ts'
-import { followCopies, readOriginals } from '../queries/group.ts'
+import { followCopies, type GroupSource, readOriginals } from '../queries/group.ts'
 import { type ListedGroup, pollsAmong, seriesAmong } from '../queries/listed-groups.ts'
 
 /** The parts of the list, from top to bottom. */
@@ -143,7 +142,7 @@ const READ_AT_ONCE = 8
 
 /** Adds each new series to `knownSeries`. If a read fails, the list shows the members one by one. */
 export async function fetchNewSeries(
-  client: Client,
+  client: Pick<GroupSource, 'election'>,
   elections: readonly ElectionSummary[],
   knownSeries: Map<string, ElectionSeries>,
 ): Promise<void> {
@@ -164,7 +163,10 @@ export async function fetchNewSeries(
  * Returns the id of the screen to which an address leads: a ballot paper's series, or an election's latest copy.
  * A draft keeps its own screen, on which registrars read it, and so does a copy without a place.
  */
-export async function fetchShownId({ client }: { readonly client: Client }, id: string): Promise<string> {
+export async function fetchShownId(
+  { client }: { readonly client: Pick<GroupSource, 'election'> },
+  id: string,
+): Promise<string> {
   const named = id === '' ? undefined : await unlessUnknown(client.election(id))
   if (named === undefined || isDraft(named.record)) return id
 

@@ -11,21 +11,19 @@ import { sumOf } from '../../../core/base/collections.ts'
 import type { AnyElection } from '../../../core/election/question-types.ts'
 import { createUuid } from '../../../core/election/setup/election.ts'
 import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
-import { draftBody } from '../../../core/ledger/record/companion.ts'
 import { hasEndedWithoutResult, isBeforeClosing, isDraft } from '../../../core/ledger/record/status.ts'
 import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
 import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { publishRoll, signRoll } from '../../office/acts/roll/roll-transactions.ts'
-import { OfficeError, orFail } from '../../office/base/error.ts'
+import { OfficeError } from '../../office/base/error.ts'
 import { writeNewFile } from '../../office/base/files/read-write.ts'
-import { attachCompanion } from '../../office/importing/drafts/translations.ts'
 import { fetchMember } from '../../office/network/queries/members.ts'
 import { loadPartyKey } from '../../office/network/session.ts'
 import { sendAndWait } from '../../office/network/transactions.ts'
 import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
-import { ballotTargetOf, watchCeremony } from '../../office/voting/rehearsal.ts'
+import { ballotTargetOf, buildDraft, watchCeremony } from '../../office/voting/rehearsal.ts'
 import { type BallotCost, type DemoTimes, measureBallot, planTimes } from './plan.ts'
 import {
   awaitStep,
@@ -105,9 +103,7 @@ async function draftElection(
     opensAt,
     closesAt: opensAt + openForMs,
   }
-  const draft = orFail(attachCompanion(plain, { rules: election.rules }))
-
-  const body = draftBody(draft, party.publicKey)
+  const { draft, body } = buildDraft(plain, election.rules, party.publicKey)
   const transaction = signTransaction(connection.trust.networkId, body, privateKey)
   await withRetries(context, () =>
     sendAndWait(connection, draft.uuid, [transaction], () => true, STEP_TIMEOUT_S),

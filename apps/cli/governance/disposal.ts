@@ -1,16 +1,13 @@
 /** Implements `psephos governance hold`, `governance propose lift-hold` and `remove-file`. */
 
-import { fromHex, toHex } from '../../../core/base/bytes.ts'
-import { without } from '../../../core/base/lists.ts'
+import { fromHex } from '../../../core/base/bytes.ts'
 import { ok } from '../../../core/base/result.ts'
 import { MAX_REMOVED_PIECES } from '../../../core/ledger/limits.ts'
-import { removalsAt } from '../../../core/ledger/record/removals.ts'
-import { findHoldToLift, findRemovablePart } from '../../office/acts/disposal/measures.ts'
+import { findHoldToLift, findRemovablePart, listKeptPieces } from '../../office/acts/disposal/measures.ts'
 import { checkedReason } from '../../office/acts/requests/requests.ts'
 import { usageError } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
 import { type HoldOptions, signHold } from '../election/disposal.ts'
-import type { GovernanceState } from './decisions.ts'
 import type { DecideOptions } from './effects.ts'
 import { withValidator } from './governance.ts'
 import { type ProposeOptions, proposeAs } from './propose.ts'
@@ -60,13 +57,7 @@ export function runProposeRemoveFile(
     const { hashes, ...file } = await findRemovablePart(session.connection.client, id, typed)
     if (options.reason === undefined) throw usageError('a removal needs a public --reason')
     const reason = checkedReason(options.reason)
-    const listKept = ({ read }: GovernanceState, height: number): readonly string[] =>
-      without(
-        hashes,
-        removalsAt(read.amendments, height).flatMap(({ pieces }) => pieces.map(toHex)),
-      )
-
-    const kept = listKept(session.state, options.at ?? Number.POSITIVE_INFINITY)
+    const kept = listKeptPieces(hashes, session.state.read.amendments, options.at ?? Number.POSITIVE_INFINITY)
     if (kept.length > MAX_REMOVED_PIECES)
       context.warn(
         `the file has ${kept.length} pieces left, and one motion removes ${MAX_REMOVED_PIECES}. ` +

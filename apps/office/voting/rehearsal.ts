@@ -10,20 +10,24 @@ import { present } from '../../../core/base/present.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import type { AnyResult } from '../../../core/election/formats/tally-json.ts'
 import type { AnyElection } from '../../../core/election/question-types.ts'
+import type { ElectionRules } from '../../../core/election/rules/types.ts'
 import { credentialSecret } from '../../../core/election/voters/credentials.ts'
 import { faultText } from '../../../core/ledger/dkg/ceremony.ts'
 import { MAX_REQUEST_MS } from '../../../core/ledger/limits.ts'
 import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
+import { draftBody } from '../../../core/ledger/record/companion.ts'
 import { decodeRecord, encodeRecord } from '../../../core/ledger/record/record.ts'
 import { resultOf } from '../../../core/ledger/record/result.ts'
 import { releaseFigures } from '../../../core/ledger/requests/figures.ts'
 import type { TransactionOf } from '../../../core/ledger/transactions/transaction.ts'
 import { encodeTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
-import type { Ceremony } from '../../../core/ledger/types.ts'
+import type { Ceremony, ElectionDraft } from '../../../core/ledger/types.ts'
 import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
 import { systemRandom } from '../../../node/system/random.ts'
+import { orFail } from '../base/error.ts'
 import { makeRandomBallot } from '../base/random-ballot.ts'
 import { resultText } from '../base/terminal/result-text.ts'
+import { attachCompanion } from '../importing/drafts/translations.ts'
 
 /** Returns the election for which ballots are encrypted, and its hash; undefined until it has its key and roll. */
 export function ballotTargetOf({
@@ -47,6 +51,16 @@ export function createBallotMaker(encoded: Uint8Array): (credential: string) => 
     const { accelerator, ...transaction } = makeRandomBallot(record, secret, systemRandom)
     return { bytes: encodeTransaction(transaction), ...present({ accelerator }) }
   }
+}
+
+/** Gives a draft its rules, and returns it with the body of its transaction. */
+export function buildDraft(
+  plain: ElectionDraft,
+  rules: ElectionRules | undefined,
+  administrator: Uint8Array,
+): { readonly draft: ElectionDraft; readonly body: ReturnType<typeof draftBody> } {
+  const draft = orFail(attachCompanion(plain, { rules }))
+  return { draft, body: draftBody(draft, administrator) }
 }
 
 /** Returns the request that releases an election's count. */

@@ -3,10 +3,11 @@
 import type { Client } from '../../../../client/connection/client.ts'
 import type { RemovableFile } from '../../../../client/queries/removable-files.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
-import { compact, includesAny } from '../../../../core/base/lists.ts'
+import { compact, includesAny, without } from '../../../../core/base/lists.ts'
 import { type FileReference, filesOf } from '../../../../core/election/rules/appearance.ts'
 import { companionOf, shownDraft } from '../../../../core/ledger/record/companion.ts'
 import { countHoldsOf, findStandingHold, isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { removalsAt } from '../../../../core/ledger/record/removals.ts'
 import type { FileRemoval, HoldLifting } from '../../../../core/ledger/state/measure.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
@@ -136,4 +137,16 @@ export async function findHoldToLift(
     equalBytes(measure.holder, holder) &&
     measure.number === number
   return { uuid: record.draft.uuid, holder, number, isAlike }
+}
+
+/** Returns the pieces among `hashes` that no measure has removed by this height. */
+export function listKeptPieces(
+  hashes: readonly string[],
+  amendments: Parameters<typeof removalsAt>[0],
+  height: number,
+): readonly string[] {
+  return without(
+    hashes,
+    removalsAt(amendments, height).flatMap(({ pieces }) => pieces.map(toHex)),
+  )
 }

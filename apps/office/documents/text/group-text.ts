@@ -4,12 +4,11 @@ import { courseLines } from '../../../../client/changes/lines.ts'
 import { isPastMeeting } from '../../../../client/changes/status.ts'
 import { custodyOf } from '../../../../client/custody/holders.ts'
 import { loneRegistrarLines } from '../../../../client/custody/lines.ts'
-import type { CertifiedMember, Member } from '../../../../client/group/member.ts'
+import type { CertifiedMember } from '../../../../client/group/member.ts'
 import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import type { CountedMember, GroupResult } from '../../../../client/queries/group-result.ts'
 import {
-  addFigures,
   pollFigures,
   publishedPollFigures,
   recordFigures,
@@ -51,16 +50,6 @@ import { requestsText } from './requests.ts'
 /** Returns the field that has the id of a poll or series in the JSON of `export`, `records` and `verify`. */
 export function groupField({ id, addsUp }: GroupModel): object {
   return addsUp ? { poll: id } : { series: id }
-}
-
-/** Returns the elections that reports and lists of acts show. A sum has only the electorates that hold a place. */
-export function listReported({ addsUp, members, lineage }: GroupModel): readonly CertifiedMember[] {
-  return addsUp ? members : lineage
-}
-
-/** Adds up the figures of electorates; undefined if none has a result. */
-export function addMembers(members: readonly Pick<Member, 'record'>[]): ElectionFigures | undefined {
-  return addFigures(members.map(({ record }) => recordFigures(record)))
 }
 
 function descriptionWarnings(poll: GroupResult): readonly string[] {

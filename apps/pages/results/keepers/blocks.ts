@@ -1,32 +1,16 @@
 /** Reduces verified blocks to what the page shows. Of a ballot, nothing is kept but that it is one. */
 
-import { PsephosError } from '../../../../client/error.ts'
-import type { CertifiedGenesis, LightBlock } from '../../../../client/types.ts'
-import { proposerOf } from '../../../../consensus/quorum.ts'
-import { equalBytes } from '../../../../core/base/bytes.ts'
-import { addTo, setOf } from '../../../../core/base/collections.ts'
+import type { NamedBlock } from '../../../../client/records/block-signers.ts'
+import { addTo } from '../../../../core/base/collections.ts'
 import { unwrap } from '../../../../core/base/result.ts'
 import { isStub } from '../../../../core/ledger/blocks/cut-block.ts'
-import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
-import { validatorsRoot } from '../../../../core/ledger/state/state.ts'
 import type { TransactionKind } from '../../../../core/ledger/transactions/transaction.ts'
 import { decodeTransaction, isEncodedBallot } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import type { Texts } from '../../../locales/compiled/keepers.ts'
 
 export type Subject = keyof Texts['subjects']
 
-/** A finalised block. Validators appear under the names that they had at its height. */
-export interface SignedBlock {
-  readonly height: number
-  readonly time: number
-  readonly id: string
-  readonly version: number | undefined
-  readonly members: readonly string[]
-  /** The members in the certificate that a server has sent. Other members may have signed, too. */
-  readonly signers: readonly string[]
-  /** The proposer of the round that the certificate's signatures cover. */
-  readonly proposer: string
-  readonly isEmpty: boolean
+export interface SignedBlock extends NamedBlock {
   /** Number of transactions by subject. Absent until the transactions are downloaded. */
   readonly counts?: ReadonlyMap<Subject, number>
 }
@@ -61,27 +45,6 @@ const SUBJECTS: Readonly<Record<TransactionKind, Subject>> = {
   approval: 'governance',
   acceptance: 'governance',
   evidence: 'evidence',
-}
-
-/** Names a verified block's validators. Throws if the certified members are not those of its header. */
-export function nameSigners({ header, id, certificate }: LightBlock, offices: CertifiedGenesis): SignedBlock {
-  const { height, time, version } = header
-  const { validators } = offices.at(height)
-  if (!equalBytes(header.validatorsRoot, validatorsRoot(validators.map(({ publicKey }) => publicKey))))
-    throw new PsephosError('untrusted-answer', `block ${height} has other validators than the certified ones`)
-
-  const members = validators.map(({ name }) => name)
-  const signed = setOf(certificate.signatures, ({ validator }) => validator)
-  return {
-    height,
-    time,
-    id,
-    version,
-    members,
-    signers: members.filter((_, index) => signed.has(index)),
-    proposer: members[proposerOf(height, certificate.round, members.length)] ?? '',
-    isEmpty: equalBytes(header.transactionsRoot, transactionsRoot([])),
-  }
 }
 
 /** Counts the transactions of a verified block by subject. A ballot that replaces another is just a ballot. */

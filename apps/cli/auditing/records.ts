@@ -5,6 +5,7 @@
 import { memberOf } from '../../../client/group/member.ts'
 import type { GroupModel } from '../../../client/group/model.ts'
 import { countGroup } from '../../../client/queries/results.ts'
+import { addMembers, listReported } from '../../../client/records/groups.ts'
 import type { ElectionRecords } from '../../../client/records/types.ts'
 import { optionArgs, shell } from '../../../core/base/shell.ts'
 import { type ArchiveExportOptions, exportArchives } from '../../office/audit/export.ts'
@@ -18,7 +19,7 @@ import { groupReport, reportElection } from '../../office/documents/report/certi
 import { fetchDeclarationPage } from '../../office/documents/report/declaration.ts'
 import type { Language } from '../../office/documents/report/languages.ts'
 import { statusFields } from '../../office/documents/text/course.ts'
-import { addMembers, groupField, listReported } from '../../office/documents/text/group-text.ts'
+import { groupField } from '../../office/documents/text/group-text.ts'
 import {
   pollVerdictLines,
   recordsJson,

@@ -2,6 +2,7 @@
 
 import type { GroupModel } from '../../../client/group/model.ts'
 import { pollDifferences } from '../../../client/queries/results.ts'
+import { addMembers } from '../../../client/records/groups.ts'
 import { collect } from '../../../core/base/lists.ts'
 import { compareArchives } from '../../../core/election/archive/compare.ts'
 import { withArchiveFile } from '../../office/audit/named-files.ts'
@@ -14,7 +15,7 @@ import {
 import { warn } from '../../office/base/diagnostics/message.ts'
 import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
 import { oneLine } from '../../office/base/format/text.ts'
-import { addMembers, groupField } from '../../office/documents/text/group-text.ts'
+import { groupField } from '../../office/documents/text/group-text.ts'
 import { pollVerdictLines, soundDecision } from '../../office/documents/text/records-text.ts'
 import {
   requireKnownValidators,

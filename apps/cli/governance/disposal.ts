@@ -3,7 +3,11 @@
 import { fromHex } from '../../../core/base/bytes.ts'
 import { ok } from '../../../core/base/result.ts'
 import { MAX_REMOVED_PIECES } from '../../../core/ledger/limits.ts'
-import { findHoldToLift, findRemovablePart, listKeptPieces } from '../../office/acts/disposal/measures.ts'
+import {
+  findHoldToLift,
+  findRemovablePart,
+  listUnremovedPieces,
+} from '../../office/acts/disposal/measures.ts'
 import { checkedReason } from '../../office/acts/requests/requests.ts'
 import { usageError } from '../../office/base/error.ts'
 import type { CommandContext } from '../context.ts'
@@ -57,7 +61,11 @@ export function runProposeRemoveFile(
     const { hashes, ...file } = await findRemovablePart(session.connection.client, id, typed)
     if (options.reason === undefined) throw usageError('a removal needs a public --reason')
     const reason = checkedReason(options.reason)
-    const kept = listKeptPieces(hashes, session.state.read.amendments, options.at ?? Number.POSITIVE_INFINITY)
+    const kept = listUnremovedPieces(
+      hashes,
+      session.state.read.amendments,
+      options.at ?? Number.POSITIVE_INFINITY,
+    )
     if (kept.length > MAX_REMOVED_PIECES)
       context.warn(
         `the file has ${kept.length} pieces left, and one motion removes ${MAX_REMOVED_PIECES}. ` +

@@ -8,7 +8,6 @@ import { isoTime } from '../../../../core/base/iso-time.ts'
 import { flatMapAsync } from '../../../../core/base/lists.ts'
 import { hasEnded, hasEndedWithoutResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import type { Html } from '../../../office/base/format/html.ts'
-import { recordsIn } from '../../../office/network/queries/records.ts'
 import { declaredAt, noteForWholeVote } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
@@ -166,7 +165,7 @@ async function drawKeeping(
   return [
     election.slowest?.isVotedOn &&
       linkParagraph(`${linkTo('result', uuid)}#notice`, texts.afterwards.result.announce),
-    declaredAt(recordsIn(vote.counted)) > 0 &&
+    declaredAt(vote.counted) > 0 &&
       linkParagraph(linkTo('declaration-file', uuid), texts.ending.print.open, NEW_TAB),
     heading(t.keep),
     await drawRecount(request, election, 'put-away', paragraph(t.keepStory)),

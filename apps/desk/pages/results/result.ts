@@ -11,7 +11,6 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { overviewPaper } from '../../../office/acts/requests/overview.ts'
 import { isUnproven } from '../../../office/audit/verify.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
-import { recordsIn } from '../../../office/network/queries/records.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
@@ -118,14 +117,14 @@ async function drawPapers(
   figures: readonly (ElectionFigures | undefined)[],
 ): Promise<PageContent> {
   const words = await loadTableLocale(texts)
-  const changes = await loadChangeLocale(texts, members[0]!.record)
+  const changes = await loadChangeLocale(texts, members[0]!)
   const counted = compact(figures)
   const parts = counted.map(async (paper) => details(userText(paper.name), await resultHtml(texts, paper)))
   return [
     counted.some(lacksPaperTotals) &&
       panel(html`${texts.afterwards.result.paperMissing} ${taskLink(texts, 'totals', uuid)}`),
     resultsTableHtml(
-      members.map((member, i) => overviewPaper(member.record, changes, figures[i])),
+      members.map((member, i) => overviewPaper(member, changes, figures[i])),
       words,
     ),
     parts.length > 0 && details(texts.ending.figures, await Promise.all(parts)),
@@ -199,7 +198,7 @@ export async function drawRecount(
       await drawDownloads(request, election, query.opens),
       recounts.some(({ language }) => language !== texts.tag) && drawButton(t.inThisLanguage, 'secondary'),
     ]
-  if (declaredAt(recordsIn(counted)) === 0)
+  if (declaredAt(counted) === 0)
     return [paragraph(recounts.length > 0 ? t.recountAgain : t.recountStory), drawButton(t.recountNow)]
 
   const downloads = actions(

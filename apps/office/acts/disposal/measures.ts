@@ -140,7 +140,7 @@ export async function findHoldToLift(
 }
 
 /** Returns the pieces among `hashes` that no measure has removed by this height. */
-export function listKeptPieces(
+export function listUnremovedPieces(
   hashes: readonly string[],
   amendments: Parameters<typeof removalsAt>[0],
   height: number,

@@ -138,6 +138,11 @@ export interface Member {
   readonly disposedAt: number | undefined
 }
 
+export type MemberWithCeremony = Member & ElectionWithCeremony
+
+/** The status of an election with its times. */
+export type Schedule = Pick<Member, 'status' | 'opensAt' | 'awaitsOpening' | 'closesAt'>
+
 /** A member with its ceremony, and the block at which it was read. */
 export type CertifiedMember = CertifiedElection & Member
 
@@ -164,7 +169,7 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     rules,
     appearance,
     missingFiles: missingPieces(record),
-    status: statusOf(record),
+    ...scheduleOf(record),
     phase: record.phase,
     waitsFor: findAwaited(record),
     isVotedOn: !isRoster(record),
@@ -177,9 +182,6 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     hasPublicBallots: publishesBallots(record),
     timeZone,
     draftedAt: draftedAt(record),
-    opensAt: openingOf(record),
-    awaitsOpening: course?.awaitsOpening === true,
-    closesAt: closingOf(record),
     planned: { opensAt: draft.opensAt, closesAt: draft.closesAt },
     countBeginsBy: latestCountStartOf(record),
     draftedBy: record.administrator,
@@ -218,6 +220,16 @@ export const memberFor: (record: ElectionRecord) => Member = memoize((record: El
     disposedAt: record.disposal?.doneAt,
   }
 })
+
+/** Returns the schedule in a record, or in the summary that a list of elections has. */
+export function scheduleOf(election: ElectionRecord | ElectionSummary): Schedule {
+  return {
+    status: statusOf(election),
+    opensAt: openingOf(election),
+    awaitsOpening: election.course?.awaitsOpening === true,
+    closesAt: closingOf(election),
+  }
+}
 
 function codesIdOf(record: ElectionRecord): string {
   const membership = membershipOf(record)

@@ -26,6 +26,8 @@ export interface GroupModel<M extends ModelMember = ModelMember> extends Electio
   readonly only: M | undefined
   /** The member that holds the roll of all later ones. A group that has it can get further members. */
   readonly roster: M | undefined
+  /** The group's id, if all members take their rolls and codes under it. They are then one vote for a clerk. */
+  readonly sharedId: string | undefined
   /** The members that have a result, or can still get one. */
   readonly live: readonly M[]
   /** The member that is furthest behind. Its status, terms and `waitsFor` stand for the group's. */
@@ -76,6 +78,7 @@ function deriveModel(group: ElectionGroup): GroupModel {
     ...placed,
     votes,
     only: group.kind === 'election' ? members[0] : undefined,
+    sharedId: group.kind === 'papers' ? group.id : undefined,
     roster: members.find(({ isVotedOn }) => !isVotedOn),
     live: members.filter((member) => !hasEndedWithoutResult(member)),
     slowest: slowestOf(members),

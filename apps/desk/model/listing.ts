@@ -6,7 +6,6 @@ import { pollsAmong, seriesAmong } from '../../../client/queries/listed-groups.t
 import { groupBy } from '../../../core/base/collections.ts'
 import { sortBy } from '../../../core/base/lists.ts'
 import { memoize } from '../../../core/base/memoize.ts'
-import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
 import {
   type ElectionStatus,
   hasEndedWithoutResult,
@@ -18,7 +17,7 @@ import { firstRecordOf } from './members.ts'
 import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
 
 /** The parts of a complete group that its drafts fix. A meeting may have further motions by now. */
-export interface GroupOutline extends Pick<ElectionGroup, 'id' | 'kind' | 'name'> {
+export interface GroupOutline extends Pick<GroupModel, 'id' | 'kind' | 'name'> {
   /** The members as first drafted. */
   readonly members: readonly { readonly uuid: string; readonly name: string }[]
 }
@@ -29,7 +28,7 @@ export interface ElectionListRow {
   readonly id: string
   readonly name: string
   /** The election whose status the entry shows. */
-  readonly first: ElectionSummary
+  readonly first: ListedElection
   /** The electorates of a poll. */
   readonly electorates?: GroupOutline['members']
 }
@@ -51,10 +50,10 @@ export async function readOutline(network: NetworkCache, id: string): Promise<Ca
   const known = outlinesIn(network).get(id)
   if (known !== undefined) return { value: known }
   const { value: group, ...reading } = await network.group(id)
-  if (group === undefined || group.kind === 'election' || group.missing.length > 0) return reading
+  if (group === undefined || group.only || group.missing.length > 0) return reading
 
   const members = group.members.map((member) => ({
-    uuid: firstRecordOf(member).draft.uuid,
+    uuid: member.first.uuid,
     name: member.name,
   }))
   const value = { id, kind: group.kind, name: group.name, members }
@@ -89,7 +88,7 @@ export async function readListedGroups(
 
 /** Returns the entries of a list, in the network's order. */
 export function entriesOf(
-  elections: readonly ElectionSummary[],
+  elections: readonly ListedElection[],
   groups: ReadonlyMap<string, GroupOutline>,
 ): readonly ElectionListRow[] {
   return [...groupBy(elections, ({ uuid }) => groups.get(uuid) ?? uuid)].flatMap(([group, listed]) => {
@@ -98,33 +97,33 @@ export function entriesOf(
     if (kind === 'meeting') return meetingRow(group, listed) ?? []
 
     const order = kind === 'poll' ? POLL_ORDER : STATUS_ORDER
-    const [first] = sortBy(listed, (election) => order[statusOf(election)])
+    const [first] = sortBy(listed, (election) => order[election.status])
     return first ? { id, name, first, ...(kind === 'poll' && { electorates: members }) } : []
   })
 }
 
-function rowOf(first: ElectionSummary): ElectionListRow {
+function rowOf(first: ListedElection): ElectionListRow {
   return { id: first.uuid, name: first.name, first }
 }
 
 /** Shows a meeting by its roster. The ledger never opens a roster, and abandons it when the meeting ends. */
 function meetingRow(
   { members }: GroupOutline,
-  listed: readonly ElectionSummary[],
+  listed: readonly ListedElection[],
 ): ElectionListRow | undefined {
   const roster = listed.find(({ uuid }) => uuid === members[0]?.uuid)
   if (roster === undefined) return undefined
   const wasHeld = hasEndedWithoutResult(roster) && roster.roll !== undefined
   const closesAt = roster.course?.cancelledAt ?? roster.closesAt
   return rowOf(
-    wasHeld ? { ...roster, phase: 'tallied', course: {}, closesAt } : meetingStanding(roster, listed),
+    wasHeld ? { ...roster, status: 'tallied', awaitsOpening: false, closesAt } : meetingStanding(roster, listed),
   )
 }
 
 /** Returns a meeting's roster as if it were open once a motion has been. */
-export function meetingStanding<T extends ElectionSummary | ElectionRecord>(
+export function meetingStanding<T extends Schedule>(
   roster: T,
-  motions: readonly T[],
+  motions: readonly Schedule[],
 ): T {
-  return isUpcoming(roster) && !motions.every(isUpcoming) ? { ...roster, phase: 'open', course: {} } : roster
+  return isUpcoming(roster) && !motions.every(isUpcoming) ? { ...roster, status: 'open', awaitsOpening: false } : roster
 }

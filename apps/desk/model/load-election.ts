@@ -78,17 +78,17 @@ export async function loadElection(
   const published: PublishedElection = isTaken(resolved.slowest, progress)
     ? unpublished(folder, resolved.reading)
     : { ...resolved, folder }
-  const { members, slowest, acceptedRoll, papers, joint } = published
+  const { members, slowest, single, acceptedRoll, papers, joint } = published
 
   const draft = await folder.draft.read()
-  const timeZone = await electionZone(desk, uuid, slowest?.record)
+  const timeZone = await electionZone(desk, uuid, slowest)
   const opening = readTime(draft.opensAt, now, timeZone)
   const roll = folder.roll()
-  const exchanges = ownRecord(published) && (await network!.exchanges(slowest!)).value
+  const exchanges = single && (await network!.exchanges(single)).value
   const counted = await loadCounted(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
     held.find((holder) => holder.office === office)?.publicKey
-  const together = jointRecords(published)
+  const together = jointMembers(published)
 
   const files: DeskFiles = {
     hasDraft,
@@ -113,11 +113,11 @@ export async function loadElection(
         progress.printed.length >= Math.ceil(progress.voters.voters / LETTERS_IN_FILE_MAX)),
     isPutAway: await isArchived(
       folder,
-      together.some((record) => hasResult(record) && !isDisposed(record)),
+      together.some((member) => hasResult(member) && !member.isDisposed),
     ),
-    paper: await loadPaperStatus(desk, uuid, recordsOf(published), slowest?.time),
+    paper: await loadPaperStatus(desk, uuid, members, slowest?.time),
     allowsPaper:
-      provisionsIn(published).paper ??
+      slowest?.terms.paper ??
       (progress.votingOnPaper || Boolean(findPaperPlace(folder, progress, draft)) || paperSetting(draft)),
     printedDeclaration: printedAt(await loadAfterwards(folder), together),
     codeSets: Object.keys(progress.codeSets ?? {}),
@@ -134,7 +134,7 @@ export async function loadElection(
     hasTie: joint !== undefined && hasOpenTie(joint),
     vacancies: decisions && vacanciesOf(together, decisions),
     isRemoved: registrar && offices.value && isRemoved(offices.value, 'registrar', registrar),
-    administratorName: slowest && offices.value?.nameOf('administrator', administratorOf(slowest.record)),
+    administratorName: slowest && offices.value?.nameOf('administrator', slowest.administrator),
     files,
     originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],
@@ -144,12 +144,12 @@ export async function loadElection(
   }
 
   const poll = (draft.electorates ?? draft.paperHeads) && (await fetchPublishedPoll(folder, network!))
-  const name = papers?.series.name ?? slowest?.record.draft.name ?? draft.name
+  const name = papers?.series.name ?? slowest?.title ?? draft.name
   const election = { ...published, uuid, progress, snapshot, timeZone, poll, name }
   const takenBack = await findTakenBack(desk, election, settles)
   if (takenBack.length === 0) return election
 
-  const paper = await loadPaperStatus(desk, uuid, recordsOf(published), slowest?.time, takenBack)
+  const paper = await loadPaperStatus(desk, uuid, members, slowest?.time, takenBack)
   return {
     ...election,
     ...(!settles && { takenBack }),
@@ -163,9 +163,9 @@ function lacksMailAddresses({ voters, newerVoters = voters, isHandedBack }: Elec
   return !isHandedBack && mappings.every((mapping) => mapping && !mapping.columns.email?.length)
 }
 
-function isTaken(election: CertifiedElection | undefined, { publisher }: ElectionProgress): boolean {
+function isTaken(election: Member | undefined, { publisher }: ElectionProgress): boolean {
   return (
-    election !== undefined && publisher !== undefined && toHex(election.record.administrator) !== publisher
+    election !== undefined && publisher !== undefined && toHex(election.draftedBy) !== publisher
   )
 }
 
@@ -183,7 +183,7 @@ export async function findTakenId(
   for (const sent of intersect([uuid, ...(await loadSentGroups(folder))], listed)) {
     const { value, problem } = await network!.election(sent)
     if (value !== undefined && isTaken(value, progress)) {
-      const key = toHex(value.record.administrator)
+      const key = toHex(value.draftedBy)
       return { code: 'id-taken', detail: `the administrator with the key ${key} took the id ${sent} first` }
     }
     if (problem !== undefined) break

@@ -56,13 +56,7 @@ export interface CachedRead<T> {
   readonly problem?: CodedError
 }
 
-/**
- * An entry in the network's list of elections, with the key of the election's administrator in hexadecimal.
- */
-export type ElectionListEntry = ElectionSummary & {
-  readonly administrator: string
-  readonly hasSafeguards: boolean
-}
+export type ElectionListEntry = ListedElection
 
 type Question<T> = (client: Client) => Promise<T>
 type CachedReading = CachedRead<unknown> & {
@@ -160,23 +154,14 @@ export class NetworkCache {
   async elections(
     newest = 1,
   ): Promise<CachedRead<readonly ElectionListEntry[]> & { readonly omitted: number }> {
-    const { value: list, ...reading } = await this.#read(`elections ${newest}`, (client) =>
-      client.currentElections(newest),
-    )
-    if (list === undefined) return { ...reading, omitted: 0 }
-    const { elections, administrators, hasSafeguards, omitted } = list
-    const value = elections.map((summary, i) => ({
-      ...summary,
-      administrator: administrators[i]!,
-      hasSafeguards,
-    }))
-    return { ...reading, value, omitted }
+    const { value, ...reading } = await this.#read(`elections ${newest}`, (client) => fetchListed(client, newest))
+    return { ...reading, ...present({ value: value?.listed }), omitted: value?.omitted ?? 0 }
   }
 
   /** Reads the elections whose disposal is scheduled, however old they are. */
-  async scheduledDisposals(): Promise<readonly ElectionRecord[]> {
+  async scheduledDisposals(): Promise<readonly Member[]> {
     const { value = [] } = await this.#read('disposals', (client) => client.scheduledDisposals())
-    return value.map(({ record }) => record)
+    return value.map(memberOf)
   }
 
   election(uuid: string): Promise<CachedRead<CertifiedMember>> {
@@ -227,7 +212,7 @@ export class NetworkCache {
     const { value: group, readAt = 0, problem } = reading
     // The time of reading does not count, because a large poll would be outdated at once.
     const until = readAt + (Date.now() - begun) + READING_FRESH_MS
-    if (group !== undefined && group.kind !== 'election' && problem === undefined)
+    if (group !== undefined && !group.only && problem === undefined)
       this.#lastGroup = { group, readAt, until }
     return reading
   }
@@ -337,10 +322,10 @@ export class NetworkCache {
   /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
   forget(uuid: string): void {
     // The uuids of a series' members begin with its id.
-    const records = [...this.#entries.keys()].filter(
+    const keys = [...this.#entries.keys()].filter(
       (key) => key.startsWith(`election ${uuid}`) || key.startsWith('elections '),
     )
-    this.#outdate([...records, `exchanges ${uuid}`, `meeting ${uuid}`])
+    this.#outdate([...keys, `exchanges ${uuid}`, `meeting ${uuid}`])
   }
 
   /** Marks all cached answers as outdated. */

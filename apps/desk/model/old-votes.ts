@@ -50,6 +50,6 @@ export async function findOldVotes(
 async function fetchEndedName(network: NetworkCache, id: string): Promise<string | undefined> {
   const names = namesIn(network)
   const group = names.has(id) ? undefined : (await network.group(id)).value
-  if (group && allRecords(group).some(hasEnded)) names.set(id, group.name)
+  if (group?.lineage.some(hasEnded)) names.set(id, group.name)
   return names.get(id)
 }

@@ -8,7 +8,7 @@ import { statusOf } from '../../../core/ledger/record/status.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import { type Desk, folderOf } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
-import { liveAmong, readPlace, recordsOf, resolveElection, uuidsOf } from './members.ts'
+import { liveAmong, readPlace, membersOf, resolveElection, uuidsOf } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { CurrentElection } from './tasks/vote.ts'
@@ -23,29 +23,29 @@ export async function loadVote(desk: Desk, anyId: string): Promise<CurrentElecti
     const placed = await loadElection(desk, (await readPlace(network, id)).value?.holderId ?? id)
     if (placed === undefined) continue
     const corrections = await loadCorrections(desk, placed)
-    const current = (placed.kind === 'election' && corrections[0]?.copy) || placed
+    const current = (placed.single && corrections[0]?.copy) || placed
     return { ...current, voteId: id, corrections, reissued: await loadReissued(desk, placed) }
   }
   return undefined
 }
 
 async function loadCorrections(desk: Desk, election: DeskElection): Promise<readonly PendingCorrection[]> {
-  const records = election.kind === 'meeting' ? [] : recordsOf(election)
-  if (records.length === 0) return []
+  const members = election.members.filter(({ isVotedOn }) => isVotedOn)
+  if (members.length === 0) return []
 
-  const copies = await loadOwnCopies(desk, [election.uuid, ...uuidsOf(records)])
-  const corrections = records.map(async (original, i) => {
+  const copies = await loadOwnCopies(desk, [election.uuid, ...uuidsOf(members)])
+  const corrections = members.map(async (original, i) => {
     // The first paper stands for a series that is drafted anew as a whole.
     const ofOriginal = copies.filter(
-      ({ corrects }) => corrects === original.draft.uuid || (i === 0 && corrects === election.uuid),
+      ({ corrects }) => corrects === original.uuid || (i === 0 && corrects === election.uuid),
     )
     const [pending] = await fetchPendingCopies(desk, original)
     const last = ofOriginal[0]?.record
     return {
-      original,
-      faulty: memberFor(original),
+      original: original.record,
+      faulty: original,
       edit: ofOriginal.find(({ record }) => record === undefined)?.uuid,
-      copy: pending && (await loadElection(desk, pending.draft.uuid)),
+      copy: pending && (await loadElection(desk, pending.uuid)),
       hasLapsed: last !== undefined && statusOf(last) === 'abandoned',
     }
   })
@@ -53,8 +53,8 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
 }
 
 async function loadReissued(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
-  const copies = election.papers ? liveAmong(recordsOf(election)).filter(isCorrectedElectionCopy) : []
-  const loaded = await mapAsync(copies, ({ draft }) => loadElection(desk, draft.uuid))
+  const copies = election.papers ? liveAmong(membersOf(election)).filter(isCorrectedElectionCopy) : []
+  const loaded = await mapAsync(copies, ({ uuid }) => loadElection(desk, uuid))
 
   const hasNewCodes = ({ progress, snapshot }: DeskElection): boolean =>
     progress.needsLetters === true ||

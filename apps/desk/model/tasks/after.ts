@@ -41,93 +41,67 @@ import {
  * Whether this desk knows that some people voted on paper. If so, the result needs the totals of the paper
  * ballots.
  */
-export function areTotalsDue(record: ElectionRecord, { files }: ElectionSnapshot): boolean {
-  // Count only the voters whom enough registrars have struck off, and the voters who are ticked off at this
-  // desk. One registrar's claim alone must not make the result look incomplete at other desks.
+export function areTotalsDue({ terms, votersOnPaper, hasStrikes }: Member, { files }: ElectionSnapshot): boolean {
+  // One registrar's claim alone must not make the result look incomplete at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
-  return (
-    provisionsOf(record).paper === true ||
-    votersOnPaper(record) > 0 ||
-    (record.paper !== undefined && hasOwnVoters)
-  )
+  return terms.paper === true || votersOnPaper > 0 || (hasStrikes && hasOwnVoters)
 }
 
 /** The task of reporting the totals of the paper ballots. It exists if the draft or a registrar speaks of any. */
 export const totalsTask: TaskRule = (snapshot) => {
   const requests = requestsIn(snapshot, 'totals')
   // Agreed totals would rule out the reopening that too few ballots call for.
-  const ready = requests.filter(({ record, waiting }) => waiting || !hasTooFewBallots(record))
+  const ready = requests.filter(({ member, waiting }) => waiting || !hasTooFewBallots(member))
   if (ready.length > 0) return signing('totals', ready, snapshot)
   if (requests.length > 0) return blocked('totals', 'too-few')
 
-  const due = liveAmong(recordsOf(snapshot)).filter(
-    (record) => areTotalsDue(record, snapshot) || agreedTotals(record),
+  const due = liveAmong(snapshot.members).filter(
+    (member) => areTotalsDue(member, snapshot) || member.hasPaperTotals,
   )
   if (due.length === 0) return undefined
-  const missing = due.filter((record) => !agreedTotals(record) && statusOf(record) !== 'declared')
+  const missing = due.filter(({ hasPaperTotals, status }) => !hasPaperTotals && status !== 'declared')
   if (missing.some(hasCountBegun)) return todo('totals')
   if (missing.length === 0) return done('totals')
   return blocked(
     'totals',
-    missing.every(({ ending }) => ending?.awaits === 'voting') ? 'others-vote' : 'not-closed',
+    missing.every((member) => awaitsCount(member) && member.waitsFor === 'voting') ? 'others-vote' : 'not-closed',
   )
 }
 
-const result: TaskRule = (snapshot) => {
-  const { slowest, files } = snapshot
+const result: TaskRule = ({ slowest, files }) => {
   if (slowest === undefined) return blocked('result', 'not-closed')
-  const { record } = slowest
-  if (isRoster(record)) return undefined
+  if (!slowest.isVotedOn) return undefined
 
-  if (hasResult(record)) {
-    if (isDeclarable(record) && statusOf(record) === 'tallied')
+  if (hasResult(slowest)) {
+    if (isDeclarable(slowest) && slowest.status === 'tallied')
       return files.isRecounted ? done('provisional') : todo('provisional')
     // An older result stays in reach while it lacks its paper totals.
-    return files.isRecounted ? done('result') : optional(todo('result'), lacksRequiredPaperTotals(record))
+    return files.isRecounted ? done('result') : optional(todo('result'), slowest.lacksPaperTotals)
   }
 
-  if (hasEndedWithoutResult(record)) return blocked('result', 'abandoned')
-  if (awaitsCount(record)) return blocked('result', 'held')
-  if (!hasCountBegun(record)) return blocked('result', 'not-closed')
-  return { id: 'result', state: 'awaited', awaited: awaitedForResult(slowest) }
+  if (hasEndedWithoutResult(slowest)) return blocked('result', 'abandoned')
+  if (awaitsCount(slowest)) return blocked('result', 'held')
+  if (!hasCountBegun(slowest)) return blocked('result', 'not-closed')
+  return { id: 'result', state: 'awaited', awaited: { ...awaitedForResult(slowest), until: 0 } }
 }
 
 /** A result is announced before its declaration. The declared one is announced again, with the final report. */
 function resultWhen(isDeclared: boolean): TaskRule {
   return (snapshot) =>
-    (snapshot.slowest?.record.ending?.declaration !== undefined) === isDeclared ? result(snapshot) : undefined
-}
-
-/** Returns the trustees that a closed election or exchange is still waiting for. */
-export function awaitedForResult(election: ElectionWithCeremony): NonNullable<ClerkTask['awaited']> {
-  const { record, ceremony } = election
-  if (awaitsValidators(record)) return { names: [], needed: 0, until: 0 }
-  const isSorting = statusOf(record) === 'sorting'
-  // The trustees shuffle ranked ballots in turn, so during this step the election waits for only one trustee
-  // at a time.
-  if (!isSorting && (record.mixing?.turn ?? 0) !== 0)
-    return { names: missingNames(election), needed: 1, until: 0 }
-
-  const { mandatory, members, needed } = isSorting
-    ? missingForTickets(election)
-    : missingDecryptions(record, ceremony)
-  const names = [...mandatory, ...members].map((index) => allTrustees(record.draft)[index]?.name ?? '')
-  const awaited = { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
-  return !isSorting && mayNeedOperators(record) ? { ...awaited, mayNeedOperators: true } : awaited
+    (snapshot.slowest?.declaredAt !== undefined) === isDeclared ? result(snapshot) : undefined
 }
 
 const putAway: TaskRule = (snapshot) => {
   const { slowest, files, now } = snapshot
   if (!files.hasDraft && !isRegistrar(snapshot)) return undefined
-  const record = slowest?.record
-  if (record === undefined || isBeforeCount(record))
-    return blocked('put-away', awaitsCount(record) ? 'no-result' : 'not-closed')
+  if (slowest === undefined || isBeforeCount(slowest))
+    return blocked('put-away', awaitsCount(slowest) ? 'no-result' : 'not-closed')
 
   // The voters' data must be deleted even if the result never becomes final, or the election was cancelled. So
   // wait only until `CONTEST_MS` after voting closes.
-  if (now < closingOf(record) + CONTEST_MS) {
-    if (!hasResult(record) && !isRoster(record)) return blocked('put-away', 'no-result')
-    if (liveAmong(recordsOf(snapshot)).some(lacksRequiredPaperTotals)) return blocked('put-away', 'no-totals')
+  if (now < slowest.closesAt + CONTEST_MS) {
+    if (!hasResult(slowest) && slowest.isVotedOn) return blocked('put-away', 'no-result')
+    if (liveAmong(snapshot.members).some(({ lacksPaperTotals }) => lacksPaperTotals)) return blocked('put-away', 'no-totals')
     if (lacksDeclaration(snapshot)) return blocked('put-away', 'not-declared')
   }
   return files.isPutAway === true ? done('put-away') : todo('put-away')

@@ -43,7 +43,7 @@ const trial: TaskRule = ({ slowest, files }) => {
 
 /** Whether the publication was interrupted before all pictures and documents were final. */
 export function lacksFiles({ members }: Pick<ElectionSnapshot, 'members'>): boolean {
-  return members.some(({ record }) => isDraft(record) && missingPieces(record) > 0)
+  return members.some((member) => isDraft(member) && member.missingFiles > 0)
 }
 
 const publish: TaskRule = ({ members, files, administrator }) => {
@@ -81,8 +81,8 @@ export function hasSignedOthersRoll(snapshot: ElectionSnapshot): boolean {
  */
 export function isCosigned(snapshot: ElectionSnapshot): boolean {
   if (namesMaker(snapshot)) return false
-  return recordsOf(snapshot)
-    .flatMap((record) => record.rolls)
+  return snapshot.members
+    .flatMap(({ pendingRolls }) => pendingRolls)
     .filter((roll) => isOwnKey(snapshot, roll.registrar))
     .some((roll) => roll.signers.some((key) => !isOwnKey(snapshot, key)))
 }
@@ -106,9 +106,9 @@ function hasOthersCodes(snapshot: ElectionSnapshot): boolean {
  * Whether another desk has published a roll with this clerk's key. In that case, only the other desk has the
  * voting codes.
  */
-export function hasCodesElsewhere({ kind, rolls, files, registrar }: ElectionSnapshot): boolean {
+export function hasCodesElsewhere({ members, rolls, files, registrar }: ElectionSnapshot): boolean {
   // After an interrupted replacement, some ballot papers still have this desk's earlier rolls.
-  if (kind === 'papers' && files.roll !== undefined) return false
+  if (members.length > 1 && files.roll !== undefined) return false
   return (
     rolls.some(({ publisher }) => isSameKey(publisher, registrar)) &&
     !rolls.some(({ hash }) => hash === files.roll || files.codeSets?.includes(hash))
@@ -133,11 +133,11 @@ export function mayMakeCodes(snapshot: ElectionSnapshot): boolean {
  * list of voters.
  */
 export function mayReplaceRoll(snapshot: ElectionSnapshot): boolean {
-  const { kind, members, files } = snapshot
+  const { members, files } = snapshot
   if (!mayPublishRoll(snapshot)) return false
-  if (namesMaker(snapshot) && members.some(({ record }) => rollsLeft(record) === 0)) return false
+  if (namesMaker(snapshot) && members.some((member) => rollsLeft(member) === 0)) return false
   // All ballot papers need the same codes, so one paper's second signature fixes them.
-  if (kind === 'papers' && (members.some(({ record }) => record.roll) || isCosigned(snapshot))) return false
+  if (members.length > 1 && (members.some(({ roll }) => roll) || isCosigned(snapshot))) return false
   return files.roll !== undefined || hasCodesElsewhere(snapshot)
 }
 
@@ -206,7 +206,7 @@ const signatures: TaskRule = (snapshot) => {
   // If voters log in, a registrar's enrolment task already shows the missing signatures.
   if (slowest === undefined || (logsIn(snapshot) && isRegistrar(snapshot))) return undefined
   const requests = requestsIn(snapshot, 'roll')
-  if (slowest.record.draft.registrarThreshold === 1 && !logsIn(snapshot)) return undefined
+  if (slowest.registrarThreshold === 1 && !logsIn(snapshot)) return undefined
   if (acceptedRoll !== undefined) return done('signatures')
 
   const [request] = requests
@@ -226,12 +226,12 @@ const signatures: TaskRule = (snapshot) => {
 const key: TaskRule = ({ slowest, exchanges = [] }) => {
   if (slowest === undefined) return undefined
   const waiting = [...exchanges, slowest].find(
-    ({ record, ceremony }) => isDraft(record) && ceremony.step !== 'done',
-  )
-  const { record, ceremony } = waiting ?? slowest
+    (one) => isDraft(one) && one.ceremony.step !== 'done',
+  ) ?? slowest
+  const { ceremony, planned } = waiting
   if (ceremony.step === 'done') return done('key')
-  const names = missingNames({ record, ceremony })
-  const until = ceremony.deadline === 0 ? record.draft.opensAt : ceremony.deadline
+  const names = missingNames(waiting)
+  const until = ceremony.deadline === 0 ? planned.opensAt : ceremony.deadline
   return awaiting('key', names, names.length, until)
 }
 
@@ -239,7 +239,7 @@ export const letters: TaskRule = onlyWithCodes((snapshot) => {
   const { slowest, files } = snapshot
   if (!isRegistrar(snapshot) || hasOthersCodes(snapshot) || hasOtherMaker(snapshot)) return undefined
 
-  const isOver = hasCountBegun(slowest?.record)
+  const isOver = hasCountBegun(slowest)
   if (hasCodesElsewhere(snapshot)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
   // A successor has the maker's seat, but not the codes.
   if (files.roll === undefined) return snapshot.acceptedRoll ? undefined : blocked('letters', 'no-codes')
@@ -249,12 +249,12 @@ export const letters: TaskRule = onlyWithCodes((snapshot) => {
   if (snapshot.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')
   if (snapshot.acceptedRoll !== files.roll) return blocked('letters', 'other-roll')
   if (isSent) return done('letters')
-  return awaitsCount(slowest?.record) ? passed('letters') : todo('letters')
+  return awaitsCount(slowest) ? passed('letters') : todo('letters')
 })
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */
 const returnKey: TaskRule = (snapshot) => {
-  if (!hasDigits(snapshot) || hasEndedWithoutResult(snapshot.slowest!.record)) return undefined
+  if (!hasDigits(snapshot) || hasEndedWithoutResult(snapshot.slowest)) return undefined
   if (withoutReturnKey(snapshot).length === 0) return done('return-key')
   if (!isReturnKeyDue(snapshot)) return blocked('return-key', 'not-ready')
   const obstacle = letters(snapshot)?.obstacle

@@ -51,18 +51,18 @@ export function isCorrectable(election: MemberOrRecord, now: number): boolean {
 
 /** Whether a correction is begun, and neither finished nor given up. */
 export function isUnfinished(correction: PendingCorrection, { now, files }: ElectionSnapshot): boolean {
-  const { original, edit, copy, hasLapsed = false } = correction
+  const { faulty: original, edit, copy, hasLapsed = false } = correction
   if (!isCorrectable(original, now)) return false
   if (edit !== undefined || copy !== undefined) return true
   if (!hasEndedWithoutResult(original)) return cancellationsOf(correction, now).length > 0
 
-  if (files.followedUp?.[original.draft.uuid]?.includes(GIVEN_UP)) return false
-  if (now >= Math.max(closingOf(original), (original.course?.cancelledAt ?? 0) + CONTEST_MS)) return false
+  if (files.followedUp?.[original.uuid]?.includes(GIVEN_UP)) return false
+  if (now >= Math.max(original.closesAt, (original.cancelledAt ?? 0) + CONTEST_MS)) return false
   // Registrars void a result in order to vote again.
-  if (isCancelledAfterCount(original)) return true
+  if (original.isVoided) return true
   // Papers without a roll are drafted anew as a whole, so no copy follows their withdrawal.
-  if (original.roll === undefined && companionOf(original).series !== undefined) return hasLapsed
-  return hasLapsed || madeChanges(original).some(({ request }) => beginsCorrection(request))
+  if (original.roll === undefined && original.series !== undefined) return hasLapsed
+  return hasLapsed || original.changes.some(({ request }) => beginsCorrection(request))
 }
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
@@ -80,7 +80,7 @@ export function cancellationsOf(
 }
 
 export function correctionStage(correction: PendingCorrection, now: number): CorrectionStage {
-  const { original, edit, copy } = correction
+  const { faulty: original, edit, copy } = correction
   if (hasEndedWithoutResult(original)) return copy !== undefined && edit === undefined ? 'roll' : 'publish'
   const canWithdraw = edit !== undefined && original.roll === undefined
   return canWithdraw || cancellationsOf(correction, now).length === 0 ? 'edit' : 'cancel'
@@ -88,7 +88,7 @@ export function correctionStage(correction: PendingCorrection, now: number): Cor
 
 /** Returns the next step of an unfinished correction. In the stage `roll`, it is a task of the copy. */
 export function correctionTask(correction: PendingCorrection, snapshot: ElectionSnapshot): TaskStatus {
-  const { original, copy } = correction
+  const { faulty: original, copy } = correction
   const { now, nameOf, isRemoved } = snapshot
   const waitingFor = (names: readonly string[]): TaskStatus => awaiting('correction', names, 1)
 
@@ -96,13 +96,13 @@ export function correctionTask(correction: PendingCorrection, snapshot: Election
     case 'edit':
       return original.roll === undefined || (isRegistrar(snapshot) && !isRemoved)
         ? todo('correction')
-        : waitingFor(registrarsOf(original).map(nameOf))
+        : waitingFor(original.registrars.map(nameOf))
     case 'cancel':
       return signing('correction', cancellationsOf(correction, now), snapshot)
     case 'publish':
       return isAdministratorOf(original, snapshot)
         ? todo('correction')
-        : waitingFor([snapshot.administratorName ?? original.draft.administratorName ?? ''])
+        : waitingFor([snapshot.administratorName ?? original.administratorName ?? ''])
     case 'roll': {
       const steps = tasksOf(copy!.snapshot).filter(
         ({ part, id }) => (part === 'before' && !SAFEKEEPING.includes(id)) || id === 'successor',

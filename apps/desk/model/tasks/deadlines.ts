@@ -26,6 +26,8 @@ export interface TaskDeadline {
   readonly at: number
 }
 
+const UNTIL_CLOSING: readonly TaskId[] = ['mail', 'remind', 'unreached', 'meeting', 'finish-change', 'tell-voters']
+
 /** Returns the deadline of an unfinished task, if one lies ahead. */
 export function deadlineOf(
   { id, state, isOptional, request }: ClerkTask,
@@ -34,7 +36,8 @@ export function deadlineOf(
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
 
   const { now, files, exchanges } = snapshot
-  const records = liveAmong(recordsOf(snapshot))
+  const live = liveAmong(snapshot.members)
+  const closings = live.map(({ closesAt }) => closesAt)
   const next = (
     kind: TaskDeadline['kind'],
     ...times: readonly (number | undefined)[]
@@ -42,15 +45,15 @@ export function deadlineOf(
     const ahead = compact(times).filter((time) => time > now)
     return ahead.length === 0 ? undefined : { kind, at: Math.min(...ahead) }
   }
-  const roll = (elections: readonly ElectionRecord[]): number | undefined => {
-    const unsigned = elections.filter((record) => record.roll === undefined)
+  const roll = (elections: readonly Member[]): number | undefined => {
+    const unsigned = elections.filter(({ roll }) => roll === undefined)
     return requestDeadline('roll', unsigned)
   }
   // A meeting needs its roll when it begins, although the network accepts one until the end.
-  const beginnings = records
-    .filter((record) => isRoster(record) && !record.roll)
-    .map(({ draft }) => draft.opensAt)
-  const ofRoll = next('plain', ...beginnings) ?? next('vital', roll(records))
+  const beginnings = live
+    .filter(({ isVotedOn, roll }) => !isVotedOn && !roll)
+    .map(({ planned }) => planned.opensAt)
+  const ofRoll = next('plain', ...beginnings) ?? next('vital', roll(live))
 
   switch (id) {
     case 'publish':
@@ -64,33 +67,26 @@ export function deadlineOf(
     case 'exchanged':
       return ofRoll
     case 'return-key':
-      return next('key', requestDeadline(id, records))
+      return next('key', requestDeadline(id, live))
     case 'paper':
       return next(
         'plain',
-        ...records.filter(isBeforeCount).map((record) => requestDeadline('strikes', [record])),
+        ...live.filter(isBeforeCount).map((member) => requestDeadline('strikes', [member])),
       )
     case 'letters':
-      return next('post', ...records.map(openingOf), ...records.map(closingOf))
-    case 'mail':
-    case 'remind':
-    case 'unreached':
-    case 'meeting':
-    case 'finish-change':
-    case 'tell-voters':
-      return next('plain', ...records.map(closingOf))
+      return next('post', ...live.map(({ opensAt }) => opensAt), ...closings)
     case 'spare-letter':
-      return next('spare', ...records.map(closingOf))
+      return next('spare', ...closings)
     case 'hold':
-      return next('plain', ...records.map(reopeningUntil))
+      return next('plain', ...live.map(reopeningUntil))
     case 'too-few':
       return next(
         'plain',
-        ...records.map((record) => latestCountStartOf(record) ?? provisionsOf(record).closing?.latest),
+        ...live.map(({ countBeginsBy, terms }) => countBeginsBy ?? terms.closing?.latest),
       )
     case 'attendance':
       return next('day', Date.parse(files.attendance ?? ''))
     default:
-      return next('plain', request?.deadline)
+      return UNTIL_CLOSING.includes(id) ? next('plain', ...closings) : next('plain', request?.deadline)
   }
 }

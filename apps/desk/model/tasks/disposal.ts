@@ -16,16 +16,16 @@ import {
 export function listHolderOffices(snapshot: ElectionSnapshot): readonly ('registrar' | 'administrator')[] {
   return (['registrar', 'administrator'] as const).filter((office) => {
     const key = office === 'registrar' && snapshot.isRemoved ? undefined : snapshot[office]
-    return key !== undefined && jointRecords(snapshot).some((record) => mayHold(record, office, key))
+    return key !== undefined && jointMembers(snapshot).some((member) => mayHold(member, office, key))
   })
 }
 
 /** A scheduled disposal stays in sight of every officer, because each of them can stop it. */
 export const disposal: TaskRule = (snapshot) => {
-  const records = jointRecords(snapshot)
+  const members = jointMembers(snapshot)
   if (listHolderOffices(snapshot).length === 0) return undefined
-  if (records.some(isDisposed)) return done('disposal')
-  if (records.some((record) => disposalDueAt(record) !== undefined)) return todo('disposal-due')
+  if (members.some(({ isDisposed }) => isDisposed)) return done('disposal')
+  if (members.some(({ isDisposalScheduled }) => isDisposalScheduled)) return todo('disposal-due')
   const requests = requestsIn(snapshot, 'dispose')
   return requests.length > 0 ? signing('disposal', requests, snapshot) : undefined
 }

@@ -36,13 +36,13 @@ import {
 } from './task.ts'
 
 /** Returns the elections of the group that need a declaration, or have one. */
-function toDeclare(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
-  return jointRecords(snapshot).filter(isDeclarable)
+function toDeclare(snapshot: ElectionSnapshot): readonly Member[] {
+  return jointMembers(snapshot).filter(isDeclarable)
 }
 
 /** Whether a result of these elections, or one that is still to come, lacks its declaration. */
 export function lacksDeclaration(snapshot: ElectionSnapshot): boolean {
-  return toDeclare(snapshot).some((record) => statusOf(record) !== 'declared')
+  return toDeclare(snapshot).some(({ status }) => status !== 'declared')
 }
 
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
@@ -51,8 +51,8 @@ export const release: TaskRule = (snapshot) => {
   if (findHeldUpPapers(snapshot.joint)) return undefined
 
   const requests = requestsIn(snapshot, 'release')
-  const isUnreleased = recordsOf(snapshot).some((record) => awaitsCount(record) && !record.ending?.release)
-  const lacksPaper = isUnreleased && jointRecords(snapshot).some(awaitsTotals)
+  const isUnreleased = snapshot.members.some((member) => awaitsCount(member) && !member.releasedAt)
+  const lacksPaper = isUnreleased && jointMembers(snapshot).some(awaitsTotals)
   if (requests.length > 0 || lacksPaper) {
     if (needsOwnSignature(snapshot.files.paper)) return blocked('release', 'not-struck')
     // The request has the deadline of an election that does not wait for its totals.
@@ -61,35 +61,34 @@ export const release: TaskRule = (snapshot) => {
       : signing('release', requests, snapshot)
   }
 
-  const live = liveAmong(recordsOf(snapshot))
-  if (!live.some((record) => provisionsOf(record).release || record.ending?.release)) return undefined
-  if (live.every(({ ending }) => ending?.release)) return done('release')
+  const live = liveAmong(snapshot.members)
+  if (!live.some(({ terms, releasedAt }) => terms.release || releasedAt)) return undefined
+  if (live.every(({ releasedAt }) => releasedAt)) return done('release')
   if (live.every(hasCountBegun)) return passed('release')
   if (live.some(hasTooFewBallots)) return blocked('release', 'too-few')
   return blocked('release', live.some(isBeforeClosing) ? 'not-closed' : 'others-vote')
 }
 
 export const declare: TaskRule = (snapshot) => {
-  const id = snapshot.kind === 'meeting' ? 'declare-all' : 'declare'
-  const records = toDeclare(snapshot)
-  if (records.length === 0) return undefined
+  const id = snapshot.slowest?.isVotedOn === false ? 'declare-all' : 'declare'
+  const members = toDeclare(snapshot)
+  if (members.length === 0) return undefined
   if (!lacksDeclaration(snapshot)) return done(id)
 
   const requests = requestsIn(snapshot, 'declare')
   const asked = requests.filter(({ waiting }) => waiting)
   if (asked.length > 0) return signing(id, asked, snapshot)
 
-  const isPoll = snapshot.joint?.kind === 'poll'
-  const lacksPaper = records.some((record) => hasResult(record) && lacksRequiredPaperTotals(record))
-  if (requests.length === 0 || (isPoll && (lacksPaper || !jointRecords(snapshot).every(hasEnded))))
+  const lacksPaper = members.some((member) => hasResult(member) && member.lacksPaperTotals)
+  if (requests.length === 0 || (snapshot.joint?.addsUp && (lacksPaper || !jointMembers(snapshot).every(hasEnded))))
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
   return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
 }
 
 export const print: TaskRule = (snapshot) => {
-  const records = toDeclare(snapshot)
-  if (records.length === 0 || (!snapshot.files.hasDraft && !isRegistrar(snapshot))) return undefined
-  const time = declaredAt(records)
+  const members = toDeclare(snapshot)
+  if (members.length === 0 || (!snapshot.files.hasDraft && !isRegistrar(snapshot))) return undefined
+  const time = declaredAt(members)
   if (time === 0) return blocked('declaration', 'not-declared')
   return (snapshot.files.printedDeclaration ?? 0) >= time ? done('declaration') : todo('declaration')
 }
@@ -97,9 +96,9 @@ export const print: TaskRule = (snapshot) => {
 /** Whether work waits for a seat. Only a later motion or a copy needs an administrator or a new trustee. */
 function isNeeded({ office, records }: VacantSeat): boolean {
   return records.some(
-    (record) =>
-      !hasEndedWithoutResult(record) &&
-      (office === 'registrar' || isRoster(record) || (isDraft(record) && office !== 'trustee')),
+    (member) =>
+      !hasEndedWithoutResult(member) &&
+      (office === 'registrar' || !member.isVotedOn || (isDraft(member) && office !== 'trustee')),
   )
 }
 
@@ -121,6 +120,6 @@ export const successor: TaskRule = (snapshot) => {
   // A copy must name the present officers of its original.
   const isDue =
     open.some(isNeeded) ||
-    recordsOf(snapshot).every((record) => hasEndedWithoutResult(record) && !isRoster(record))
+    snapshot.members.every((member) => hasEndedWithoutResult(member) && member.isVotedOn)
   return optional(todo('successor'), !isDue)
 }

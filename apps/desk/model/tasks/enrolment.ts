@@ -44,15 +44,14 @@ export function logsIn({ files, exchanges = [] }: ElectionSnapshot): boolean {
  */
 export function mayLogIn(snapshot: ElectionSnapshot): boolean {
   const { slowest, files } = snapshot
-  const isMember = slowest !== undefined && companionOf(slowest.record).series !== undefined
-  if (isMember && (snapshot.kind !== 'papers' || provisionsIn(snapshot).spares)) return false
+  if (slowest?.series && (snapshot.single || slowest.terms.spares)) return false
   if (hasDigits(snapshot) || namesMaker(snapshot)) return false
   return mayPublishRoll(snapshot) && !files.hasDraft && files.roll === undefined
 }
 
 /** Whether this clerk is a registrar of an election that still needs a roll of voting codes. */
 export function mayPublishRoll(snapshot: ElectionSnapshot): boolean {
-  const isOpen = isDraft(snapshot.slowest?.record) && snapshot.acceptedRoll === undefined
+  const isOpen = isDraft(snapshot.slowest) && snapshot.acceptedRoll === undefined
   return isOpen && isRegistrar(snapshot) && !logsIn(snapshot)
 }
 
@@ -64,17 +63,16 @@ export function mayPublishRoll(snapshot: ElectionSnapshot): boolean {
 export function heldExchanges({
   exchanges = [],
   files: { exchangesWithVoters },
-}: ElectionSnapshot): readonly ElectionWithCeremony[] {
-  const statedBy = ({ record }: ElectionWithCeremony) => exchangeIn(record.draft.questions)
-  const hasVoters = ({ record }: ElectionWithCeremony): boolean =>
-    record.roll !== undefined || exchangesWithVoters?.includes(record.draft.uuid) !== false
-  const hasKey = ({ ceremony }: ElectionWithCeremony): boolean => ceremony.step === 'done'
+}: ElectionSnapshot): readonly MemberWithCeremony[] {
+  const hasVoters = ({ roll, uuid }: Member): boolean =>
+    roll !== undefined || exchangesWithVoters?.includes(uuid) !== false
+  const hasKey = ({ ceremony }: MemberWithCeremony): boolean => ceremony.step === 'done'
 
   return exchanges.flatMap((first) => {
-    const stated = statedBy(first)
+    const stated = exchangeIn(first.questions)
     if (stated === undefined || stated.isReserve) return []
     const reserve = exchanges.find((candidate) => {
-      const terms = statedBy(candidate)
+      const terms = exchangeIn(candidate.questions)
       return terms !== undefined && isReserveOf(terms, stated)
     })
 
@@ -82,7 +80,7 @@ export function heldExchanges({
     if (group.some(hasKey) && !group.some(hasVoters)) return []
     // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
     // the reserve but not for the first exchange.
-    const isLost = hasEndedWithoutResult(first.record) || (!hasVoters(first) && group.some(hasVoters))
+    const isLost = hasEndedWithoutResult(first) || (!hasVoters(first) && group.some(hasVoters))
     return isLost ? [reserve ?? first] : [first]
   })
 }
@@ -92,40 +90,32 @@ export function heldExchanges({
  * If it did, a dishonest enrolment server could stop the election with the help of a single voter who is
  * alone in a group. The clerk is warned about abandoned exchanges before signing.
  */
-export function livingExchanges(snapshot: ElectionSnapshot): readonly ElectionWithCeremony[] {
-  return heldExchanges(snapshot).filter(({ record }) => !hasEndedWithoutResult(record))
+export function livingExchanges(snapshot: ElectionSnapshot): readonly MemberWithCeremony[] {
+  return liveAmong(heldExchanges(snapshot))
 }
 
-/**
- * Returns the records whose rolls are built from the enrolment servers' evidence files. These are the records
- * of the exchanges in use. If there are no exchanges, returns the record of the election itself.
- */
-export function enrolledIn(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
-  const held = recordsIn(heldExchanges(snapshot))
-  return held.length > 0 ? held : recordsIn(enrolledMembers(snapshot))
+/** Returns the elections whose rolls follow from the enrolment servers' evidence: the exchanges in use, if any. */
+export function enrolledIn(snapshot: ElectionSnapshot): readonly Member[] {
+  const held = heldExchanges(snapshot)
+  return held.length > 0 ? held : enrolledMembers(snapshot)
 }
 
 /** Leaves out withdrawn ballot papers, and corrected ones, whose voters enrol anew. */
-function enrolledMembers({ kind, members }: ElectionSnapshot): readonly ElectionWithCeremony[] {
-  if (kind !== 'papers') return members
-  return members.filter(({ record }) => isFirstPaper(record) && (record.roll ?? awaitsRoll(record)))
+function enrolledMembers({ members }: ElectionSnapshot): readonly Member[] {
+  if (members.length === 1) return members
+  return members.filter((paper) => paper.corrects === undefined && (paper.roll ?? takesRoll(paper)))
 }
 
 /**
- * Maps the uuid of each record from {@link enrolledIn} to the hash of its accepted roll, in hexadecimal.
- * Skips records without an accepted roll.
+ * Maps the uuid of each election from {@link enrolledIn} to the hash of its accepted roll, in hexadecimal.
+ * Skips those without an accepted roll.
  */
 export function acceptedRolls(snapshot: ElectionSnapshot): ReadonlyMap<string, string> {
   return new Map(
-    enrolledIn(snapshot).flatMap(({ draft, roll }) =>
-      roll === undefined ? [] : [[draft.uuid, toHex(roll.hash)]],
+    enrolledIn(snapshot).flatMap(({ uuid, roll }) =>
+      roll === undefined ? [] : [[uuid, toHex(roll.hash)]],
     ),
   )
-}
-
-/** Whether an election or exchange can still accept a roll. */
-export function awaitsRoll(record: ElectionRecord): boolean {
-  return record.roll === undefined && !hasEndedWithoutResult(record)
 }
 
 /** Returns a function that names a registrar by its key in hexadecimal, as evidence files have it. */
@@ -137,9 +127,9 @@ export function namerOf({ nameOf }: ElectionSnapshot): (key: string) => string {
 function signRolls(
   id: ClerkTask['id'],
   snapshot: ElectionSnapshot,
-  elections: readonly ElectionWithCeremony[],
+  elections: readonly Member[],
 ): TaskStatus {
-  const open = recordsIn(elections).filter(({ roll }) => roll === undefined)
+  const open = elections.filter(({ roll }) => roll === undefined)
   const requests = requestsOf(open, snapshot.now).filter(({ kind }) => kind === 'roll')
   return open.some(hasEndedWithoutResult) ? todo(id) : signing(id, requests, snapshot)
 }
@@ -151,8 +141,8 @@ const enrolment: TaskRule = (snapshot) => {
   if (snapshot.files.voters === undefined) return blocked('enrolment', 'no-voters')
 
   // If registrars have signed different rolls, the clerks must compare their files.
-  const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
-    roll === undefined && countWhere(rolls, ({ signers }) => signers.length > 0) > 1
+  const isSplit = ({ roll, pendingRolls }: Member): boolean =>
+    roll === undefined && countWhere(pendingRolls, ({ signers }) => signers.length > 0) > 1
   if (enrolledIn(snapshot).some(isSplit)) return todo('enrolment')
 
   const held = heldExchanges(snapshot)
@@ -166,14 +156,12 @@ const exchange: TaskRule = (snapshot) => {
   if (heldExchanges(snapshot).length === 0) return undefined
   const living = livingExchanges(snapshot)
   if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
-  if (living.some(({ record }) => isDraft(record))) return blocked('exchange', 'not-enrolled')
+  if (living.some(isDraft)) return blocked('exchange', 'not-enrolled')
 
-  const waiting = living.find(({ record }) => !hasResult(record))
+  const waiting = living.find((one) => !hasResult(one))
   if (waiting === undefined) return done('exchange')
-  const { draft } = waiting.record
-  const isOver = hasCountBegun(waiting.record)
-  const awaited = isOver ? awaitedForResult(waiting) : { names: [], needed: 0, until: draft.closesAt }
-  return { id: 'exchange', state: 'awaited', awaited }
+  if (!hasCountBegun(waiting)) return awaiting('exchange', [], 0, waiting.planned.closesAt)
+  return { id: 'exchange', state: 'awaited', awaited: { ...awaitedForResult(waiting), until: 0 } }
 }
 
 /** The task of signing the roll that results from the exchanges. All registrars compute the same roll. */
@@ -182,7 +170,7 @@ const exchanged: TaskRule = (snapshot) => {
   if (held.length === 0 || !isRegistrar(snapshot)) return undefined
   if (snapshot.acceptedRoll !== undefined) return done('exchanged')
   const living = livingExchanges(snapshot)
-  if (living.length === 0 || living.some(({ record }) => !hasResult(record)))
+  if (living.length === 0 || !living.every(hasResult))
     return blocked('exchanged', 'not-exchanged')
   return signRolls('exchanged', snapshot, snapshot.members)
 }

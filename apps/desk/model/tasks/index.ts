@@ -1,6 +1,6 @@
 /**
  * Computes the tasks of an election, from the draft to the archive. The tasks are derived only from the
- * election's certified record, this desk's files and the clerk's keys. They are therefore correct at every
+ * election's model, this desk's files and the clerk's keys. They are therefore correct at every
  * desk, even after an interruption.
  */
 
@@ -81,14 +81,13 @@ const meeting: TaskRule = (snapshot) => {
 
 /** Returns all tasks, in the order of an election's course. */
 export function tasksOf(snapshot: ElectionSnapshot): readonly ClerkTask[] {
-  const record = snapshot.slowest?.record
-  const isMeeting = record && isRoster(record)
+  const { slowest } = snapshot
   const parts = {
     before: [...BEFORE, saveCodes, mail],
-    during: [successor, restore, requestTasks, ...(isMeeting ? [meeting] : DURING), passRegister],
+    during: [successor, restore, requestTasks, ...(slowest?.isVotedOn === false ? [meeting] : DURING), passRegister],
     after: [...BEFORE_RESULT, cast, deleteCodes, ...AFTER],
   } as const
-  const isReadOnly = record && isTooOld(record)
+  const isReadOnly = slowest && isTooOld(slowest)
   return (Object.entries(parts) as [ClerkTask['part'], readonly TaskRule[]][])
     .flatMap(([part, rules]) => collect(rules, (rule) => rule(snapshot)).map((task) => ({ part, ...task })))
     .filter(({ id }) => !isReadOnly || READ_ONLY.includes(id))
@@ -107,7 +106,7 @@ export function dueTasks(
     .filter((task) => (task.state === 'todo' ? !task.isOptional : task.awaited && task.request))
     .filter(({ id }) => !snapshot.isRemoved || WITHOUT_KEY.includes(id) || (id === 'successor' && standsIn))
   const followUps = open.filter(({ request }) => request?.missing === 0)
-  if (hasEndedWithoutResult(snapshot.slowest?.record))
+  if (hasEndedWithoutResult(snapshot.slowest))
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
 
   const urgent = sortBy(
@@ -117,7 +116,7 @@ export function dueTasks(
   const aside = open.filter(({ id }) => SAFEKEEPING.includes(id))
   const others = open.filter((task) => ![...urgent, ...followUps, ...aside].includes(task))
   // The publisher of the roll has the letters. Other desks only keep its follow-ups in sight.
-  const ownFollowUps = followUps.filter(({ request }) => isOwnKey(snapshot, request!.record.roll!.registrar))
+  const ownFollowUps = followUps.filter(({ request }) => isOwnKey(snapshot, request!.member.roll!.registrar))
   // The result is incomplete until the totals are signed, so no later step leads.
   const next = others.filter(({ id, state }) => state === 'todo' || id === 'totals').slice(0, 1)
 

@@ -13,13 +13,13 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/cast.ts'
-import { recordsOf } from '../members.ts'
+import { membersOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
 import { blocked, done, type ElectionSnapshot, optional, type TaskRule, todo } from './task.ts'
 
 const isOver = ({ slowest }: ElectionSnapshot): boolean =>
-  slowest !== undefined && !isBeforeClosing(slowest.record)
+  slowest !== undefined && !isBeforeClosing(slowest)
 
 /**
  * The one task of the desk with the codes. It is named after the most urgent e-mail. E-mails announce or contain the
@@ -35,16 +35,9 @@ export const mail: TaskRule = (snapshot) => {
   return optional(isAnnounced ? done('mail') : todo('mail'))
 }
 
-function needsReminder(snapshot: ElectionSnapshot): boolean {
-  const { kind, slowest, files, now } = snapshot
-  if (kind === 'meeting' || !takesBallots(slowest?.record)) return false
-  if (files.lacksMailAddresses || files.mails?.isReminded) return false
-  return recordsOf(snapshot).some((record) => lacksBallotsLate(record, now))
-}
-
-/** Whether an election has too few ballots, although half its voting period is over. */
-export function lacksBallotsLate(record: ElectionRecord, now: number): boolean {
-  return shortageOf(record) !== undefined && now >= (openingOf(record) + closingOf(record)) / 2
+function needsReminder({ slowest, members, files, now }: ElectionSnapshot): boolean {
+  if (!takesBallots(slowest) || files.lacksMailAddresses || files.mails?.isReminded) return false
+  return members.some((member) => lacksBallotsLate(member, now))
 }
 
 /**
@@ -52,17 +45,16 @@ export function lacksBallotsLate(record: ElectionRecord, now: number): boolean {
  * task only at a desk that lacks the codes, and that has compared their roll with its own list.
  */
 export const cast: TaskRule = onlyWithCodes((snapshot) => {
-  const { kind, rolls, acceptedRoll, files, registrar } = snapshot
-  const records = recordsOf(snapshot)
-  if (kind === 'meeting' || !files.hasKeptRegister || acceptedRoll === files.roll) return undefined
+  const { slowest, members, rolls, acceptedRoll, files, registrar } = snapshot
+  if (!slowest?.isVotedOn || !files.hasKeptRegister || acceptedRoll === files.roll) return undefined
   if (
     !registrar ||
-    records.every(hasEndedWithoutResult) ||
-    !isOtherThanMaker(records, registrar, rolls[0]!.publisher)
+    members.every(hasEndedWithoutResult) ||
+    !isOtherThanMaker(members, registrar, rolls[0]!.publisher)
   )
     return undefined
 
-  if (!areBallotsFinal(records))
-    return optional(blocked('cast', records.some(awaitsCount) ? 'held' : 'not-closed'))
+  if (!areBallotsFinal(members))
+    return optional(blocked('cast', members.some(awaitsCount) ? 'held' : 'not-closed'))
   return optional(files.mails?.isCastTold ? done('cast') : todo('cast'))
 })

@@ -36,44 +36,44 @@ export function requestTasks(snapshot: ElectionSnapshot): readonly TaskStatus[] 
 export function groupOf(request: SignatureRequest, snapshot: ElectionSnapshot): string {
   const { id, waiting } = request
   if (waiting?.whole !== undefined) return toHex(waiting.whole.id)
-  return snapshot.files.spareLetters?.get(id)?.requests[0] ?? firstAlike(request, recordsOf(snapshot)) ?? id
+  return snapshot.files.spareLetters?.get(id)?.requests[0] ?? firstAlike(request, snapshot.members) ?? id
 }
 
 /** Finds a made change of a voter on the first paper that has it. Its parts share their block and their reason. */
 function firstAlike(
-  { record, asked }: SignatureRequest,
-  papers: readonly ElectionRecord[],
+  { member, asked }: SignatureRequest,
+  papers: readonly Member[],
 ): string | undefined {
-  const made = madeChanges(record).find(({ request }) => request === asked)
+  const made = member.changes.find(({ request }) => request === asked)
   if (made === undefined || !isVoterChange(made.request.change)) return undefined
 
   const markOf = ({ time, request }: MadeChange): string =>
     [time, request.change.kind, request.expiresAt, request.reason].join()
-  const alikeIn = (paper: ElectionRecord) =>
-    madeChanges(paper).filter((change) => markOf(change) === markOf(made))
-  const index = alikeIn(record).indexOf(made)
+  const alikeIn = (paper: Member) =>
+    paper.changes.filter((change) => markOf(change) === markOf(made))
+  const index = alikeIn(member).indexOf(made)
   const first = papers.map((paper) => alikeIn(paper)[index]).find(Boolean)
   return first && requestId(first.request)
 }
 
 /** Whether a waiting request cancels exactly the ballot papers that hold up the others, and announces no copy. */
 export function leavesOutPapers(
-  { record, asked, waiting }: SignatureRequest,
-  group: ElectionGroup | undefined,
+  { member, asked, waiting }: SignatureRequest,
+  group: GroupModel | undefined,
 ): boolean {
   if (waiting === undefined || asked?.change.kind !== 'cancel' || beginsCorrection(asked)) return false
   const short = uuidsOf(findHeldUpPapers(group)?.short ?? [])
-  return short.includes(record.draft.uuid) && waiting.whole?.elections === short.length
+  return short.includes(member.uuid) && waiting.whole?.elections === short.length
 }
 
 function taskOf(request: SignatureRequest, snapshot: ElectionSnapshot): TaskStatus | undefined {
-  const { kind, id, record, missing, follows } = request
+  const { kind, id, member, missing, follows } = request
   const { files } = snapshot
   if (leavesOutPapers(request, snapshot.joint)) return signing('count-others', [request], snapshot)
   if (missing > 0)
     return kind === 'change' || kind === 'unstrike' ? signing('requests', [request], snapshot) : undefined
   if (follows === undefined || (!isRegistrar(snapshot) && !files.hasDraft)) return undefined
   if (files.spareLetters?.get(id)?.state === 'void') return undefined
-  if (kind === 'roll' && files.unnoticed?.includes(record.draft.uuid)) return undefined
-  return { ...(files.followedUp?.[record.draft.uuid]?.includes(id) ? done(follows) : todo(follows)), request }
+  if (kind === 'roll' && files.unnoticed?.includes(member.uuid)) return undefined
+  return { ...(files.followedUp?.[member.uuid]?.includes(id) ? done(follows) : todo(follows)), request }
 }

@@ -12,21 +12,17 @@ export function hasDigits(election: GroupSelection): boolean {
 }
 
 /** Whether this clerk is the one registrar who makes the codes of an election with return codes. */
-export function printsDigits(snapshot: ElectionSnapshot): boolean {
-  const { slowest, registrar } = snapshot
-  return hasDigits(snapshot) && registrar !== undefined && isPrinter(slowest!.record, registrar)
+export function printsDigits({ slowest, registrar }: ElectionSnapshot): boolean {
+  return slowest?.terms.returnCodes === true && isFixedMaker(slowest, registrar)
 }
 
 /** Returns the election, or its ballot papers, if they still need the key of their return codes. */
-export function withoutReturnKey({ kind, members }: ElectionSnapshot): readonly ElectionWithCeremony[] {
+export function withoutReturnKey({ single, members }: ElectionSnapshot): readonly MemberWithCeremony[] {
   // A corrected ballot paper has codes and tasks of its own.
-  const uncorrected = members.filter(({ record }) => kind !== 'papers' || !isCorrectedElectionCopy(record))
-  return uncorrected.filter(({ record }) => awaitsReturnKey(record))
+  return members.filter((member) => (single || !member.corrects) && needsReturnKey(member))
 }
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */
 export function isReturnKeyDue(snapshot: ElectionSnapshot): boolean {
-  return withoutReturnKey(snapshot).some(
-    ({ record, ceremony }) => record.roll !== undefined && ceremony.step === 'done',
-  )
+  return withoutReturnKey(snapshot).some(({ roll, ceremony }) => roll !== undefined && ceremony.step === 'done')
 }

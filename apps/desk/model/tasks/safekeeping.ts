@@ -13,7 +13,7 @@ export const restore: TaskRule = onlyWithCodes((snapshot) => {
   const { register, codes } = snapshot.files.safekeeping ?? {}
   if (!isRegistrar(snapshot)) return undefined
   // After the closing, each page that needs the register asks for it.
-  const isNeeded = recordsOf(snapshot).some(isBeforeClosing)
+  const isNeeded = snapshot.members.some(isBeforeClosing)
   // Another registrar's file has no codes, so the clerk's backup can still add them.
   if (register === 'held' && isNeeded && codes === 'none' && hasCodesElsewhere(snapshot))
     return optional(todo('restore'))

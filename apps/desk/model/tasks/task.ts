@@ -89,8 +89,8 @@ export interface DeskFiles {
 export interface ElectionSnapshot extends GroupSelection {
   /** The current time, in milliseconds since 1970. */
   readonly now: number
-  /** The certified records of the election's exchanges, if it has any. */
-  readonly exchanges?: readonly (Member & ElectionWithCeremony)[]
+  /** The election's exchanges, if it has any. */
+  readonly exchanges?: readonly MemberWithCeremony[]
   /** The elections that are released and declared together: a poll, a meeting, or else the members. */
   readonly joint?: GroupModel | undefined
   /** Whether a provisional result has a tie that only a lot can decide. */
@@ -129,18 +129,7 @@ export interface ClerkTask {
    * The people that the task is waiting for (`names`), how many of them must act (`needed`), and their
    * deadline (`until`). `names` is empty if the task is only waiting for the time `until` to arrive.
    */
-  readonly awaited?: {
-    readonly names: readonly string[]
-    readonly needed: number
-    /**
-     * How many of the people are mandatory. They come first in `names`, must all act, and are included in
-     * `needed`.
-     */
-    readonly mandatory?: number
-    /** Whether these trustees wait for their operators if the weights would show a vote. */
-    readonly mayNeedOperators?: true
-    readonly until: number
-  }
+  readonly awaited?: AwaitedPeople & { readonly until: number }
 }
 
 /** A task before it is sorted into a part of the list. */
@@ -180,7 +169,7 @@ export function hasOwnKey(snapshot: ElectionSnapshot, keys: readonly Uint8Array[
  * that the clerk has a registrar key.
  */
 export function isRegistrar({ slowest, registrar }: ElectionSnapshot): boolean {
-  return slowest ? holdsSeat(slowest.record, registrar) : registrar !== undefined
+  return slowest ? isRegistrarOf(slowest, registrar) : registrar !== undefined
 }
 
 /** Whether this key is known, and is that of one of an election's registrars. */
@@ -208,8 +197,9 @@ export function requestsIn(
   snapshot: ElectionSnapshot,
   kind?: SignatureRequestKind,
 ): readonly SignatureRequest[] {
-  const motions = snapshot.kind === 'meeting' ? jointRecords(snapshot).slice(1) : []
-  const requests = requestsOf([...motions, ...recordsOf(snapshot)], snapshot.now, jointRecords(snapshot))
+  const { joint, members, now } = snapshot
+  const motions = joint?.roster ? joint.votes : []
+  const requests = requestsOf([...motions, ...members], now, jointMembers(snapshot))
   return [...requests, ...(snapshot.files.inherited ?? [])].filter(
     (request) => kind === undefined || (request.kind === kind && request.missing > 0),
   )

@@ -108,7 +108,7 @@ async function drawStart(
     return electionForm('letters', election.uuid, submitRow(label, 'propose', kind))
 
   if (!correction || address) return buttonParagraph(address!, label, kind)
-  return editForm(correction.original.draft.uuid, [correction.hasLapsed && trusteesField(request), submit])
+  return editForm(correction.faulty.uuid, [correction.hasLapsed && trusteesField(request), submit])
 }
 
 /** Names a task, and its ballot paper if that has letters of its own. */
@@ -118,7 +118,7 @@ export function taskName(
   { id, state, election }: VoteTask,
 ): HtmlPart {
   // Nobody can be struck off once the count has begun.
-  const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.snapshot.slowest!.record)
+  const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.snapshot.slowest)
   const name = isLate ? texts.paper.lateTask : texts.elections.tasks[id]
   return reissued.includes(election) ? html`${name}: ${userText(election.name)}` : name
 }
@@ -140,7 +140,7 @@ function exitsHtml(
   return (
     stage === 'publish' &&
     electionForm('election', uuid, [
-      hidden('cancelled', correction.original.draft.uuid),
+      hidden('cancelled', correction.faulty.uuid),
       button(texts.correction.giveUp, undefined, 'plain'),
     ])
   )
@@ -153,13 +153,13 @@ export async function subjectOf(
   { id, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): Promise<HtmlPart> {
   const t = texts.elections
-  if (correction) return html`${texts.correction.title}: ${recordName(correction.original)}`
+  if (correction) return html`${texts.correction.title}: ${recordName(correction.faulty)}`
   if (id === 'paper') {
     const { step, atRisk: count } = files.paper ?? {}
     return count ? texts.paper[step === 'unclear' ? 'toFind' : 'atRisk']({ count }) : undefined
   }
   if (request === undefined || id === 'count-others') return undefined
-  const { record, asked, kind } = request
+  const { member, asked, kind } = request
   const { number, name, isProxy = false } = files.spareLetters?.get(request.id) ?? {}
   if (id === 'spare-letter')
     return number && name
@@ -167,10 +167,10 @@ export async function subjectOf(
       : undefined
   if (kind === 'unstrike') return html`${texts.plans.requests}: ${texts.unstrike.agreed}`
   if (asked === undefined)
-    return record.draft.uuid !== uuid && (kind === 'motion' || request.follows)
-      ? html`${t.tasks[id]}: ${recordName(record)}`
+    return member.uuid !== uuid && (kind === 'motion' || request.follows)
+      ? html`${t.tasks[id]}: ${recordName(member)}`
       : undefined
-  const change = lineHtml(changeText(asked.change, record, await loadChangeLocale(texts, record)))
+  const change = lineHtml(describeRequest(request, await loadChangeLocale(texts, member)).change!)
   if (id === 'requests') return html`${texts.plans.requests}: ${change}`
   return id === 'tell-voters' ? html`${t.tasks[id]}: ${change}` : change
 }
@@ -186,7 +186,7 @@ async function followUpHtml(
   const t = request.texts.elections
   const text = made.follows === 'tell-voters' && (await messageOf(request, election, made))
   return [
-    paragraph(t.responsible({ name: snapshot.nameOf(made.record.roll!.registrar) })),
+    paragraph(t.responsible({ name: snapshot.nameOf(made.member.roll!.registrar) })),
     text && foldedText(request.texts, `message-${made.id}`, t.askThem, text),
     electionForm('election', uuid, [
       hidden('done', groupOf(made, snapshot)),
@@ -199,23 +199,24 @@ async function followUpHtml(
 async function messageOf(
   request: DeskPageRequest,
   { name, progress, members }: DeskElection,
-  { record, asked }: SignatureRequest,
+  made: SignatureRequest,
 ): Promise<string> {
+  const { member, asked } = made
   const own = await votersTexts(request, progress.letters)
   const t = own.elections
   const { time } = formatOf(own)
-  const words = { ...(await loadChangeLocale(own, record)), name: String }
+  const words = { ...(await loadChangeLocale(own, member)), name: String }
   const kind = asked?.change.kind
   // A corrected ballot paper has a folder of its own.
-  const { needsLetters } = await folderOf(request, record.draft.uuid).progress.read()
-  const live = liveAmong(recordsIn(members))
-  const changed = kind === 'move' ? live.filter((one) => closingOf(one) === closingOf(record)) : [record]
+  const { needsLetters } = await folderOf(request, member.uuid).progress.read()
+  const live = liveAmong(members)
+  const changed = kind === 'move' ? live.filter(({ closesAt }) => closesAt === member.closesAt) : [member]
   const isForAll = live.length === 0 || (kind === 'move' && changed.length === live.length)
   const lines = compact([
-    ...(isForAll ? [name] : changed.map(({ draft }) => draft.name)),
-    ...(kind === undefined ? [t.correctedText, t.from({ time: time(openingOf(record)) })] : []),
-    ...(kind === 'withdraw' ? withdrawalLines : courseLines)(record, words),
-    isBeforeClosing(record) && t.until({ time: time(closingOf(record)) }),
+    ...(isForAll ? [name] : changed.map(({ title }) => title)),
+    ...(kind === undefined ? [t.correctedText, t.from({ time: time(member.opensAt) })] : []),
+    ...describeRequest(made, words).notice,
+    isBeforeClosing(member) && t.until({ time: time(member.closesAt) }),
     kind === undefined && needsLetters && own.publish.letters({ areKept: false }),
   ])
   return publicText(request, own, lines.join('\n'))

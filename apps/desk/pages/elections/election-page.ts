@@ -99,8 +99,8 @@ async function withElection(
 ): Promise<PageResponse> {
   const election = await loadElection(request, uuid, settles)
   if (election === undefined) return unknownElection(request)
-  const record = election.slowest?.record
-  if (record && isTooOld(record) && !READ_ONLY.test(path) && !(hasEnded(record) && OF_DISPOSAL.test(path)))
+  const { slowest } = election
+  if (slowest && isTooOld(slowest) && !READ_ONLY.test(path) && !(hasEnded(slowest) && OF_DISPOSAL.test(path)))
     return messageScreen(election.name, request.texts.errors['wrong-version'])
 
   subjects.set(uuid, { name: election.name, timeZone: election.timeZone })

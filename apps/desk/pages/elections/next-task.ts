@@ -56,7 +56,7 @@ export async function nextTaskOn(request: DeskPageRequest, path: string): Promis
     (task) =>
       task.state === 'todo' &&
       task.id !== 'save-codes' &&
-      (!isFollowUp(task) || (isHere(task) && isOwnKey(vote.snapshot, task.request!.record.roll!.registrar))),
+      (!isFollowUp(task) || (isHere(task) && isOwnKey(vote.snapshot, task.request!.member.roll!.registrar))),
   )
   if (next === undefined || (isHere(next) && !isFollowUp(next))) return undefined
   return { task: next, due: await dueHtml(inZone(request, vote.timeZone), vote, [next]) }

@@ -91,7 +91,7 @@ export const electionsPage: DeskPage = {
       request,
       entries.map(({ first }) => first.uuid),
     )
-    const rowsIn = (belongs: (election: ElectionSummary) => boolean): readonly Html[] =>
+    const rowsIn = (belongs: (election: ElectionListEntry) => boolean): readonly Html[] =>
       entries
         .filter(({ first }) => belongs(first))
         .map((entry) => drawEntry(inZone(request, zones.get(entry.first.uuid)), entry, authors))
@@ -181,24 +181,24 @@ async function loadBusyVotes(
   const rank = (one: ElectionListEntry): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = sortBy(elections, rank).slice(-REQUESTS_READ_MAX)
-  const records = await desk.network!.records(newest.map(({ uuid }) => uuid))
-  const busy = records.filter(
+  const members = await desk.network!.knownMembers(newest.map(({ uuid }) => uuid))
+  const busy = members.filter(
     (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
   )
 
   const loaded = new Map<string, CurrentElection | undefined>()
   const load = async (uuid: string): Promise<void> => {
     const { group, voteId = uuid } = (await readPlace(desk.network!, uuid)).value ?? {}
-    const id = (group?.kind === 'meeting' && group.members[0]?.read.record.draft.uuid) || voteId
+    const id = group?.roster?.uuid ?? voteId
     if (!loaded.has(id)) loaded.set(id, await loadVote(desk, id))
   }
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
-  const scheduled = (await desk.network!.scheduledDisposals()).filter((one) => !isExchange(one))
-  for (const { draft } of [...busy, ...scheduled]) await load(draft.uuid).catch(ignoreError)
+  const scheduled = (await desk.network!.scheduledDisposals()).filter(({ isExchange }) => !isExchange)
+  for (const { uuid } of [...busy, ...scheduled]) await load(uuid).catch(ignoreError)
   const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
     isRegistrar(snapshot) ||
     isToDo(snapshot, 'disposal-due') ||
-    corrections.some(({ original }) => isAdministratorOf(original, snapshot))
+    corrections.some(({ faulty }) => isAdministratorOf(faulty, snapshot))
   return compact([...loaded.values()]).filter(isConcerned)
 }
 
@@ -211,7 +211,7 @@ async function withoutExchanges(
   const hasSafeguards = elections.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(
     { elections, administrators, hasSafeguards },
-    async (uuid) => (await network.election(uuid)).value?.record.draft.questions,
+    async (uuid) => (await network.member(uuid))?.questions,
   )
   return elections.filter(({ uuid }) => !exchanges.has(uuid))
 }
@@ -244,8 +244,8 @@ async function drawDraftRow(
   const { name, corrects } = await election.draft.read()
   // A correction is a task of its vote. If it can no longer be published, the clerk must find it to delete it.
   if (corrects !== undefined) {
-    const original = await network!.record(corrects)
-    if ((original && isCorrectable(original, now)) || (await network!.election(uuid)).value) return undefined
+    const original = await network!.member(corrects)
+    if ((original && isCorrectable(original, now)) || (await network!.member(uuid))) return undefined
     return rowLink(linkTo('correction', uuid), userText(name), texts.elections.isDraft)
   }
   return drawRow(uuid, name || texts.elections.unnamed, texts.elections.isDraft)

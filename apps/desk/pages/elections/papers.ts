@@ -31,28 +31,28 @@ export async function papersHtml(
   if (election.papers === undefined) return false
 
   const { texts } = request
-  const leading = election.slowest!.record
-  const drawRow = async (record: ElectionRecord): Promise<PageContent> => {
+  const leading = election.slowest!
+  const drawRow = async (paper: Member): Promise<PageContent> => {
     // A correction that is begun has its task.
-    if (findCorrection(record, corrections)) return false
-    const status = statusText(texts, record)
+    if (findCorrection(paper, corrections)) return false
+    const status = statusText(texts, paper)
     const note =
       status === statusText(texts, leading)
-        ? isCorrectedElectionCopy(record) && texts.correction.isDone
+        ? paper.corrects !== undefined && texts.correction.isDone
         : status
-    const name = recordName(record)
-    if (!hasEndedWithoutResult(record)) return note && paragraph(withDetail(name, note))
+    const name = recordName(paper)
+    if (!hasEndedWithoutResult(paper)) return note && paragraph(withDetail(name, note))
 
-    const offer = await copyOffer(request, election, record)
+    const offer = await copyOffer(request, election, paper)
     return [
       hasEndedWithoutResult(leading)
         ? paragraph(withDetail(name, note || ''))
-        : [subheading(name), await courseHtml(request, record)],
+        : [subheading(name), await courseHtml(request, paper)],
       offer && hasCountBegun(leading) ? details(texts.ending.again, offer) : offer,
     ]
   }
 
-  const rows = (await mapAsync(recordsOf(election), drawRow)).filter(Boolean)
+  const rows = (await mapAsync(election.members, drawRow)).filter(Boolean)
   return listBelow(heading(texts.papers.title), rows, 'rows')
 }
 
@@ -62,18 +62,18 @@ export function correctionsHtml(
   election: DeskElection,
   corrections: readonly PendingCorrection[] = [],
 ): PageContent {
-  const papers = election.papers ? recordsOf(election) : []
+  const papers = election.papers ? election.members : []
   const buttons = papers
-    .map((record) => findCorrection(record, corrections)?.copy?.snapshot.slowest?.record ?? record)
-    .map((record) => correctButton(request, election, record))
+    .map((paper) => findCorrection(paper, corrections)?.copy?.snapshot.slowest ?? paper)
+    .map((paper) => correctButton(request, election, paper))
     .filter(Boolean)
   if (buttons.length === 0) return correctButton(request, election)
   return details(actName(request.texts, 'correct'), list(buttons, 'rows', { id: 'papers' }), true)
 }
 
 function findCorrection(
-  { draft }: ElectionRecord,
+  { uuid }: Member,
   corrections: readonly PendingCorrection[],
 ): PendingCorrection | undefined {
-  return corrections.find(({ original }) => original.draft.uuid === draft.uuid)
+  return corrections.find(({ faulty }) => faulty.uuid === uuid)
 }

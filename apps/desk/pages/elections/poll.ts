@@ -34,37 +34,35 @@ import { drawWidgetLines } from './widget.ts'
 const GROUPS_READ_MAX = 24
 
 /** Says when voting begins, ends or ended, or that the election was abandoned. */
-export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord): string {
-  const election = 'draft' in known ? { ...known, ...known.draft } : known
-
+export function statusText(texts: Texts, election: Schedule): string {
   const t = texts.elections
-  const status = statusOf(election)
+  const { status } = election
 
   if (status === 'cancelled' || status === 'abandoned' || status === 'failed') return t[status]
   if (awaitsCount(election)) return t.obstacles.held
-  if (election.course?.awaitsOpening) return t.byHand
+  if (election.awaitsOpening) return t.byHand
   if (isUpcoming(election)) return t.from({ time: timeText(texts, election.opensAt) })
-  const time = timeText(texts, closingOf(election))
+  const time = timeText(texts, election.closesAt)
   return takesBallots(election) ? t.until({ time }) : t.ended({ time })
 }
 
-export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): Promise<DeskScreen> {
+export async function drawPoll(request: DeskPageRequest, poll: GroupModel): Promise<DeskScreen> {
   const { id, name, members } = poll
   // The page of changes needs an electorate that can still change.
   const leading =
-    members.find(({ read }) => takesBallots(read.record)) ??
-    members.find(({ read }) => isBeforeCount(read.record))
-  const firstId = firstRecordOf(leading ?? members[0]!).draft.uuid
+    members.find(takesBallots) ??
+    members.find(isBeforeCount) ?? members[0]!
+  const firstId = leading.first.uuid
   const { value: listed = [] } = await request.network!.elections()
   const isRead = members.length <= GROUPS_READ_MAX
 
   return about(request, { name, timeZone: await fetchZone(request, firstId) }, async (local) => {
     const { texts } = local
-    const drawRow = async (member: GroupMember): Promise<Html> => {
-      const uuid = firstRecordOf(member).draft.uuid
+    const drawRow = async (member: ModelMember): Promise<Html> => {
+      const { uuid } = member.first
       const state =
         (isRead && (await describeNextTask(local, uuid))) ||
-        statusText(texts, (member.looseCopy ?? member.read).record)
+        statusText(texts, member.looseCopy ?? member)
       return rowLink(linkTo('election', uuid), userText(member.name), state)
     }
     return {
@@ -75,7 +73,7 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
         list(await mapAsync(members, drawRow), 'tasks'),
         listed.some(({ hasSafeguards }) => hasSafeguards) &&
           buttonLine('changes', firstId, texts.plans.title, 'secondary'),
-        members.some(({ read }) => hasResult(read.record)) &&
+        members.some(hasResult) &&
           buttonParagraph(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll),
         await drawWidgetLines(local, id),
         paragraph(drawCopyLink(texts, id)),

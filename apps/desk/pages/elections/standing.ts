@@ -55,42 +55,42 @@ const TURNOUTS_SHOWN_MAX = 4
 export async function standingHtml(
   request: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
+  member: Member,
 ): Promise<PageContent> {
   const { texts } = request
-  const state = stateText(record, await loadChangeLocale(texts, record))
-  const date = !awaitsCount(record) && statusText(texts, withMotions(election, record))
+  const { state } = describeStanding(member, await loadChangeLocale(texts, member))
+  const date = !awaitsCount(member) && statusText(texts, withMotions(election, member))
   return [
     paragraph(html`${strong(state)} ${date || undefined}`, { id: 'state' }),
     turnoutHtml(texts, election),
-    await waitHtml(request, election, record),
+    await waitHtml(request, election, member),
   ]
 }
 
-function withMotions(election: DeskElection, record: ElectionRecord): ElectionRecord {
-  return isRoster(record) ? meetingStanding(record, jointRecords(election).slice(1)) : record
+function withMotions({ joint }: DeskElection, member: Member): Member {
+  return joint?.roster ? meetingStanding(member, joint.votes) : member
 }
 
 /** Returns the time that {@link standingHtml} names. */
-export function standingTime(election: DeskElection, shown: ElectionRecord): number | undefined {
-  const record = withMotions(election, shown)
-  if (awaitsCount(record)) return latestCountStartOf(waitingRecord(election, record))
-  if (record.course?.awaitsOpening) return undefined
-  return isUpcoming(record) ? record.draft.opensAt : closingOf(record)
+export function standingTime(election: DeskElection, shown: Member): number | undefined {
+  const member = withMotions(election, shown)
+  if (awaitsCount(member)) return waitingMember(election, member).countBeginsBy
+  if (member.awaitsOpening) return undefined
+  return isUpcoming(member) ? member.opensAt : member.closesAt
 }
 
 /** Draws each paper's turnout, or its number of voters until voting begins. A sum would count people twice. */
 function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
-  const records = recordsOf(election).filter(
-    (record) => record.roll !== undefined && !hasEndedWithoutResult(record) && !isRoster(record),
+  const members = liveAmong(election.members).filter(
+    ({ roll, isVotedOn }) => roll !== undefined && isVotedOn,
   )
-  const rows = records.map((record): LabelledValue => {
-    const turnout = summariseTurnout(record)
-    const isBegun = hasTurnout(record)
+  const rows = members.map((member): LabelledValue => {
+    const turnout = turnoutOfMember(member)
+    const isBegun = turnout.hasBegun
     const figure = isBegun ? formatTurnout(texts, turnout) : texts.papers.voters({ count: turnout.voters })
-    const quorum = quorumText(texts, election, record)
+    const quorum = quorumText(texts, election, member)
     const value = quorum === undefined ? figure : html`${figure}<br>${strong(quorum)}`
-    if (election.papers) return [recordName(record), value]
+    if (election.papers) return [recordName(member), value]
     return [isBegun ? texts.voting.voted : texts.elections.mayVote, value]
   })
 
@@ -104,71 +104,57 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
   )
 }
 
-type JointVote = Partial<Pick<DeskElection, 'joint'>>
-
-/** Measures an election's quorum while more voters can still count. That of a poll is for all its electorates. */
-export function findQuorum({ joint }: JointVote, record: ElectionRecord): QuorumProgress | undefined {
-  if (!hasTurnout(record) || !isBeforeCount(record)) return undefined
-  const electorates = joint?.kind === 'poll' ? currentRecords(joint) : [record]
-  return measureQuorum(electorates.map(turnoutFigures))
-}
-
 export function quorumText(
   texts: LocalTexts,
-  election: JointVote,
-  record: ElectionRecord,
+  { joint }: Pick<DeskElection, 'joint'>,
+  member: Member,
 ): string | undefined {
-  const quorum = findQuorum(election, record)
+  const quorum = findQuorum(joint, member)
   if (quorum === undefined) return undefined
 
   const { counts, needed, reached, lacksPaper } = quorum
-  const scale = counts === 'weights' ? companionOf(record).rules?.weightScale : 1
+  const scale = counts === 'weights' ? member.rules?.weightScale : 1
   const format = (votes: bigint): string => votesText(votes, scale, formatOf(texts))
   const t = texts.elections.quorum
   return joinSentences([
     t.needs({
       needed: format(needed),
       isByWeight: counts === 'weights',
-      isForAll: election.joint?.kind === 'poll',
+      isForAll: joint?.addsUp === true,
     }),
     reached >= needed ? t.reached : t.missing({ missing: format(needed - reached), hasPaper: lacksPaper }),
   ])
 }
 
-function waitingRecord(election: DeskElection, record: ElectionRecord): ElectionRecord {
-  return recordsOf(election).find(hasTooFewBallots) ?? record
+function waitingMember(election: DeskElection, member: Member): Member {
+  return election.members.find(hasTooFewBallots) ?? member
 }
 
 /** Names the papers with too few ballots. After the closing, also says why the count waits, and until when. */
 export async function waitHtml(
   { texts, now }: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
+  member: Member,
 ): Promise<PageContent> {
   const t = texts.shortage
-  const words = { ...(await loadChangeLocale(texts, record)), format: formatOf(texts) }
-  const records = recordsOf(election).filter((one) => !isRoster(one))
-  const shortages = records.flatMap((one) => {
-    const shortage = shortageOf(one)
-    return shortage === undefined ? [] : shortageText(election.papers && one.draft.name, shortage, words)
-  })
+  const words = { ...(await loadChangeLocale(texts, member)), format: formatOf(texts) }
+  const members = election.members.filter(({ isVotedOn }) => isVotedOn)
+  const shortages = members.flatMap(({ shortage, title }) => shortage ? shortageText(election.papers && title, shortage, words) : [])
 
-  const waiting = waitingRecord(election, record)
+  const waiting = waitingMember(election, member)
   const held = findHeldUpPapers(election.joint)
-  const deadline = latestCountStartOf(waiting)
+  const deadline = waiting.countBeginsBy
   const lines =
     held && deadline
       ? [t.why, t.othersLater({ names: namesOf(texts, held.short), time: words.format.time(deadline) })]
-      : waitLines(waiting, words, election.papers && records).filter(
-          (line) => line !== words.changes.course.closed,
-        )
+      : describeStanding(waiting, words, election.papers && members).wait
 
   if (shortages.length === 0) return lines.length > 0 && paragraph(sentencesHtml(lines))
   // Every vote begins with too few ballots, so that is no warning yet.
-  if (takesBallots(record) && !records.some((one) => lacksBallotsLate(one, now)))
+  if (takesBallots(member) && !members.some((one) => lacksBallotsLate(one, now)))
     return paragraph(sentencesHtml(shortages))
   const sentences = strong(sentencesHtml(shortages))
-  return paragraph(html`${sentences} ${sentencesHtml(takesBallots(record) ? [t.why] : lines)}`, {
+  return paragraph(html`${sentences} ${sentencesHtml(takesBallots(member) ? [t.why] : lines)}`, {
     id: 'shortage',
   })
 }
@@ -180,7 +166,7 @@ export async function waitHtml(
 export function shortageChoices(
   texts: LocalTexts,
   { uuid, snapshot }: DeskElection,
-  group: ElectionGroup,
+  group: GroupModel,
   tasks: readonly ClerkTask[] = [],
 ): readonly (readonly [address: string, name: Html])[] {
   const held = isRegistrar(snapshot) && findHeldUpPapers(group)
@@ -198,10 +184,10 @@ export function shortageChoices(
 }
 
 /** Lists the names of ballot papers, for a sentence that `lineHtml` draws. */
-export function namesOf(texts: LocalTexts, records: readonly ElectionRecord[]): string {
+export function namesOf(texts: LocalTexts, members: readonly Member[]): string {
   return namesText(
     texts,
-    records.map(({ draft }) => isolated(draft.name)),
+    members.map(({ title }) => isolated(title)),
   )
 }
 

@@ -133,7 +133,7 @@ export function awaitedHtml(
     sentence(names.slice(apart), needed - apart),
     mayNeedOperators && remark(texts.disclosure.held),
     id === 'codes' && namesMaker(snapshot) && remark(texts.codes.withoutMaker),
-    foldedText(texts, `text-${id}-${correction?.original.draft.uuid ?? request?.id ?? ''}`, t.askThem, text),
+    foldedText(texts, `text-${id}-${correction?.faulty.uuid ?? request?.id ?? ''}`, t.askThem, text),
   ])
 }
 

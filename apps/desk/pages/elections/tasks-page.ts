@@ -85,9 +85,8 @@ export const tasksPage: DeskPage = {
     if (working !== undefined) return working
 
     const group = isUuid(uuid) ? (await request.network!.group(uuid)).value : undefined
-    if (group?.kind === 'poll') return drawPoll(request, group)
-    const roster = group?.kind === 'meeting' && group.members[0]?.read.record
-    if (roster) return goToPage('election', roster.draft.uuid)
+    if (group?.addsUp) return drawPoll(request, group)
+    if (group?.roster && !group.only) return goToPage('election', group.roster.uuid)
 
     const election = await loadVote(request, uuid)
     if (election === undefined) return unknownElection(request)
@@ -95,7 +94,7 @@ export const tasksPage: DeskPage = {
     if (id !== uuid) return goToPage('election', id)
     const meeting = meetingDetour(election)
     // The members of an ended meeting must still be told, and the results of a past one declared.
-    const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
+    const isOwed = election.slowest?.isVotedOn === false && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting
 
     const screen = await about(request, election, (local) => drawElection(local, election))
@@ -111,34 +110,33 @@ export const tasksPage: DeskPage = {
     if (election === undefined) return unknownElection(request)
     await finishFollowUp(request, election.snapshot, form.text('done'))
 
-    const paper = recordsOf(election).find(
-      (one) => hasEndedWithoutResult(one) && one.draft.uuid === form.text('cancelled'),
+    const paper = election.members.find(
+      (one) => hasEndedWithoutResult(one) && one.uuid === form.text('cancelled'),
     )
-    if (paper !== undefined) await markFollowUp(request.folder, paper.draft.uuid, GIVEN_UP)
+    if (paper !== undefined) await markFollowUp(request.folder, paper.uuid, GIVEN_UP)
     return goToPage('election', election.uuid)
   },
 }
 
 async function drawElection(request: DeskPageRequest, election: CurrentElection): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid, name, reading, slowest, corrections } = election
+  const { uuid, name, reading, slowest: member, corrections } = election
   const t = texts.elections
-  const record = slowest?.record
   const title = name || t.unnamed
   const back = ['elections', t.title] as const
   const { due, others } = voteTasks(election)
-  const named: NamedTimes = new Set([record && standingTime(election, record)])
+  const named: NamedTimes = new Set([member && standingTime(election, member)])
   const first = await drawDue(request, election, due, named)
   const papers = await papersHtml(request, election, corrections)
   const offices = await request.network!.knownOffices()
-  const disposal = await showPart(texts, viewDisposalState(jointRecords(election.snapshot), offices))
+  const disposal = await showPart(texts, viewDisposalState(jointMembers(election), offices))
 
-  if (record && hasEndedWithoutResult(record)) {
-    const end = isPastMeeting(record)
-      ? [await courseHtml(request, record), linkLine('meeting', uuid, texts.ending.toMeeting)]
-      : await (corrections.length > 0 && !isCancelledAfterCount(record)
-          ? courseHtml(request, record)
-          : drawEnded(request, election, record))
+  if (member && hasEndedWithoutResult(member)) {
+    const end = !member.isVotedOn && member.roll
+      ? [await courseHtml(request, member), linkLine('meeting', uuid, texts.ending.toMeeting)]
+      : await (corrections.length > 0 && !member.isVoided
+          ? courseHtml(request, member)
+          : drawEnded(request, election, member))
     return { title, back, body: [disposal, first, end, papers] }
   }
 
@@ -151,8 +149,8 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
     back,
     body: [
       staleHtml(request, reading),
-      record && isTooOld(record) && !record.disposal && paragraph(texts.errors['wrong-version']),
-      record && (await standingHtml(request, election, record)),
+      member && isTooOld(member) && !member.isDisposalScheduled && paragraph(texts.errors['wrong-version']),
+      member && (await standingHtml(request, election, member)),
       disposal,
       first,
       obstacles.map((obstacle) => paragraph(t.obstacles[obstacle])),
@@ -168,7 +166,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
         election,
         others.filter((task) => !isOpen(task) && !isResult(task)),
       ),
-      record && (await drawWidgetLines(request, election.voteId)),
+      member && (await drawWidgetLines(request, election.voteId)),
     ],
   }
 }
@@ -184,12 +182,11 @@ function drawWays(
   election: CurrentElection,
   tasks: readonly VoteTask[],
 ): PageContent {
-  const { uuid, slowest, snapshot } = election
-  const record = slowest?.record
+  const { uuid, slowest: member, snapshot } = election
 
-  const hasVoters = snapshot.files.voters !== undefined || record?.roll !== undefined
+  const hasVoters = snapshot.files.voters !== undefined || member?.roll !== undefined
   const canChange =
-    record !== undefined && !isTooOld(record) && (isChangeable(record, now) || madeChanges(record).length > 0)
+    member !== undefined && !isTooOld(member) && (isChangeable(member, now) || member.changes.length > 0)
   const search = block({ class: 'sides search' }, [
     block({}, drawSearchField({ name: 'search', label: texts.voting.name }, {})),
     button(texts.voting.find, undefined, 'secondary'),
@@ -210,15 +207,15 @@ async function drawDue(
   named: NamedTimes,
 ): Promise<Html> {
   const { slowest, snapshot } = vote
-  const canCopy = (record: ElectionRecord): boolean =>
-    hasEndedWithoutResult(record) && request.now < closingOf(record) && isAdministratorOf(record, snapshot)
-  const lacksQuorum = (record: ElectionRecord): boolean => {
-    const quorum = findQuorum(vote, record)
+  const canCopy = (member: Member): boolean =>
+    hasEndedWithoutResult(member) && request.now < member.closesAt && isAdministratorOf(member, snapshot)
+  const lacksQuorum = (member: Member): boolean => {
+    const quorum = findQuorum(vote.joint, member)
     return quorum !== undefined && quorum.reached < quorum.needed
   }
   const isIdle =
-    !hasEndedWithoutResult(slowest?.record) &&
-    !recordsOf(snapshot).some((one) => canCopy(one) || shortageOf(one) || lacksQuorum(one))
+    !hasEndedWithoutResult(slowest) &&
+    !snapshot.members.some((one) => canCopy(one) || one.shortage || lacksQuorum(one))
 
   const turn = {
     id: 'turn',
@@ -273,7 +270,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
     slowest &&
       isRegistrar(snapshot) &&
       linkParagraph(linkTo('register', uuid, { view: 'plain' }), texts.plainFiles),
-    drawDraftLinks(texts, uuid, slowest?.record),
+    drawDraftLinks(texts, uuid, slowest),
   ]
   return block({ id: 'others' }, details(t.others, content))
 }
@@ -281,24 +278,23 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
 async function drawEnded(
   request: DeskPageRequest,
   election: DeskElection,
-  record: ElectionRecord,
+  member: Member,
 ): Promise<Html> {
   const { texts } = request
   const { uuid, snapshot } = election
-  const stored = storedCause(record)
-  const reason = storedCauseText(stored, { causes: await loadCauses(texts.tag), name: isolated })
+  const { code, reason } = describeEnd(member, { causes: await loadCauses(texts.tag), name: isolated })
   // If roll and election key were ready, only the key of the return codes can have been missing.
   const key = hasDigits(snapshot) && snapshot.slowest!.ceremony.step === 'done' ? 'returnKey' : 'key'
   const why = [
     paragraph(texts.elections.wasAbandoned),
-    stored.cause?.code === 'notReady' && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : key]),
-    stored.cause?.code === 'notOpened' && paragraph(texts.lapsed.opening),
+    code === 'notReady' && paragraph(texts.lapsed[member.roll === undefined ? 'roll' : key]),
+    code === 'notOpened' && paragraph(texts.lapsed.opening),
     details(texts.details, paragraph(lineHtml(reason))),
   ]
   return stack([
-    statusOf(record) === 'abandoned' ? largePanel(why) : await courseHtml(request, record),
-    await copyHtml(request, election, record),
-    madeChanges(record).length > 0 && linkLine('changes', uuid, texts.plans.title),
+    member.status === 'abandoned' ? largePanel(why) : await courseHtml(request, member),
+    await copyHtml(request, election, member),
+    member.changes.length > 0 && linkLine('changes', uuid, texts.plans.title),
     snapshot.files.voters !== undefined && paragraph(taskLink(texts, 'put-away', uuid)),
     listHolderOffices(snapshot).length > 0 && paragraph(taskLink(texts, 'disposal', uuid)),
   ])

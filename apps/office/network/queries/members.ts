@@ -34,3 +34,40 @@ export async function fetchExchangesOf(
     read: memberOf(exchange.read),
   }))
 }
+
+/** An entry in the network's list of elections. Its administrator's key is in hexadecimal. */
+export type ListedElection = ElectionSummary & Schedule & { readonly administrator: string; readonly hasSafeguards: boolean }
+
+/** Lists the live and recent elections, and the `newest` ones however long ago they ended. */
+export async function fetchListed(client: Client, newest: number): Promise<{ readonly listed: readonly ListedElection[]; readonly omitted: number }> {
+  const { elections, administrators, hasSafeguards, omitted } = await client.currentElections(newest)
+  const listed = elections.map((summary, i) => ({ ...summary, ...scheduleOf(summary), administrator: administrators[i]!, hasSafeguards }))
+  return { listed, omitted }
+}
+
+/** Where an id stands in its group. */
+export interface GroupPosition {
+  readonly group: GroupModel
+  /** The election with this id; undefined if the id is that of all ballot papers. */
+  readonly read?: CertifiedMember
+  /** The first id of the vote to which the id belongs: that of its ballot papers, or of its first original. */
+  readonly voteId: string
+  /** The id of the copy that holds this election's place, or else its own id. */
+  readonly holderId: string
+  /** The elections that the id names, with their originals and their copies. An original comes before its copy. */
+  readonly versions: readonly CertifiedMember[]
+}
+
+/** Reads the position of an election or of complete ballot papers in their whole group; undefined for other ids. */
+export async function readPosition(source: GroupSource, group: GroupModel, id: string): Promise<GroupPosition | undefined> {
+  const papersId = group.sharedId
+  if (id === papersId && group.missing.length === 0) return { group, voteId: id, holderId: id, versions: group.lineage }
+  const read = group.selected.find(({ uuid }) => uuid === id)
+  if (read === undefined) return undefined
+
+  const originals = (await readOriginals(source, read.record)).map(memberOf)
+  const [first = read] = originals
+  const { corrected, read: holder } = await followCopies(source, first)
+  const versions = indexBy([...corrected, holder, ...originals, read].map(memberOf), ({ uuid }) => uuid)
+  return { group, read, voteId: papersId ?? first.uuid, holderId: memberOf(holder).uuid, versions: [...versions.values()] }
+}

@@ -1,19 +1,13 @@
 /** Gives each complete poll, series and meeting one entry in the network's list of elections. */
 
-import { STATUS_ORDER } from '../../../client/group/model.ts'
-import type { ElectionGroup } from '../../../client/queries/group.ts'
+import type { Schedule } from '../../../client/group/member.ts'
+import { type GroupModel, STATUS_ORDER } from '../../../client/group/model.ts'
 import { pollsAmong, seriesAmong } from '../../../client/queries/listed-groups.ts'
 import { groupBy } from '../../../core/base/collections.ts'
 import { sortBy } from '../../../core/base/lists.ts'
 import { memoize } from '../../../core/base/memoize.ts'
-import {
-  type ElectionStatus,
-  hasEndedWithoutResult,
-  isUpcoming,
-  statusOf,
-} from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { firstRecordOf } from './members.ts'
+import { type ElectionStatus, hasEndedWithoutResult, isUpcoming } from '../../../core/ledger/record/status.ts'
+import type { ListedElection } from '../../office/network/queries/members.ts'
 import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
 
 /** The parts of a complete group that its drafts fix. A meeting may have further motions by now. */
@@ -116,14 +110,15 @@ function meetingRow(
   const wasHeld = hasEndedWithoutResult(roster) && roster.roll !== undefined
   const closesAt = roster.course?.cancelledAt ?? roster.closesAt
   return rowOf(
-    wasHeld ? { ...roster, status: 'tallied', awaitsOpening: false, closesAt } : meetingStanding(roster, listed),
+    wasHeld
+      ? { ...roster, status: 'tallied', awaitsOpening: false, closesAt }
+      : meetingStanding(roster, listed),
   )
 }
 
 /** Returns a meeting's roster as if it were open once a motion has been. */
-export function meetingStanding<T extends Schedule>(
-  roster: T,
-  motions: readonly Schedule[],
-): T {
-  return isUpcoming(roster) && !motions.every(isUpcoming) ? { ...roster, status: 'open', awaitsOpening: false } : roster
+export function meetingStanding<T extends Schedule>(roster: T, motions: readonly Schedule[]): T {
+  return isUpcoming(roster) && !motions.every(isUpcoming)
+    ? { ...roster, status: 'open', awaitsOpening: false }
+    : roster
 }

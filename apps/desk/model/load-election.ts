@@ -4,15 +4,12 @@
  */
 
 import type { Member } from '../../../client/group/member.ts'
-import type { CertifiedElection } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { intersect } from '../../../core/base/lists.ts'
 import type { CodedError } from '../../../core/base/result.ts'
 import { choicesIn } from '../../../core/election/rules/choice.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
 import { companionOf, type WithCompanion } from '../../../core/ledger/record/companion.ts'
-import { isDisposed } from '../../../core/ledger/record/disposal.ts'
-import { administratorOf } from '../../../core/ledger/record/registrars.ts'
 import { hasResult } from '../../../core/ledger/record/status.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { hasOpenTie } from '../../office/acts/declaration/contests.ts'
@@ -38,18 +35,11 @@ import { fetchDecisions } from './ending.ts'
 import { valueIn } from './failures.ts'
 import { readFollowUps } from './follow-ups.ts'
 import { fetchPublishedPoll, loadSentGroups } from './groups.ts'
-import {
-  ownRecord,
-  type PublishedElection,
-  provisionsIn,
-  recordsOf,
-  resolveElection,
-  unpublished,
-} from './members.ts'
+import { type PublishedElection, resolveElection, unpublished } from './members.ts'
 import { loadPaperStatus } from './paper/status.ts'
 import { findTakenBack } from './paper/unstrike.ts'
 import { loadSafekeeping } from './safekeeping/status.ts'
-import { type DeskFiles, type ElectionSnapshot, jointRecords } from './tasks/task.ts'
+import { type DeskFiles, type ElectionSnapshot, jointMembers } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
 import { findStoredRegister } from './voters/stored-register.ts'
 
@@ -164,9 +154,7 @@ function lacksMailAddresses({ voters, newerVoters = voters, isHandedBack }: Elec
 }
 
 function isTaken(election: Member | undefined, { publisher }: ElectionProgress): boolean {
-  return (
-    election !== undefined && publisher !== undefined && toHex(election.draftedBy) !== publisher
-  )
+  return election !== undefined && publisher !== undefined && toHex(election.draftedBy) !== publisher
 }
 
 /**

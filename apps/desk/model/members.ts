@@ -1,31 +1,29 @@
 /** Selects the members of an election group that a folder of the desk is about. */
 
 import * as z from 'zod'
-import { type CertifiedMember, type Member, memberOf } from '../../../client/group/member.ts'
-import { type GroupModel, jointOf, modelOf } from '../../../client/group/model.ts'
 import {
-  allRecords,
-  type ElectionGroup,
-  followCopies,
-  type GroupMember,
-  readOriginals,
-} from '../../../client/queries/group.ts'
-import type { CertifiedElection } from '../../../client/types.ts'
-import { concatAll, equalBytes, toHex } from '../../../core/base/bytes.ts'
-import { indexBy } from '../../../core/base/collections.ts'
-import { collect } from '../../../core/base/lists.ts'
+  type CertifiedMember,
+  type Member,
+  type MemberWithCeremony,
+  memberOf,
+} from '../../../client/group/member.ts'
+import { type GroupModel, jointOf, modelOf } from '../../../client/group/model.ts'
+import type { ElectionGroup, GroupMember } from '../../../client/queries/group.ts'
+import { toHex } from '../../../core/base/bytes.ts'
 import { present } from '../../../core/base/present.ts'
-import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
-import { provisionsOf, votersOnPaper } from '../../../core/ledger/record/course.ts'
 import { listOriginals } from '../../../core/ledger/record/group.ts'
-import { registrarsOf } from '../../../core/ledger/record/registrars.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
-import { hasEnded, statusOf, type WithStatus } from '../../../core/ledger/record/status.ts'
+import type { WithStatus } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord, ElectionWithCeremony } from '../../../core/ledger/types.ts'
 import { hexSchema } from '../../../node/system/files/json-files.ts'
 import { say } from '../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../office/base/diagnostics/refusal.ts'
-import { includesBytes } from '../../office/base/lists.ts'
+import {
+  type JoinedRolls,
+  joinRolls,
+  type RollSets,
+  rollsOfMember,
+} from '../../office/network/queries/joined-rolls.ts'
+import { type GroupPosition, readPosition } from '../../office/network/queries/members.ts'
 import { isPaperGroup, type PaperGroup } from '../../office/network/queries/papers.ts'
 import { canHaveResult, recordsIn } from '../../office/network/queries/records.ts'
 import { isTooOld } from '../../office/network/require-version.ts'
@@ -45,7 +43,9 @@ export interface GroupSelection<E = MemberWithCeremony> extends JoinedRolls {
 }
 
 /** An election on the network, with its folder at this desk. */
-export interface PublishedElection extends GroupSelection<CertifiedMember>, Pick<GroupPosition, 'voteId' | 'holderId' | 'versions'> {
+export interface PublishedElection
+  extends GroupSelection<CertifiedMember>,
+    Pick<GroupPosition, 'voteId' | 'holderId' | 'versions'> {
   /** The whole group to which the election belongs. */
   readonly group?: GroupModel | undefined
   /** The elections that are released and declared with this id: the whole group, or a group of one. */
@@ -79,11 +79,17 @@ export async function resolveElection(
 }
 
 /** Reads the place of an election or of complete ballot papers. The reading has no value for other ids. */
-export async function readPlace(network: NetworkCache, id: string): Promise<CachedRead<GroupPosition & Pick<PublishedElection, 'lineage'>>> {
+export async function readPlace(
+  network: NetworkCache,
+  id: string,
+): Promise<CachedRead<GroupPosition & Pick<PublishedElection, 'lineage'>>> {
   const { value: group, ...reading } = await network.wholeGroup(id)
   if (group === undefined) return reading
   const { value, problem } = await network.combine((source) => readPosition(source, group, id))
-  return { ...reading, ...present({ value: value && { ...value, lineage: recordsIn(value.versions) }, problem }) }
+  return {
+    ...reading,
+    ...present({ value: value && { ...value, lineage: recordsIn(value.versions) }, problem }),
+  }
 }
 
 /** Whether release 0.9 must still finish a vote, with its papers and copies, or the silent network leaves that open. */
@@ -174,7 +180,13 @@ export async function noteRolls(
 export function paperMembers(papers: ElectionGroup, sets: RollSets): GroupSelection<CertifiedMember> {
   const group = modelOf(papers)
   const members = group.members.map(({ read }) => read)
-  return { kind: 'papers', members, slowest: group.slowest.read, single: undefined, ...joinRolls(group, sets) }
+  return {
+    kind: 'papers',
+    members,
+    slowest: group.slowest.read,
+    single: undefined,
+    ...joinRolls(group, sets),
+  }
 }
 
 /** Returns the provisions of a published election; none if it is not published. */

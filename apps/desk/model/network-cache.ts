@@ -6,7 +6,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Client } from '../../../client/connection/client.ts'
 import { asResult, PsephosError, unlessUnknown } from '../../../client/error.ts'
-import type { CertifiedMember } from '../../../client/group/member.ts'
+import { type CertifiedMember, type Member, memberOf } from '../../../client/group/member.ts'
 import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import { ReachedHeights } from '../../../client/light/reached-heights.ts'
 import { type GroupSource, readGroup, readWholeGroup } from '../../../client/queries/group.ts'
@@ -24,7 +24,6 @@ import { present } from '../../../core/base/present.ts'
 import type { CodedError } from '../../../core/base/result.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
-import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
 import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
 import type { Reporter } from '../../office/base/diagnostics/reporter.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/founding/checkpoint.ts'
@@ -35,7 +34,13 @@ import {
   withClient,
 } from '../../office/network/connection.ts'
 import { foundersOf } from '../../office/network/party-names.ts'
-import { fetchExchangesOf, fetchMember, type MemberExchange } from '../../office/network/queries/members.ts'
+import {
+  fetchExchangesOf,
+  fetchListed,
+  fetchMember,
+  type ListedElection,
+  type MemberExchange,
+} from '../../office/network/queries/members.ts'
 import { isTooOld, versionIn } from '../../office/network/require-version.ts'
 import {
   MEETING_FRESH_MS,
@@ -154,7 +159,9 @@ export class NetworkCache {
   async elections(
     newest = 1,
   ): Promise<CachedRead<readonly ElectionListEntry[]> & { readonly omitted: number }> {
-    const { value, ...reading } = await this.#read(`elections ${newest}`, (client) => fetchListed(client, newest))
+    const { value, ...reading } = await this.#read(`elections ${newest}`, (client) =>
+      fetchListed(client, newest),
+    )
     return { ...reading, ...present({ value: value?.listed }), omitted: value?.omitted ?? 0 }
   }
 

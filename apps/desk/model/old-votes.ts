@@ -1,6 +1,5 @@
 /** Finds the desk's folders of votes that ended too long ago to be in the network's first list. */
 
-import { allRecords } from '../../../client/queries/group.ts'
 import { compact, mapAsync } from '../../../core/base/lists.ts'
 import { memoize } from '../../../core/base/memoize.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'

@@ -1,14 +1,12 @@
 /** Loads a whole vote by any of its ids: that of the series, of a ballot paper, or of a corrected copy. */
 
-import { memberFor } from '../../../client/group/member.ts'
 import { compact, mapAsync } from '../../../core/base/lists.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
-import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
 import { statusOf } from '../../../core/ledger/record/status.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import { type Desk, folderOf } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
-import { liveAmong, readPlace, membersOf, resolveElection, uuidsOf } from './members.ts'
+import { liveAmong, readPlace, resolveElection, uuidsOf } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { CurrentElection } from './tasks/vote.ts'
@@ -53,7 +51,7 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
 }
 
 async function loadReissued(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
-  const copies = election.papers ? liveAmong(membersOf(election)).filter(isCorrectedElectionCopy) : []
+  const copies = election.papers ? liveAmong(election.members).filter(({ corrects }) => corrects) : []
   const loaded = await mapAsync(copies, ({ uuid }) => loadElection(desk, uuid))
 
   const hasNewCodes = ({ progress, snapshot }: DeskElection): boolean =>

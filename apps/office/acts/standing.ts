@@ -1,5 +1,45 @@
 /** Says how a published election stands: whom it waits for, its turnout, and its state in words. */
 
+import { storedCause } from '../../../client/causes/stored-cause.ts'
+import { storedCauseText } from '../../../client/causes/text.ts'
+import { waitLines } from '../../../client/changes/count.ts'
+import { changeText, courseLines, withdrawalLines } from '../../../client/changes/lines.ts'
+import { originLines, provisionLines } from '../../../client/changes/provisions.ts'
+import { hasTurnout, stateText } from '../../../client/changes/status.ts'
+import type { ChangeLocale } from '../../../client/changes/texts.ts'
+import { type CertifiedOffices, type CustodySubject, custodyOf } from '../../../client/custody/holders.ts'
+import {
+  type CertifiedMember,
+  type Member,
+  type MemberWithCeremony,
+  originalsOf,
+} from '../../../client/group/member.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
+import {
+  summariseTurnout,
+  type TurnoutSummary,
+  turnoutFigures,
+} from '../../../client/queries/record-figures.ts'
+import { reconciliationOf } from '../../../client/result/reconciliation.ts'
+import { mayExceedBudget } from '../../../client/rules/budget.ts'
+import { measureQuorum, type QuorumProgress } from '../../../client/verdict/eligible.ts'
+import { compact } from '../../../core/base/lists.ts'
+import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { awaitsValidators } from '../../../core/ledger/mixing/review.ts'
+import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { companionOf, publishesBallots, shownDraft } from '../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
+import { isBeforeCount } from '../../../core/ledger/record/status.ts'
+import { missingDecryptions } from '../../../core/ledger/record/trustees.ts'
+import { missingForTickets } from '../../../core/ledger/trustee/awaited-tickets.ts'
+import { mayNeedOperators } from '../../../core/ledger/trustee/held-count.ts'
+import { missingNames } from '../../../core/ledger/trustee/waiting-text.ts'
+import { recordsIn } from '../network/queries/records.ts'
+import type { SignatureRequest } from '../network/queries/requests.ts'
+import type { PublicationPlan } from './draft/plan.ts'
+import type { PublishedTerms } from './draft/terms.ts'
+import { plannedRecords } from './draft/view.ts'
+import { zoneOfElection } from './view.ts'
 /** The people that an election waits for, of whom `needed` must act. */
 export interface AwaitedPeople {
   readonly names: readonly string[]
@@ -18,7 +58,9 @@ export function awaitedForResult(election: MemberWithCeremony): AwaitedPeople {
   // The trustees shuffle ranked ballots in turn.
   if (!isSorting && (record.mixing?.turn ?? 0) !== 0) return { names: missingNames(election), needed: 1 }
 
-  const { mandatory, members, needed } = isSorting ? missingForTickets(election) : missingDecryptions(record, ceremony)
+  const { mandatory, members, needed } = isSorting
+    ? missingForTickets(election)
+    : missingDecryptions(record, ceremony)
   const names = [...mandatory, ...members].map((index) => trustees[index]?.name ?? '')
   const awaited = { names, needed: mandatory.length + needed, mandatory: mandatory.length }
   return !isSorting && mayNeedOperators(record) ? { ...awaited, mayNeedOperators: true } : awaited
@@ -53,13 +95,23 @@ export function findQuorum(group: GroupModel | undefined, member: Member): Quoru
 }
 
 /** Words the status, and why the count waits. `papers` are the elections whose counts begin with this one. */
-export function describeStanding({ record }: Member, words: ChangeLocale, papers?: readonly Member[]): { readonly state: string; readonly wait: readonly string[] } {
+export function describeStanding(
+  { record }: Member,
+  words: ChangeLocale,
+  papers?: readonly Member[],
+): { readonly state: string; readonly wait: readonly string[] } {
   const lines = waitLines(record, words, papers && recordsIn(papers))
-  return { state: stateText(record, words), wait: lines.filter((line) => line !== words.changes.course.closed) }
+  return {
+    state: stateText(record, words),
+    wait: lines.filter((line) => line !== words.changes.course.closed),
+  }
 }
 
 /** Words the change of plans that a request asks for, and the lines that tell voters of it once it is made. */
-export function describeRequest({ record, asked }: SignatureRequest, words: ChangeLocale): { readonly change: string | undefined; readonly notice: readonly string[] } {
+export function describeRequest(
+  { record, asked }: SignatureRequest,
+  words: ChangeLocale,
+): { readonly change: string | undefined; readonly notice: readonly string[] } {
   return {
     change: asked && changeText(asked.change, record, words),
     notice: (asked?.change.kind === 'withdraw' ? withdrawalLines : courseLines)(record, words),
@@ -67,7 +119,67 @@ export function describeRequest({ record, asked }: SignatureRequest, words: Chan
 }
 
 /** Returns the code of the cause for which an election has ended without a result, and its sentence. */
-export function describeEnd({ record }: Member, words: Parameters<typeof storedCauseText>[1]): { readonly code: string | undefined; readonly reason: string } {
+export function describeEnd(
+  { record }: Member,
+  words: Parameters<typeof storedCauseText>[1],
+): { readonly code: string | undefined; readonly reason: string } {
   const stored = storedCause(record)
   return { code: stored.cause?.code, reason: storedCauseText(stored, words) }
+}
+
+/** The rules of a published or planned election. `lacks` has the changes that registrars can never make. */
+export interface RulesOfVote {
+  readonly origin: readonly string[]
+  readonly provisions: readonly string[]
+  readonly lacks: readonly ('latest' | 'spares' | 'withdrawals')[]
+  readonly hasPublicBallots: boolean
+  readonly mayExceedBudget: boolean
+}
+
+/** Words an election's rules, with times in its own zone. */
+export function describeRules(
+  { record }: CustodySubject,
+  locale: Omit<ChangeLocale, 'timeZone'>,
+): RulesOfVote {
+  const words = { ...locale, timeZone: zoneOfElection(record) }
+  const { closing, spares, withdrawals } = provisionsOf(record)
+  const { rules, series } = companionOf(record)
+  return {
+    // The first ballot paper stands for all of them here, so its number would mislead.
+    origin: series?.kind === 'papers' ? [] : originLines(record, words),
+    provisions: provisionLines(record, words),
+    lacks: compact([
+      (closing?.latest ?? 0) <= record.draft.closesAt && 'latest',
+      spares === undefined && 'spares',
+      withdrawals === undefined && 'withdrawals',
+    ] as const),
+    hasPublicBallots: publishesBallots(record),
+    mayExceedBudget: rules?.questions.some(mayExceedBudget) === true,
+  }
+}
+
+/** Returns the questions of a published or planned election as voters see them. */
+export function shownQuestionsOf({ record }: CustodySubject): readonly AnyQuestion[] {
+  return shownDraft(record).questions
+}
+
+/** Returns the elections that an administrator's plan would publish. */
+export function plannedSubjects(
+  plan: PublicationPlan,
+  administrator: Uint8Array | undefined,
+): readonly CustodySubject[] {
+  return plannedRecords(plan).map((record) => ({ record: { ...record, administrator } }))
+}
+
+/** Returns the terms of a published election, apart from its files. `versions` may have its original. */
+export function publishedTermsOf(
+  member: CertifiedMember,
+  versions: readonly Member[],
+  offices: CertifiedOffices,
+): Pick<PublishedTerms, 'election' | 'custody' | 'original'> {
+  return {
+    election: member.record,
+    custody: custodyOf(member, offices),
+    original: originalsOf(member, versions)[0]?.record,
+  }
 }

@@ -1,32 +1,24 @@
 /** The tasks after the vote. */
 
-import { awaitsValidators } from '../../../../core/ledger/mixing/review.ts'
-import { agreedTotals, lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { closingOf, provisionsOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import { votersOnPaper } from '../../../../core/ledger/record/course.ts'
 import {
   awaitsCount,
   hasCountBegun,
   hasEndedWithoutResult,
   hasResult,
   isBeforeCount,
-  statusOf,
 } from '../../../../core/ledger/record/status.ts'
-import { allTrustees, missingDecryptions } from '../../../../core/ledger/record/trustees.ts'
-import { missingForTickets } from '../../../../core/ledger/trustee/awaited-tickets.ts'
-import { mayNeedOperators } from '../../../../core/ledger/trustee/held-count.ts'
-import { missingNames } from '../../../../core/ledger/trustee/waiting-text.ts'
-import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
 import { isDeclarable } from '../../../office/acts/declaration/declaration.ts'
 import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
+import { awaitedForResult } from '../../../office/acts/standing.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { isDue } from '../../store/attendance.ts'
-import { liveAmong, recordsOf } from '../members.ts'
+import { liveAmong } from '../members.ts'
 import { disposal } from './disposal.ts'
 import { declare, lacksDeclaration, print, release } from './ending.ts'
 import {
   blocked,
-  type ClerkTask,
   done,
   type ElectionSnapshot,
   isRegistrar,
@@ -41,7 +33,10 @@ import {
  * Whether this desk knows that some people voted on paper. If so, the result needs the totals of the paper
  * ballots.
  */
-export function areTotalsDue({ terms, votersOnPaper, hasStrikes }: Member, { files }: ElectionSnapshot): boolean {
+export function areTotalsDue(
+  { terms, votersOnPaper, hasStrikes }: Member,
+  { files }: ElectionSnapshot,
+): boolean {
   // One registrar's claim alone must not make the result look incomplete at other desks.
   const hasOwnVoters = (files.paper?.waiting ?? 0) + (files.paper?.sent ?? 0) > 0
   return terms.paper === true || votersOnPaper > 0 || (hasStrikes && hasOwnVoters)
@@ -64,7 +59,9 @@ export const totalsTask: TaskRule = (snapshot) => {
   if (missing.length === 0) return done('totals')
   return blocked(
     'totals',
-    missing.every((member) => awaitsCount(member) && member.waitsFor === 'voting') ? 'others-vote' : 'not-closed',
+    missing.every((member) => awaitsCount(member) && member.waitsFor === 'voting')
+      ? 'others-vote'
+      : 'not-closed',
   )
 }
 
@@ -101,7 +98,8 @@ const putAway: TaskRule = (snapshot) => {
   // wait only until `CONTEST_MS` after voting closes.
   if (now < slowest.closesAt + CONTEST_MS) {
     if (!hasResult(slowest) && slowest.isVotedOn) return blocked('put-away', 'no-result')
-    if (liveAmong(snapshot.members).some(({ lacksPaperTotals }) => lacksPaperTotals)) return blocked('put-away', 'no-totals')
+    if (liveAmong(snapshot.members).some(({ lacksPaperTotals }) => lacksPaperTotals))
+      return blocked('put-away', 'no-totals')
     if (lacksDeclaration(snapshot)) return blocked('put-away', 'not-declared')
   }
   return files.isPutAway === true ? done('put-away') : todo('put-away')

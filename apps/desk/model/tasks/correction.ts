@@ -5,10 +5,8 @@
 
 import type { Member } from '../../../../client/group/member.ts'
 import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import { closingOf, madeChanges } from '../../../../core/ledger/record/course.ts'
-import { administratorOf, registrarsOf } from '../../../../core/ledger/record/registrars.ts'
-import { hasEndedWithoutResult, isCancelledAfterCount } from '../../../../core/ledger/record/status.ts'
+import { administratorOf } from '../../../../core/ledger/record/registrars.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
 import { isChangeable } from '../../../office/acts/requests/subjects.ts'

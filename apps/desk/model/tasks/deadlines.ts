@@ -1,5 +1,6 @@
 /** The deadlines of tasks. Those of signatures come from the model of requests. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import {
   closingOf,
@@ -14,7 +15,7 @@ import { requestDeadline } from '../../../office/network/queries/requests.ts'
 import { liveAmong, recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'
-import type { ClerkTask, ElectionSnapshot } from './task.ts'
+import type { ClerkTask, ElectionSnapshot, TaskId } from './task.ts'
 
 export interface TaskDeadline {
   /**

@@ -1,11 +1,11 @@
 /** The tasks of a disposal. None exists until a registrar asks for one. */
 
-import { disposalDueAt, isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import { mayHold } from '../../../office/acts/disposal/hold.ts'
 import {
   done,
   type ElectionSnapshot,
-  jointRecords,
+  jointMembers,
   requestsIn,
   signing,
   type TaskRule,

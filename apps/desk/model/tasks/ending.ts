@@ -1,8 +1,6 @@
 /** The tasks with which registrars end an election, and fill a vacant seat. */
 
-import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import {
   awaitsCount,
   hasCountBegun,
@@ -11,22 +9,20 @@ import {
   hasResult,
   isBeforeClosing,
   isDraft,
-  statusOf,
 } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { isDeclarable } from '../../../office/acts/declaration/declaration.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../../office/acts/release/release.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
 import { awaitsAdministrator, type VacantSeat } from '../../../office/acts/succession.ts'
 import { declaredAt } from '../ending.ts'
-import { liveAmong, recordsOf } from '../members.ts'
+import { liveAmong } from '../members.ts'
 import { needsOwnSignature } from '../paper/status.ts'
 import {
   blocked,
   done,
   type ElectionSnapshot,
   isRegistrar,
-  jointRecords,
+  jointMembers,
   optional,
   passed,
   requestsIn,
@@ -80,7 +76,10 @@ export const declare: TaskRule = (snapshot) => {
   if (asked.length > 0) return signing(id, asked, snapshot)
 
   const lacksPaper = members.some((member) => hasResult(member) && member.lacksPaperTotals)
-  if (requests.length === 0 || (snapshot.joint?.addsUp && (lacksPaper || !jointMembers(snapshot).every(hasEnded))))
+  if (
+    requests.length === 0 ||
+    (snapshot.joint?.addsUp && (lacksPaper || !jointMembers(snapshot).every(hasEnded)))
+  )
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
   return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
 }

@@ -3,24 +3,24 @@
  * exchange's roll. The election's own roll is then derived from the results of the exchanges.
  */
 
+import type { Member, MemberWithCeremony } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { compact, countWhere } from '../../../../core/base/lists.ts'
 import { exchangeIn, isReserveOf } from '../../../../core/election/exchange/exchange.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import {
   hasCountBegun,
   hasEndedWithoutResult,
   hasResult,
   isDraft,
 } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
-import { isFirstPaper } from '../../../office/network/queries/papers.ts'
+import { takesRoll } from '../../../office/acts/roll/checks.ts'
+import { awaitedForResult } from '../../../office/acts/standing.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
-import { provisionsIn, recordsIn } from '../members.ts'
+import { liveAmong } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
-import { awaitedForResult } from './after.ts'
 import { hasDigits } from './return-codes.ts'
 import {
+  awaiting,
   blocked,
   type ClerkTask,
   done,
@@ -112,9 +112,7 @@ function enrolledMembers({ members }: ElectionSnapshot): readonly Member[] {
  */
 export function acceptedRolls(snapshot: ElectionSnapshot): ReadonlyMap<string, string> {
   return new Map(
-    enrolledIn(snapshot).flatMap(({ uuid, roll }) =>
-      roll === undefined ? [] : [[uuid, toHex(roll.hash)]],
-    ),
+    enrolledIn(snapshot).flatMap(({ uuid, roll }) => (roll === undefined ? [] : [[uuid, toHex(roll.hash)]])),
   )
 }
 
@@ -170,8 +168,7 @@ const exchanged: TaskRule = (snapshot) => {
   if (held.length === 0 || !isRegistrar(snapshot)) return undefined
   if (snapshot.acceptedRoll !== undefined) return done('exchanged')
   const living = livingExchanges(snapshot)
-  if (living.length === 0 || !living.every(hasResult))
-    return blocked('exchanged', 'not-exchanged')
+  if (living.length === 0 || !living.every(hasResult)) return blocked('exchanged', 'not-exchanged')
   return signRolls('exchanged', snapshot, snapshot.members)
 }
 

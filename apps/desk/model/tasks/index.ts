@@ -5,7 +5,6 @@
  */
 
 import { collect, sortBy, unique } from '../../../../core/base/lists.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { awaitsAdministrator } from '../../../office/acts/succession.ts'
 import { isTooOld } from '../../../office/network/require-version.ts'
@@ -84,7 +83,13 @@ export function tasksOf(snapshot: ElectionSnapshot): readonly ClerkTask[] {
   const { slowest } = snapshot
   const parts = {
     before: [...BEFORE, saveCodes, mail],
-    during: [successor, restore, requestTasks, ...(slowest?.isVotedOn === false ? [meeting] : DURING), passRegister],
+    during: [
+      successor,
+      restore,
+      requestTasks,
+      ...(slowest?.isVotedOn === false ? [meeting] : DURING),
+      passRegister,
+    ],
     after: [...BEFORE_RESULT, cast, deleteCodes, ...AFTER],
   } as const
   const isReadOnly = slowest && isTooOld(slowest)

@@ -3,23 +3,19 @@
  * bounced, and for a reminder if there are too few ballots.
  */
 
-import { shortageOf } from '../../../../client/queries/short-members.ts'
-import { closingOf, openingOf } from '../../../../core/ledger/record/course.ts'
 import {
   awaitsCount,
   hasEndedWithoutResult,
   isBeforeClosing,
   takesBallots,
 } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { lacksBallotsLate } from '../../../office/acts/standing.ts'
 import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/cast.ts'
-import { membersOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
 import { blocked, done, type ElectionSnapshot, optional, type TaskRule, todo } from './task.ts'
 
-const isOver = ({ slowest }: ElectionSnapshot): boolean =>
-  slowest !== undefined && !isBeforeClosing(slowest)
+const isOver = ({ slowest }: ElectionSnapshot): boolean => slowest !== undefined && !isBeforeClosing(slowest)
 
 /**
  * The one task of the desk with the codes. It is named after the most urgent e-mail. E-mails announce or contain the

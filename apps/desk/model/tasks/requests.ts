@@ -1,14 +1,14 @@
-import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
-import { madeChanges } from '../../../../core/ledger/record/course.ts'
-import type { ElectionRecord, MadeChange } from '../../../../core/ledger/types.ts'
+import type { MadeChange } from '../../../../core/ledger/types.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
 import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
 import { requestId } from '../../../office/network/queries/request-status.ts'
 import type { SignatureRequest } from '../../../office/network/queries/requests.ts'
-import { recordsOf, uuidsOf } from '../members.ts'
+import { uuidsOf } from '../members.ts'
 import {
   done,
   type ElectionSnapshot,
@@ -40,17 +40,13 @@ export function groupOf(request: SignatureRequest, snapshot: ElectionSnapshot): 
 }
 
 /** Finds a made change of a voter on the first paper that has it. Its parts share their block and their reason. */
-function firstAlike(
-  { member, asked }: SignatureRequest,
-  papers: readonly Member[],
-): string | undefined {
+function firstAlike({ member, asked }: SignatureRequest, papers: readonly Member[]): string | undefined {
   const made = member.changes.find(({ request }) => request === asked)
   if (made === undefined || !isVoterChange(made.request.change)) return undefined
 
   const markOf = ({ time, request }: MadeChange): string =>
     [time, request.change.kind, request.expiresAt, request.reason].join()
-  const alikeIn = (paper: Member) =>
-    paper.changes.filter((change) => markOf(change) === markOf(made))
+  const alikeIn = (paper: Member) => paper.changes.filter((change) => markOf(change) === markOf(made))
   const index = alikeIn(member).indexOf(made)
   const first = papers.map((paper) => alikeIn(paper)[index]).find(Boolean)
   return first && requestId(first.request)

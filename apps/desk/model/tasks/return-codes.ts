@@ -1,8 +1,7 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
 
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
-import type { ElectionWithCeremony } from '../../../../core/ledger/types.ts'
-import { awaitsReturnKey, isPrinter } from '../../../office/acts/roll/return-key.ts'
+import type { MemberWithCeremony } from '../../../../client/group/member.ts'
+import { isFixedMaker, needsReturnKey } from '../../../office/acts/roll/checks.ts'
 import { type GroupSelection, provisionsIn } from '../members.ts'
 import type { ElectionSnapshot } from './task.ts'
 
@@ -24,5 +23,7 @@ export function withoutReturnKey({ single, members }: ElectionSnapshot): readonl
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */
 export function isReturnKeyDue(snapshot: ElectionSnapshot): boolean {
-  return withoutReturnKey(snapshot).some(({ roll, ceremony }) => roll !== undefined && ceremony.step === 'done')
+  return withoutReturnKey(snapshot).some(
+    ({ roll, ceremony }) => roll !== undefined && ceremony.step === 'done',
+  )
 }

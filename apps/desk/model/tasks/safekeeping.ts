@@ -1,7 +1,6 @@
 /** The tasks that keep codes and registers from being lost or stolen. */
 
 import { isBeforeClosing } from '../../../../core/ledger/record/status.ts'
-import { recordsOf } from '../members.ts'
 import { hasCodesElsewhere } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
 import { done, isRegistrar, optional, type TaskId, type TaskRule, todo } from './task.ts'

@@ -3,12 +3,13 @@
  * from its snapshot.
  */
 
-import type { Member } from '../../../../client/group/member.ts'
+import { isRegistrarOf, type Member, type MemberWithCeremony } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import { currentRecords } from '../../../../client/queries/group.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
-import type { ElectionRecord, ElectionWithCeremony } from '../../../../core/ledger/types.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { AwaitedPeople } from '../../../office/acts/standing.ts'
 import type { VacantSeat } from '../../../office/acts/succession.ts'
 import {
   awaits,

@@ -7,9 +7,9 @@ import { methodText, tieRules } from '../../../../client/counting/explain.ts'
 import { type CustodySubject, custodyOf } from '../../../../client/custody/holders.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/question-types.ts'
-import { shownDraft } from '../../../../core/ledger/record/companion.ts'
 import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
+import { shownQuestionsOf } from '../../../office/acts/standing.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
 import { printable } from '../../../office/base/format/text.ts'
 import { custodyHtml } from '../../../office/documents/report/custody.ts'
@@ -31,7 +31,7 @@ export async function custodySection(request: DeskPageRequest, election: Custody
   return stack([
     heading(texts.title),
     custodyHtml(custodyOf(election, offices), custodyLocale(tag, texts)),
-    await countingHtml(request, shownDraft(election.record).questions),
+    await countingHtml(request, shownQuestionsOf(election)),
   ])
 }
 

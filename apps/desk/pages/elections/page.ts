@@ -11,7 +11,6 @@ import {
 } from '../../../../core/base/lists.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
 import { checkedExchangesAmong } from '../../../../core/election/exchange/find-exchanges.ts'
-import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
 import {
   awaitsCount,
   isBeforeCount,

@@ -1,11 +1,9 @@
 /** Draws the ballot papers of a vote that differ from the others, and the one way to correct any paper. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { hasCountBegun, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'
 import { copyOffer, correctButton } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'
@@ -37,9 +35,7 @@ export async function papersHtml(
     if (findCorrection(paper, corrections)) return false
     const status = statusText(texts, paper)
     const note =
-      status === statusText(texts, leading)
-        ? paper.corrects !== undefined && texts.correction.isDone
-        : status
+      status === statusText(texts, leading) ? paper.corrects !== undefined && texts.correction.isDone : status
     const name = recordName(paper)
     if (!hasEndedWithoutResult(paper)) return note && paragraph(withDetail(name, note))
 

@@ -1,21 +1,17 @@
 /** The page of a poll, which links to the tasks of each electorate, and the words for an election's status. */
 
-import type { ElectionGroup, GroupMember } from '../../../../client/queries/group.ts'
+import type { Schedule } from '../../../../client/group/member.ts'
+import type { GroupModel, ModelMember } from '../../../../client/group/model.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
-import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
 import {
   awaitsCount,
   hasResult,
   isBeforeCount,
   isUpcoming,
-  statusOf,
   takesBallots,
 } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
-import { firstRecordOf } from '../../model/members.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { drawCopyLink } from '../draft/links.ts'
@@ -49,9 +45,7 @@ export function statusText(texts: Texts, election: Schedule): string {
 export async function drawPoll(request: DeskPageRequest, poll: GroupModel): Promise<DeskScreen> {
   const { id, name, members } = poll
   // The page of changes needs an electorate that can still change.
-  const leading =
-    members.find(takesBallots) ??
-    members.find(isBeforeCount) ?? members[0]!
+  const leading = members.find(takesBallots) ?? members.find(isBeforeCount) ?? members[0]!
   const firstId = leading.first.uuid
   const { value: listed = [] } = await request.network!.elections()
   const isRead = members.length <= GROUPS_READ_MAX
@@ -61,8 +55,7 @@ export async function drawPoll(request: DeskPageRequest, poll: GroupModel): Prom
     const drawRow = async (member: ModelMember): Promise<Html> => {
       const { uuid } = member.first
       const state =
-        (isRead && (await describeNextTask(local, uuid))) ||
-        statusText(texts, member.looseCopy ?? member)
+        (isRead && (await describeNextTask(local, uuid))) || statusText(texts, member.looseCopy ?? member)
       return rowLink(linkTo('election', uuid), userText(member.name), state)
     }
     return {

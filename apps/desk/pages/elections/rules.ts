@@ -1,24 +1,16 @@
 /** The page "Rules and security of this vote", with the background that the signing pages leave out. */
 
-import { originLines, provisionLines } from '../../../../client/changes/provisions.ts'
 import type { CustodySubject } from '../../../../client/custody/holders.ts'
-import { mayExceedBudget } from '../../../../client/rules/budget.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
-import {
-  companionOf,
-  publishesBallots,
-  shownDraft,
-  type WithCompanion,
-} from '../../../../core/ledger/record/companion.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { loadTexts as loadChangeTexts } from '../../../locales/compiled/changes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { plannedRecords } from '../../../office/acts/draft/view.ts'
+import { describeRules, plannedSubjects, shownQuestionsOf } from '../../../office/acts/standing.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
-import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
 import { heading, list, type PageContent, paragraph, stack } from '../frame/components.ts'
+import { previewFormatOf } from '../frame/format.ts'
 import { isolatedParagraphs, linkLine } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
@@ -39,8 +31,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const { plan } = await planDraft(request, election)
   if (!plan.ok) return { goTo: review }
 
-  const { administrator } = election.snapshot
-  const drafts = plannedRecords(plan.value).map((record) => ({ record: { ...record, administrator } }))
+  const drafts = plannedSubjects(plan.value, election.snapshot.administrator)
   return { title, back: [review, texts.draft.steps.review], body: await rulesHtml(request, drafts) }
 }
 
@@ -50,40 +41,25 @@ async function rulesHtml(
   elections: readonly CustodySubject[],
 ): Promise<PageContent> {
   const { texts } = request
+  const t = texts.provisions
+  const words = { changes: await loadChangeTexts(texts.tag), format: previewFormatOf(texts), name: isolated }
   const sections = new Map<string, Html>()
   for (const election of elections) {
-    const { record } = election
+    const rules = describeRules(election, words)
     const parts = [
-      await provisionsHtml(texts, record),
+      [
+        isolatedParagraphs(rules.origin),
+        heading(t.title),
+        list([t.cancel, ...rules.provisions, ...rules.lacks.map((change) => t.not[change])]),
+      ],
       await custodySection(request, election),
-      shownDraft(record).questions.some(isNumbers) && paragraph(texts.draft.counted.published),
-      publishesBallots(record) && paragraph(texts.budgets.publicHint),
-      companionOf(record).rules?.questions.some(mayExceedBudget) && paragraph(texts.decision.unlimited),
+      shownQuestionsOf(election).some(isNumbers) && paragraph(texts.draft.counted.published),
+      rules.hasPublicBallots && paragraph(texts.budgets.publicHint),
+      rules.mayExceedBudget && paragraph(texts.decision.unlimited),
     ]
     for (const section of parts.map(stack)) sections.set(section.text, section)
   }
   return [...sections.values()]
-}
-
-/** Says what will and will not be possible in an election. */
-async function provisionsHtml(texts: Texts, election: WithCompanion): Promise<Html> {
-  const t = texts.provisions
-  const words = await loadChangeLocale(texts, election)
-  const { closing, spares, withdrawals } = provisionsOf(election)
-  // The first ballot paper stands for all of them here, so its number would mislead.
-  const origin = companionOf(election).series?.kind === 'papers' ? [] : originLines(election, words)
-
-  return stack([
-    isolatedParagraphs(origin),
-    heading(t.title),
-    list([
-      t.cancel,
-      ...provisionLines(election, words),
-      (closing?.latest ?? 0) <= election.draft.closesAt && t.not.latest,
-      spares === undefined && t.not.spares,
-      withdrawals === undefined && t.not.withdrawals,
-    ]),
-  ])
 }
 
 export function rulesLink(texts: Texts, election: string): Html {

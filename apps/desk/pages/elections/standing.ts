@@ -1,26 +1,19 @@
 /** Says how a published vote stands: its state, its turnout, and what keeps it from being counted. */
 
-import { shortageText, waitLines } from '../../../../client/changes/count.ts'
-import { hasTurnout, stateText } from '../../../../client/changes/status.ts'
+import { shortageText } from '../../../../client/changes/count.ts'
 import { joinSentences } from '../../../../client/format/format.ts'
 import { votesText } from '../../../../client/format/votes.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
-import { summariseTurnout, turnoutFigures } from '../../../../client/queries/record-figures.ts'
-import { shortageOf } from '../../../../client/queries/short-members.ts'
-import { measureQuorum, type QuorumProgress } from '../../../../client/verdict/eligible.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import { closingOf, latestCountStartOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import {
-  awaitsCount,
-  hasEndedWithoutResult,
-  isBeforeCount,
-  isUpcoming,
-  takesBallots,
-} from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { awaitsCount, isUpcoming, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
+import {
+  describeStanding,
+  findQuorum,
+  lacksBallotsLate,
+  turnoutOfMember,
+} from '../../../office/acts/standing.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
@@ -28,9 +21,8 @@ import { isolated } from '../../../office/documents/report/locale.ts'
 import { selectSubjects } from '../../model/changes/acts.ts'
 import { meetingStanding } from '../../model/listing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
-import { lacksBallotsLate } from '../../model/tasks/mail.ts'
-import { type ClerkTask, isRegistrar, jointRecords } from '../../model/tasks/task.ts'
+import { liveAmong } from '../../model/members.ts'
+import { type ClerkTask, isRegistrar } from '../../model/tasks/task.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import {
   block,
@@ -81,9 +73,7 @@ export function standingTime(election: DeskElection, shown: Member): number | un
 
 /** Draws each paper's turnout, or its number of voters until voting begins. A sum would count people twice. */
 function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
-  const members = liveAmong(election.members).filter(
-    ({ roll, isVotedOn }) => roll !== undefined && isVotedOn,
-  )
+  const members = liveAmong(election.members).filter(({ roll, isVotedOn }) => roll !== undefined && isVotedOn)
   const rows = members.map((member): LabelledValue => {
     const turnout = turnoutOfMember(member)
     const isBegun = turnout.hasBegun
@@ -139,7 +129,9 @@ export async function waitHtml(
   const t = texts.shortage
   const words = { ...(await loadChangeLocale(texts, member)), format: formatOf(texts) }
   const members = election.members.filter(({ isVotedOn }) => isVotedOn)
-  const shortages = members.flatMap(({ shortage, title }) => shortage ? shortageText(election.papers && title, shortage, words) : [])
+  const shortages = members.flatMap(({ shortage, title }) =>
+    shortage ? shortageText(election.papers && title, shortage, words) : [],
+  )
 
   const waiting = waitingMember(election, member)
   const held = findHeldUpPapers(election.joint)

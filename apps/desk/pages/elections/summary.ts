@@ -1,10 +1,9 @@
 /** Collects the terms of a published election, for the office's views. */
 
-import { custodyOf } from '../../../../client/custody/holders.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { type RollSubject, viewSubject } from '../../../office/acts/roll/view.ts'
+import { publishedTermsOf } from '../../../office/acts/standing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { originalsIn } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { fetchAppearance } from '../appearance/shown.ts'
 import { type PageContent, paragraph } from '../frame/components.ts'
@@ -15,20 +14,18 @@ import { rulesLink } from './rules.ts'
 /** Unless all files could be loaded (`isShownWhole`), no page may offer to sign a roll. */
 export async function fetchSubject(
   { network }: DeskPageRequest,
-  { uuid, members, snapshot, lineage, group, papers }: DeskElection,
+  { uuid, members, snapshot, versions, group, papers }: DeskElection,
 ): Promise<RollSubject & { readonly isShownWhole: boolean }> {
   const offices = await network!.knownOffices()
   const terms = await mapAsync(members, async (member) => ({
-    ...(await fetchAppearance(network!, member.record)),
-    election: member.record,
-    custody: custodyOf(member, offices),
-    original: originalsIn({ lineage }, member.record)[0],
+    ...(await fetchAppearance(network!, member)),
+    ...publishedTermsOf(member, versions, offices),
   }))
   const knowsOriginals = terms.every(({ original }) => hasOwnKey(snapshot, original?.roll?.signers))
   return {
     id: uuid,
     series: papers?.series,
-    isOfPoll: group?.kind === 'poll',
+    isOfPoll: group?.addsUp === true,
     terms,
     seen: knowsOriginals ? 'originals' : undefined,
     isShownWhole: !terms.some(({ isIncomplete }) => isIncomplete),

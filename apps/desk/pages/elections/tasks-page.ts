@@ -1,20 +1,12 @@
 /** An election's one page: its state and turnout, the next step, and the ways to its voters, changes and result. */
 
-import { storedCause } from '../../../../client/causes/stored-cause.ts'
-import { storedCauseText } from '../../../../client/causes/text.ts'
-import { isPastMeeting } from '../../../../client/changes/status.ts'
-import { shortageOf } from '../../../../client/queries/short-members.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
-import { closingOf, madeChanges } from '../../../../core/ledger/record/course.ts'
-import {
-  hasEndedWithoutResult,
-  isCancelledAfterCount,
-  statusOf,
-} from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { viewDisposalState } from '../../../office/acts/disposal/view.ts'
 import { isChangeable } from '../../../office/acts/requests/subjects.ts'
+import { describeEnd, findQuorum } from '../../../office/acts/standing.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { isolated } from '../../../office/documents/report/locale.ts'
@@ -22,13 +14,12 @@ import { isTooOld } from '../../../office/network/require-version.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
 import { type DeskElection, findTakenId, loadElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { GIVEN_UP, isAdministratorOf } from '../../model/tasks/correction.ts'
 import { listHolderOffices } from '../../model/tasks/disposal.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
 import { dueTasks, type TaskObstacle } from '../../model/tasks/index.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import { isRegistrar, jointRecords } from '../../model/tasks/task.ts'
+import { isRegistrar, jointMembers } from '../../model/tasks/task.ts'
 import { type CurrentElection, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { markFollowUp } from '../../store/follow-ups.ts'
@@ -63,7 +54,7 @@ import { dueHtml, taskName } from './due.ts'
 import { unknownElection } from './election-page.ts'
 import { papersHtml } from './papers.ts'
 import { drawPoll } from './poll.ts'
-import { findQuorum, standingHtml, standingTime } from './standing.ts'
+import { standingHtml, standingTime } from './standing.ts'
 import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes, staleHtml, taskLink } from './task-parts.ts'
 import { drawWidgetLines } from './widget.ts'
 
@@ -132,11 +123,12 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
   const disposal = await showPart(texts, viewDisposalState(jointMembers(election), offices))
 
   if (member && hasEndedWithoutResult(member)) {
-    const end = !member.isVotedOn && member.roll
-      ? [await courseHtml(request, member), linkLine('meeting', uuid, texts.ending.toMeeting)]
-      : await (corrections.length > 0 && !member.isVoided
-          ? courseHtml(request, member)
-          : drawEnded(request, election, member))
+    const end =
+      !member.isVotedOn && member.roll
+        ? [await courseHtml(request, member), linkLine('meeting', uuid, texts.ending.toMeeting)]
+        : await (corrections.length > 0 && !member.isVoided
+            ? courseHtml(request, member)
+            : drawEnded(request, election, member))
     return { title, back, body: [disposal, first, end, papers] }
   }
 
@@ -275,11 +267,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
   return block({ id: 'others' }, details(t.others, content))
 }
 
-async function drawEnded(
-  request: DeskPageRequest,
-  election: DeskElection,
-  member: Member,
-): Promise<Html> {
+async function drawEnded(request: DeskPageRequest, election: DeskElection, member: Member): Promise<Html> {
   const { texts } = request
   const { uuid, snapshot } = election
   const { code, reason } = describeEnd(member, { causes: await loadCauses(texts.tag), name: isolated })

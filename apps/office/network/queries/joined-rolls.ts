@@ -1,5 +1,12 @@
 /** Joins the rolls of elections that share their voting codes, so that registrars see one roll for all of them. */
 
+import type { Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { concatAll, equalBytes, toHex } from '../../../../core/base/bytes.ts'
+import { collect } from '../../../../core/base/lists.ts'
+import { sha256Hex } from '../../../../core/crypto/hash.ts'
+import { includesBytes } from '../../base/lists.ts'
+import { canHaveResult } from './records.ts'
 /** A roll that registrars sign. For ballot papers, it stands for one roll of each paper. */
 export interface SignedRoll {
   /** In hexadecimal. For ballot papers, the hash of the roll of all voters, if that roll is known. */
@@ -29,9 +36,12 @@ export function rollsOfMember(member: Member | undefined): JoinedRolls {
 export function joinRolls(group: GroupModel, sets: RollSets): JoinedRolls {
   // A corrected copy has a roll of its own.
   const firsts = group.members.map(({ first }) => first)
-  const papers: readonly Member[] = [firsts.filter(canHaveResult), firsts.filter(({ roll }) => roll)].find(({ length }) => length > 0) ?? group.members
+  const papers: readonly Member[] =
+    [firsts.filter(canHaveResult), firsts.filter(({ roll }) => roll)].find(({ length }) => length > 0) ??
+    group.members
   const { registrars, roll: firstRoll } = papers[0]!
-  const pendingOf = ({ pendingRolls }: Member, key: Uint8Array) => pendingRolls.find((roll) => equalBytes(roll.registrar, key))
+  const pendingOf = ({ pendingRolls }: Member, key: Uint8Array) =>
+    pendingRolls.find((roll) => equalBytes(roll.registrar, key))
 
   const join = (publisher: Uint8Array): SignedRoll => {
     const rolls = papers.map((paper) => paper.roll ?? pendingOf(paper, publisher))

@@ -1,10 +1,13 @@
 /** Reads elections and groups as their models. Commands and the library read them only in this way. */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import { type CertifiedMember, memberOf } from '../../../../client/group/member.ts'
+import { type CertifiedMember, memberOf, type Schedule, scheduleOf } from '../../../../client/group/member.ts'
 import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import type { CertifiedExchange } from '../../../../client/queries/exchanges.ts'
+import { followCopies, type GroupSource, readOriginals } from '../../../../client/queries/group.ts'
 import type { CertifiedElection } from '../../../../client/types.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
+import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
 /** Reads what an id names: a whole poll or series, or exactly that election as a group of one. */
 export async function fetchModel(client: Pick<Client, 'group'>, id: string): Promise<GroupModel> {
   return modelOf(await client.group(id))
@@ -36,12 +39,21 @@ export async function fetchExchangesOf(
 }
 
 /** An entry in the network's list of elections. Its administrator's key is in hexadecimal. */
-export type ListedElection = ElectionSummary & Schedule & { readonly administrator: string; readonly hasSafeguards: boolean }
+export type ListedElection = ElectionSummary &
+  Schedule & { readonly administrator: string; readonly hasSafeguards: boolean }
 
 /** Lists the live and recent elections, and the `newest` ones however long ago they ended. */
-export async function fetchListed(client: Client, newest: number): Promise<{ readonly listed: readonly ListedElection[]; readonly omitted: number }> {
+export async function fetchListed(
+  client: Client,
+  newest: number,
+): Promise<{ readonly listed: readonly ListedElection[]; readonly omitted: number }> {
   const { elections, administrators, hasSafeguards, omitted } = await client.currentElections(newest)
-  const listed = elections.map((summary, i) => ({ ...summary, ...scheduleOf(summary), administrator: administrators[i]!, hasSafeguards }))
+  const listed = elections.map((summary, i) => ({
+    ...summary,
+    ...scheduleOf(summary),
+    administrator: administrators[i]!,
+    hasSafeguards,
+  }))
   return { listed, omitted }
 }
 
@@ -59,9 +71,14 @@ export interface GroupPosition {
 }
 
 /** Reads the position of an election or of complete ballot papers in their whole group; undefined for other ids. */
-export async function readPosition(source: GroupSource, group: GroupModel, id: string): Promise<GroupPosition | undefined> {
+export async function readPosition(
+  source: GroupSource,
+  group: GroupModel,
+  id: string,
+): Promise<GroupPosition | undefined> {
   const papersId = group.sharedId
-  if (id === papersId && group.missing.length === 0) return { group, voteId: id, holderId: id, versions: group.lineage }
+  if (id === papersId && group.missing.length === 0)
+    return { group, voteId: id, holderId: id, versions: group.lineage }
   const read = group.selected.find(({ uuid }) => uuid === id)
   if (read === undefined) return undefined
 
@@ -69,5 +86,11 @@ export async function readPosition(source: GroupSource, group: GroupModel, id: s
   const [first = read] = originals
   const { corrected, read: holder } = await followCopies(source, first)
   const versions = indexBy([...corrected, holder, ...originals, read].map(memberOf), ({ uuid }) => uuid)
-  return { group, read, voteId: papersId ?? first.uuid, holderId: memberOf(holder).uuid, versions: [...versions.values()] }
+  return {
+    group,
+    read,
+    voteId: papersId ?? first.uuid,
+    holderId: memberOf(holder).uuid,
+    versions: [...versions.values()],
+  }
 }

@@ -1,6 +1,5 @@
 /** The tasks before the vote, from the draft to the letters. */
 
-import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
 import {
   awaitsCount,
   hasCountBegun,
@@ -9,8 +8,8 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import { missingNames } from '../../../../core/ledger/trustee/waiting-text.ts'
 import { rollsLeft } from '../../../office/acts/roll/maker.ts'
+import type { SignedRoll } from '../../../office/network/queries/joined-rolls.ts'
 import { isSameKey } from '../../store/keys.ts'
-import { recordsOf, type SignedRoll } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
 import { hasDigits, isReturnKeyDue, printsDigits, withoutReturnKey } from './return-codes.ts'
@@ -225,9 +224,8 @@ const signatures: TaskRule = (snapshot) => {
  */
 const key: TaskRule = ({ slowest, exchanges = [] }) => {
   if (slowest === undefined) return undefined
-  const waiting = [...exchanges, slowest].find(
-    (one) => isDraft(one) && one.ceremony.step !== 'done',
-  ) ?? slowest
+  const waiting =
+    [...exchanges, slowest].find((one) => isDraft(one) && one.ceremony.step !== 'done') ?? slowest
   const { ceremony, planned } = waiting
   if (ceremony.step === 'done') return done('key')
   const names = missingNames(waiting)

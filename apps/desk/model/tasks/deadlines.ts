@@ -2,18 +2,10 @@
 
 import type { Member } from '../../../../client/group/member.ts'
 import { compact } from '../../../../core/base/lists.ts'
-import {
-  closingOf,
-  latestCountStartOf,
-  openingOf,
-  provisionsOf,
-} from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { reopeningUntil } from '../../../office/acts/standing.ts'
 import { requestDeadline } from '../../../office/network/queries/requests.ts'
-import { liveAmong, recordsOf } from '../members.ts'
-import { reopeningUntil } from './during.ts'
+import { liveAmong } from '../members.ts'
 import { enrolledIn } from './enrolment.ts'
 import type { ClerkTask, ElectionSnapshot, TaskId } from './task.ts'
 
@@ -27,7 +19,14 @@ export interface TaskDeadline {
   readonly at: number
 }
 
-const UNTIL_CLOSING: readonly TaskId[] = ['mail', 'remind', 'unreached', 'meeting', 'finish-change', 'tell-voters']
+const UNTIL_CLOSING: readonly TaskId[] = [
+  'mail',
+  'remind',
+  'unreached',
+  'meeting',
+  'finish-change',
+  'tell-voters',
+]
 
 /** Returns the deadline of an unfinished task, if one lies ahead. */
 export function deadlineOf(
@@ -81,10 +80,7 @@ export function deadlineOf(
     case 'hold':
       return next('plain', ...live.map(reopeningUntil))
     case 'too-few':
-      return next(
-        'plain',
-        ...live.map(({ countBeginsBy, terms }) => countBeginsBy ?? terms.closing?.latest),
-      )
+      return next('plain', ...live.map(({ countBeginsBy, terms }) => countBeginsBy ?? terms.closing?.latest))
     case 'attendance':
       return next('day', Date.parse(files.attendance ?? ''))
     default:

@@ -29,7 +29,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const { voters = 'voters.csv' } = options
   if (papers !== undefined) return reportDraftedPapers(papers, hasLetters(plan) && voters, context)
 
-  const { record, height } = election
+  const { height, corrects, terms, trustees } = memberOf(election)
   const draft = plan.content.drafts[0]!
   const exchanges = plan.content.exchanges.map((drafts) => listedExchanges(drafts))
   const { uuid } = draft
@@ -68,8 +68,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     return context.end({ poll: id, ...times, electorates, weights })
   }
 
-  const trustees = allTrustees(draft).map(({ name }) => name)
-  const running = `Make sure that they are running: ${trustees.join(', ')}.`
+  const running = `Make sure that they are running: ${trustees.map(({ name }) => name).join(', ')}.`
   if (hasExchange) {
     const views = exchanges[0]!
     context.say(
@@ -100,9 +99,9 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
   const flags = ['--voters', voters, '--election', uuid, ...shown, '--out', folder]
   const save = advice.length > 0 && shell`  psephos election show ${uuid} --json ${network} > show.json`
-  const generate = shell`  psephos credentials generate ${flags} ${sparesArgs(record)}`
+  const generate = shell`  psephos credentials generate ${flags} ${sparesArgs(draft)}`
   const publish = shell`  psephos roll publish ${uuid} ${roll} ${registrar}`
-  const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
+  const canKeepCodes = corrects !== undefined && !terms.returnCodes
   const copy = shell`  psephos credentials copy OLD-FOLDER ${flags} ${network}`
   const making = canKeepCodes
     ? [

@@ -72,8 +72,8 @@ export async function runList(
         ? client.elections()
         : client.currentElections(newest))
       const exchanges = await checkedExchangesAmong(list, async (uuid) => {
-        const read = await asResult(client.election(uuid))
-        return read.ok ? read.value.record.draft.questions : undefined
+        const read = await asResult(fetchMember(client, uuid))
+        return read.ok ? read.value.questions : undefined
       })
       return { ...list, exchanges }
     },
@@ -134,18 +134,21 @@ export async function runList(
   context.end({ height, elections: views, polls, omitted: omitted || undefined })
 }
 
-export async function runShow(
-  id: string,
-  options: ConnectionOptions,
-  context: CommandContext,
-): Promise<void> {
+export async function runShow(id: string, options: ConnectionOptions & { readonly officer?: string }, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async ({ client, trust }) => {
-    const group = await client.group(id)
     const genesis = await client.genesis()
+    if (options.officer !== undefined) {
+      const { describeSituation, fetchSituation } = await import('../../office/acts/situation.ts')
+      const situation = await fetchSituation({ client, trust, genesis }, id, findKeys(genesis, options.officer))
+      context.say(...describeSituation(situation))
+      return context.end({ election: id, ...situation })
+    }
+
+    const group = await fetchModel(client, id)
+    const { text, json } = await showGroup(client, group, genesis, context)
     const widget = widgetLines(trust, genesis, group, await readSitesOf(options))
-    const records = allRecords(group)
-    const end = (fields: object): void => {
-      const disposal = englishLines(viewDisposalState(records, genesis))
+    const disposal = englishLines(viewDisposalState(group.lineage, genesis))
+    context.say(text)
       if (disposal.length > 0) context.say('', ...disposal)
       if (widget)
         context.say(
@@ -154,37 +157,24 @@ export async function runShow(
             'unless it has its own copy of them (see the guide for programmers).',
           { verbatim: widget },
         )
-      context.end({ ...fields, ...disposalFields(records, genesis), widget })
-    }
-    if (group.kind === 'poll') {
-      const poll = await countGroup(group)
-      context.say(pollText(poll, genesis, context))
-      return end(pollJson(poll, genesis))
-    }
 
-    const { read } = group.members[0]!
-    let fields: object
-    if (group.kind === 'election') {
-      const exchanges = await client.exchanges(read)
-      context.say(electionText(read, genesis, exchanges, context))
-      fields = electionJson(read, genesis, exchanges)
-    } else {
-      const members = group.members.map((member) => electionJson(member.read, genesis))
-      const { papersJson, requirePapers } = await import('../../office/network/queries/papers.ts')
-      fields =
-        group.kind === 'papers'
-          ? papersJson(requirePapers(group))
-          : { election: id, name: group.name, members }
-      context.say(seriesText(group, genesis))
+    let letters = {}
+    if (!group.addsUp) {
+      // The code for letters is large, and only the JSON has their texts.
+      const sheets = context.isJson && (await import('../../office/documents/letters/sheets.ts'))
+      letters = { ...(sheets && sheets.sheetsField(trust.networkId, group.members)), ...(await fetchOrganiserField(client, group.members[0]!, context)) }
     }
-
-    // The code for letters is large, and only the JSON has their texts.
-    if (context.isJson) {
-      const { sheetsField } = await import('../../office/documents/letters/sheets.ts')
-      fields = { ...fields, ...sheetsField(trust.networkId, currentRecords(group)) }
-    }
-    end({ ...fields, ...(await fetchOrganiserField(client, read.record, context)) })
+    context.end({ ...json, ...letters, ...disposalFields(group.lineage, genesis), widget })
   })
+}
+
+/** Returns the keys of the present officers with this name. */
+function findKeys({ next }: CertifiedGenesis, name: string): Pick<Asker, 'administrator' | 'registrar'> {
+  const parties = [next.administrators, next.registrars]
+  const [administrator, registrar] = parties.map((all) => all.find((party) => party.name === name)?.publicKey)
+  if (administrator ?? registrar) return { administrator, registrar }
+  const names = parties.flat().map((party) => `"${oneLine(party.name)}"`)
+  throw usageError(`no registrar or administrator is named "${oneLine(name)}"; choose among ${names.join(', ')}`)
 }
 
 /** Returns the web addresses that a node's settings name. The cards of a test network have none. */
@@ -195,36 +185,29 @@ async function readSitesOf({ home }: ConnectionOptions): Promise<readonly string
 
 export type ResultOptions = ConnectionOptions & SaveOptions & { readonly wait?: boolean }
 
-/** A result for a terminal and as JSON, and the figures of each verdict that the registrars can declare. */
-interface ShownResult {
-  readonly lines: readonly OutputPassage[]
-  readonly json: object
-  readonly figures: readonly ElectionFigures[]
-}
-
 export async function runResult(id: string, options: ResultOptions, context: CommandContext): Promise<void> {
   const { resultFileOf, saveResult } = await import('../../office/documents/results/result-file.ts')
   const file = await resultFileOf(options)
   await withNetwork(options, context, async ({ client }) => {
     if (options.wait) await waitForEnd(client, id, context)
     const group = await countGroup(await client.group(id))
+    const { addsUp, members, roster } = modelOf(group)
     const { network } = context.given
     if (file && group.series !== undefined)
       throw usageError(
-        `--save writes the result of one ${group.kind === 'papers' ? 'ballot paper' : 'motion'}; ` +
+        `--save writes the result of one ${roster ? 'motion' : 'ballot paper'}; ` +
           shell`for their uuids, run psephos election show ${id} ${network}`,
       )
 
-    const { lines, json, figures } = SHOW_RESULT[group.kind](group, await client.genesis(), context)
+    const { lines, json, figures } = showResult(group, await client.genesis(), context)
     const saved = file && (await saveResult(file, figures[0]!, groupTable(group)))
-    const isPoll = group.kind === 'poll'
-    const canDeclare = !isPoll || currentRecords(group).every(hasEnded)
+    const canDeclare = !addsUp || members.every(hasEnded)
     const votes = figures.filter(({ questions }) => canDeclare && !exchangeIn(questions))
     const declaring = declareAdvice(id, votes.map(decide), context.given)
     const recounting = shell`To recount the ballots: psephos verify ${id} ${network}`
     context.say(
       ...lines,
-      !isPoll && (!context.isForPerson || declaring.length === 0) && recounting,
+      !addsUp && (!context.isForPerson || declaring.length === 0) && recounting,
       ...declaring,
       saved !== undefined && `\n${saved}`,
     )
@@ -232,121 +215,20 @@ export async function runResult(id: string, options: ResultOptions, context: Com
   })
 }
 
-const SHOW_RESULT = {
-  election: showElectionResult,
-  poll: showPollResult,
-  papers: showSeriesResult,
-  meeting: showSeriesResult,
-}
-
-function showElectionResult(
-  { id, members }: GroupResult,
-  genesis: CertifiedGenesis,
-  wording: Wording,
-): ShownResult {
-  const { read, result, paper } = members[0]!
-  if (result === undefined) throw new OfficeError('not-tallied', whyNoResult(read))
-
-  const { record, height, time } = read
-
-  const figures = recordFigures(record)
-  const decision = decide(figures)
-  const lines = [
-    `${oneLine(record.draft.name)}\n`,
-    resultText(decision, wording),
-    ballotLine(record, wording),
-    paperText(record, wording),
-    ...changedLines(record, time),
-    `Certified at height ${height}. ${proofsText(record)}`,
-  ]
-
-  const json = {
-    election: id,
-    height,
-    result: toIntegers(shownCounts(figures, result, 'electronic')),
-    ...resultFields(decision),
-    ...changedFields(record),
-    ballots: record.ballots,
-    voted: record.voted,
-    paper: record.paper && paperView(record, genesis),
-    sum: paper && toIntegers(shownCounts(figures, addCounts(result, paper.counts), 'sum')),
-  }
-  return { lines, json, figures: [figures] }
-}
-
-/** Says how many ballots count. A person gets no line if the turnout says all about them. */
-function ballotLine(record: ElectionRecord, wording: Wording): OutputPassage {
-  const text = ballotsText(record, wording)
-  const isPlain = text === `Electronic ballots: ${record.voted}.` && paperText(record, wording) === undefined
-  return !(wording.isForPerson && isPlain) && `\n${text}`
-}
-
-function showPollResult(poll: GroupResult, genesis: CertifiedGenesis, wording: Wording): ShownResult {
-  return {
-    figures: [talliedFigures(poll)],
-    lines: [pollResultText(poll, genesis, wording)],
-    json: pollResultJson(poll),
-  }
-}
-
-function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wording: Wording): ShownResult {
-  const votes = contestsIn(group)
-    .flat()
-    .map(({ read }) => read)
-  if (votes.every(({ record }) => record.result === undefined)) {
-    const awaited = votes.find(({ record }) => !hasEndedWithoutResult(record)) ?? votes[0]
-    throw new OfficeError('not-tallied', awaited ? whyNoResult(awaited) : `${group.id} has no motion yet`)
-  }
-
-  const isPapers = group.kind === 'papers'
-  const headingOf = (name: string): string =>
-    `\n${wording.stress(isPapers ? 'Ballot paper' : 'Motion')}: ${oneLine(name)}\n`
-  const lines: OutputPassage[] = [oneLine(group.name)]
-  const views: object[] = []
-  const figures: ElectionFigures[] = []
-  for (const read of votes) {
-    const { record } = read
-    const { uuid, name } = record.draft
-    const view = { election: uuid, name, phase: record.phase, status: statusOf(record) }
-    lines.push(headingOf(name))
-    if (record.result === undefined) {
-      lines.push(`No result: ${whyNoResult(read)}`)
-      views.push(view)
-      continue
-    }
-    const counted = recordFigures(record)
-    const decision = decide(counted)
-    figures.push(counted)
-    lines.push(resultText(decision, wording), ballotLine(record, wording), paperText(record, wording) ?? '')
-    views.push({ ...view, ...resultFields(decision), voted: record.voted })
-  }
-  for (const name of group.missing) lines.push(headingOf(name), 'No result: it is not drafted')
-
-  const result = votes.map(({ record }) =>
-    record.result ? toIntegers(shownCounts(recordFigures(record), record.result, 'electronic')) : null,
-  )
-  const missing = group.missing.length > 0 && { missing: group.missing }
-  return {
-    lines,
-    json: { election: group.id, result, [isPapers ? 'papers' : 'motions']: views, ...missing },
-    figures,
-  }
-}
-
 /** Waits until each election has a result or will never have one, and says each new cause of the wait. */
 async function waitForEnd(client: Client, id: string, context: CommandContext): Promise<void> {
-  for (const { draft } of selectedRecords(await client.group(id)).filter((record) => !isRoster(record))) {
+  for (const { uuid } of (await fetchModel(client, id)).votes) {
     let shownCause = ''
-    for (let read = await client.election(draft.uuid); !hasEnded(read.record);) {
+    for (let read = await fetchMember(client, uuid); !hasEnded(read);) {
       const why = whyNoResult(read)
       if (why !== shownCause) context.progress(why)
       shownCause = why
-      const status = statusOf(read.record)
+      const { status } = read
       const next = await asResult(
-        client.waitFor(draft.uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS),
+        client.waitFor(uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS),
       )
       read =
-        next.ok || next.error.code !== 'not-final-in-time' ? orFail(next) : await client.election(draft.uuid)
+        next.ok || next.error.code !== 'not-final-in-time' ? memberOf(orFail(next)) : await fetchMember(client, uuid)
     }
   }
 }
@@ -354,19 +236,3 @@ async function waitForEnd(client: Client, id: string, context: CommandContext): 
 /** How long `--wait` waits for a new status before it looks for a new cause. */
 const LOOK_AGAIN_MS = 60_000
 
-function proofsText({ draft, mixing }: ElectionRecord): string {
-  if (exchangeIn(draft.questions) !== undefined) return EXCHANGED
-  return mixing === undefined ? VERIFIED : MIXED
-}
-
-const EXCHANGED =
-  'The validators verified every shuffle and decryption. ' +
-  '`psephos roll exchange` verifies them again, and writes the roll of the election.'
-const VERIFIED = 'This command verified the decryptions and computed the result from them.'
-/**
- * The note for elections with shuffled ballots. The command cannot verify shuffles, because their proofs are
- * too large to be part of the election's record.
- */
-const MIXED =
-  'The validators verified every shuffle and decryption; ' +
-  'this command only verified their signatures, and counted the rankings and grades.'

@@ -73,7 +73,7 @@ export async function resolveElection(
   if (read !== undefined)
     return { ...known, ...singleMember(read), joint: jointOf(group, read), folder, reading }
 
-  const papers = isPaperGroup(group) ? group : undefined
+  const papers = requirePapers(group)
   const { sets } = await rollSetsFile(folder).read()
   return { ...known, ...paperMembers(group, sets), joint: group, papers, folder, reading }
 }

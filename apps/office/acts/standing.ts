@@ -140,13 +140,14 @@ export interface RulesOfVote {
 export function describeRules(
   { record }: CustodySubject,
   locale: Omit<ChangeLocale, 'timeZone'>,
+  isAlone: boolean,
 ): RulesOfVote {
   const words = { ...locale, timeZone: zoneOfElection(record) }
   const { closing, spares, withdrawals } = provisionsOf(record)
   const { rules, series } = companionOf(record)
   return {
     // The first ballot paper stands for all of them here, so its number would mislead.
-    origin: series?.kind === 'papers' ? [] : originLines(record, words),
+    origin: series && !isAlone ? [] : originLines(record, words),
     provisions: provisionLines(record, words),
     lacks: compact([
       (closing?.latest ?? 0) <= record.draft.closesAt && 'latest',

@@ -125,6 +125,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
     },
     planSuccessor: createSuccessorPlanner(officer),
     planHold: createHoldPlanner(officer, 'administrator'),
+    situation: officer.situation,
     close: officer.close,
     [Symbol.asyncDispose]: officer.close,
   }

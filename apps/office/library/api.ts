@@ -503,6 +503,8 @@ export interface Registrar {
   planSignature(id: string, request: string, options?: RequestOptions): Promise<RequestPlan>
   /** Plans to take back a signature under a waiting request, like `psephos change retract`. */
   planRetraction(id: string, request: string): Promise<RequestPlan>
+  /** Says how a vote stands, and what this key can do now or why not, like `psephos election show --officer`. */
+  situation(id: string): Promise<Situation>
   /** Disconnects from all peers. */
   close(): Promise<void>
   /** Closes at the end of the block of an `await using`. */

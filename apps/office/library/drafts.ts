@@ -62,6 +62,8 @@ export interface Administrator {
   planSuccessor: Registrar['planSuccessor']
   /** Like that of a registrar, but as the election's administrator. */
   planHold: Registrar['planHold']
+  /** Says how a vote stands, and what this key can do now or why not, like `psephos election show --officer`. */
+  situation(id: string): Promise<Situation>
   /** Disconnects from all peers. */
   close(): Promise<void>
   /** Closes at the end of the block of an `await using`. */

@@ -42,6 +42,7 @@ export interface Officer {
   readonly keyFile: string
   /** Runs `work` if the key still holds its office. */
   run<T>(work: (session: SigningSession) => Promise<T>): Promise<T>
+  situation(id: string): Promise<Situation>
   close(): Promise<void>
 }
 
@@ -99,6 +100,7 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
           return rethrowAsOfficeError(error)
         })
     },
+    situation: (id) => officer.run((session) => fetchSituation(session, checkId(id), { [office]: session.key.publicKey })),
     close: () => {
       signal?.removeEventListener('abort', officer.close)
       closing.abort()

@@ -185,6 +185,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
           outcomeJson(status, genesis),
         ),
       ),
+    situation: officer.situation,
     close: officer.close,
     [Symbol.asyncDispose]: officer.close,
   }

@@ -77,7 +77,7 @@ export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
     }
 
     const { files, credentials } = await officer.run(async ({ client, reporter }) => {
-      const group = await client.group(id)
+      const group = await fetchModel(client, id)
       const records = currentRecords(group)
       const papers = group.series && papersPlan(requirePapers(group))
       const files = papers
@@ -157,18 +157,18 @@ export function createCodeCopier(officer: Officer): Registrar['copyCodes'] {
 /** Says why new codes that a program hands out would be the wrong ones for this election. */
 async function fetchObstacleToCodes(
   client: Client,
-  { kind }: ElectionGroup,
+  { only, addsUp }: GroupModel,
   record: ElectionRecord,
 ): Promise<string | undefined> {
   const { uuid, questions } = record.draft
   const papers =
-    kind === 'election' && !isCorrectedElectionCopy(record) && (await fetchPapersAround(client, record))
+    only && !only.corrects && (await fetchPapersAround(client, record))
   if (papers) return `is a ballot paper; give the id of all, ${papers.id}`
-  if (kind === 'poll') return 'is one electorate of this poll; make the codes for the uuid of each'
+  if (addsUp) return 'is one electorate of this poll; make the codes for the uuid of each'
 
   if (hasEndedWithoutResult(record)) return `is ${statusOf(record)}; it needs a new draft`
   if (record.roll !== undefined) return 'has accepted its roll already, and "out" does not have its codes'
-  if (isCorrectedElectionCopy(record)) return 'is a corrected copy; use copyCodes'
+  if (memberFor(record).corrects) return 'is a corrected copy; use copyCodes'
   if (provisionsOf(record).returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
 

@@ -76,10 +76,10 @@ export const declare: TaskRule = (snapshot) => {
   if (asked.length > 0) return signing(id, asked, snapshot)
 
   const lacksPaper = members.some((member) => hasResult(member) && member.lacksPaperTotals)
-  if (
-    requests.length === 0 ||
-    (snapshot.joint?.addsUp && (lacksPaper || !jointMembers(snapshot).every(hasEnded)))
-  )
+  // Each member of a sum can be ready before the whole. A refusal with a remedy is for the task's page to explain.
+  const { joint, now } = snapshot
+  const whole = joint?.addsUp && requests[0] && findOffer('declare', joint, { now, registrar: requests[0].awaited[0] })
+  if (requests.length === 0 || (whole && !whole.ok && (lacksPaper || whole.error.remedy === undefined)))
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
   return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
 }

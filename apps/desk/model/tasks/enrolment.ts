@@ -49,10 +49,10 @@ export function mayLogIn(snapshot: ElectionSnapshot): boolean {
   return mayPublishRoll(snapshot) && !files.hasDraft && files.roll === undefined
 }
 
-/** Whether this clerk is a registrar of an election that still needs a roll of voting codes. */
+/** Whether this clerk can publish a roll of voting codes. */
 export function mayPublishRoll(snapshot: ElectionSnapshot): boolean {
-  const isOpen = isDraft(snapshot.slowest) && snapshot.acceptedRoll === undefined
-  return isOpen && isRegistrar(snapshot) && !logsIn(snapshot)
+  if (snapshot.slowest === undefined || logsIn(snapshot)) return false
+  return offerOf(() => checkRollPublication({ selected: snapshot.members }, snapshot)).ok
 }
 
 /**

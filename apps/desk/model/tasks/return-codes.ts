@@ -23,7 +23,6 @@ export function withoutReturnKey({ single, members }: ElectionSnapshot): readonl
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */
 export function isReturnKeyDue(snapshot: ElectionSnapshot): boolean {
-  return withoutReturnKey(snapshot).some(
-    ({ roll, ceremony }) => roll !== undefined && ceremony.step === 'done',
-  )
+  const selected = withoutReturnKey(snapshot)
+  return selected[0] !== undefined && offerOf(() => checkReturnKey({ selected }, { registrar: findFixedMaker(selected[0]!) })).ok
 }

@@ -45,7 +45,7 @@ async function rulesHtml(
   const words = { changes: await loadChangeTexts(texts.tag), format: previewFormatOf(texts), name: isolated }
   const sections = new Map<string, Html>()
   for (const election of elections) {
-    const rules = describeRules(election, words)
+    const rules = describeRules(election, words, elections.length === 1)
     const parts = [
       [
         isolatedParagraphs(rules.origin),

@@ -89,6 +89,11 @@ export function mayNamePoll(id: string): boolean {
   return isPollId(id)
 }
 
+/** Whether a uuid may be that of a poll's electorate. */
+export function mayNameElectorate(uuid: string): boolean {
+  return pollIdIn(uuid) !== undefined
+}
+
 /** Whether an election is a ballot paper as first drafted. It then has the codes of its series. */
 export function isFirstPaper(record: ElectionRecord): boolean {
   return companionOf(record).series?.kind === 'papers' && !isCorrectedElectionCopy(record)

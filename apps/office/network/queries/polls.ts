@@ -23,7 +23,7 @@ export function descriptionMessages(group: ElectionGroup): readonly Translatable
 /** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
 export async function warnOfDescriptions(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   // This spares the download of a series.
-  if (pollIdIn(uuid) === undefined) return
+  if (!mayNameElectorate(uuid)) return
   const group = await asResult(client.wholeGroup(uuid))
   if (group.ok) for (const message of descriptionMessages(group.value)) warn(reporter, message)
 }

@@ -1,0 +1,64 @@
+/** Says how a vote stands, and what an officer can do now or why not, as plain data for commands and programs. */
+
+import type { Awaited } from '../../../client/group/member.ts'
+import type { ElectionStatus } from '../../../core/ledger/record/status.ts'
+
+/** An act that the officer can plan now. Times are in ISO 8601. */
+export interface PossibleAct {
+  readonly isPossible: true
+  /** The uuids of the elections that the act is for. */
+  readonly elections: readonly string[]
+  /** The first and the last time of a new closing, and one that a plan takes. */
+  readonly closing?: { readonly from: string; readonly to: string; readonly suggested: string }
+  /** The names of the candidates who can withdraw. */
+  readonly candidates?: readonly string[]
+}
+
+/** The refusal that the act's plan would meet. */
+export interface RefusedAct {
+  readonly isPossible: false
+  readonly code: string
+  readonly message: string
+  readonly values: Readonly<Record<string, unknown>>
+}
+
+/** How a vote stands for one officer. Later releases may add acts. */
+export interface Situation {
+  /** The status of the election that is furthest behind. */
+  readonly status: ElectionStatus
+  /** What that election waits for. Missing once nothing more must happen. */
+  readonly waitsFor?: Awaited
+  readonly acts: Readonly<Record<string, PossibleAct | RefusedAct>>
+}
+
+/** Reads the situation of an election, a poll or a series for the holder of these keys. */
+export async function fetchSituation(
+  connection: Pick<NetworkConnection, 'client' | 'trust'> & { readonly genesis: CertifiedGenesis },
+  id: string,
+  keys: Pick<Asker, 'administrator' | 'registrar'>,
+): Promise<Situation> {
+  const [group, decisions] = await Promise.all([fetchWholeModel(connection.client, id), readDecisions(connection)])
+  const { status, waitsFor } = group.selected.length > 1 ? group.slowest : group.selected[0]!
+  const offers: Readonly<Record<string, Offer<Partial<ChangeScope> & Scope>>> = listOffers(group, { ...keys, decisions, genesis: connection.genesis, now: Date.now() })
+  return { status, ...present({ waitsFor }), acts: mapValues(offers, (offer) => (offer.ok ? toPossible(offer.value) : toRefused(offer.error))) }
+}
+
+function toPossible({ members, range, suggested, candidates }: Partial<ChangeScope> & Scope): PossibleAct {
+  const closing = range && suggested?.kind === 'move' ? { from: isoTime(range.from), to: isoTime(range.to), suggested: isoTime(suggested.to) } : undefined
+  return { isPossible: true, elections: uuidsOf(members), ...present({ closing, candidates: candidates?.map(({ name }) => name) }) }
+}
+
+function toRefused({ code, message, values }: Refusal): RefusedAct {
+  const toPlain = (value: unknown): unknown => (typeof value === 'function' ? textOf(value as TranslatableMessage) : value)
+  return { isPossible: false, code, message, values: mapValues(values, toPlain) }
+}
+
+/** Words a situation for a terminal, with a line for each act. */
+export function describeSituation({ status, waitsFor, acts }: Situation): readonly string[] {
+  const lines = Object.entries(acts).map(([name, act]) => {
+    if (!act.isPossible) return `  ${name}: no, ${act.message}`
+    const range = act.closing ? `, from ${act.closing.from} to ${act.closing.to}` : ''
+    return `  ${name}: yes${range}${act.candidates ? `: ${oneLine(act.candidates.join(', '))}` : ''}`
+  })
+  return [`Status: ${status}.${waitsFor ? ` It waits for: ${waitsFor}.` : ''}`, 'What this officer can do now:', ...lines]
+}

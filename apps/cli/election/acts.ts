@@ -1,10 +1,8 @@
 /** Implements `psephos election draft`. */
 
+import { memberOf } from '../../../client/group/member.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { companionOf } from '../../../core/ledger/record/companion.ts'
-import { provisionsOf } from '../../../core/ledger/record/course.ts'
-import { allTrustees } from '../../../core/ledger/record/trustees.ts'
 import { hasLetters } from '../../office/acts/draft/view.ts'
 import { briefTime, localTime, machineTimeZone } from '../../office/base/format/local-time.ts'
 import { oneLine, table } from '../../office/base/format/text.ts'

@@ -5,55 +5,35 @@
 
 import type { Client } from '../../../client/connection/client.ts'
 import { asResult } from '../../../client/error.ts'
-import { allRecords, contestsIn, currentRecords } from '../../../client/queries/group.ts'
-import type { GroupResult } from '../../../client/queries/group-result.ts'
+import { memberOf } from '../../../client/group/member.ts'
+import { modelOf } from '../../../client/group/model.ts'
 import { pollsAmong, seriesAmong } from '../../../client/queries/listed-groups.ts'
-import { recordFigures } from '../../../client/queries/record-figures.ts'
 import { countGroup } from '../../../client/queries/results.ts'
 import { groupTable } from '../../../client/records/result-rows.ts'
-import type { ElectionFigures } from '../../../client/result/figures.ts'
-import { shownCounts } from '../../../client/result/projects.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { decide } from '../../../client/verdict/decide.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { checkedExchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
-import { addCounts } from '../../../core/election/tally/result.ts'
-import { isRoster } from '../../../core/ledger/record/series.ts'
-import { hasEnded, hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { hasEnded, statusOf } from '../../../core/ledger/record/status.ts'
 import { readHome } from '../../../node/home/home.ts'
 import { disposalFields, viewDisposalState } from '../../office/acts/disposal/view.ts'
-import { paperText, paperView } from '../../office/acts/paper/paper-text.ts'
-import { selectedRecords } from '../../office/acts/requests/subjects.ts'
+import type { Asker } from '../../office/acts/offer.ts'
 import { englishLines } from '../../office/acts/view-lines.ts'
-import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
-import { oneLine, table, toIntegers } from '../../office/base/format/text.ts'
-import type { Wording } from '../../office/base/format/wording.ts'
-import { resultFields, resultText } from '../../office/base/terminal/result-text.ts'
+import { orFail, usageError } from '../../office/base/error.ts'
+import { oneLine, table } from '../../office/base/format/text.ts'
 import { fetchOrganiserField } from '../../office/documents/letters/organiser.ts'
 import type { SaveOptions } from '../../office/documents/results/result-file.ts'
-import { changedFields, changedLines, courseFields } from '../../office/documents/text/course.ts'
-import {
-  ballotsText,
-  electionJson,
-  electionText,
-  whyNoResult,
-} from '../../office/documents/text/election-text.ts'
-import {
-  pollJson,
-  pollResultJson,
-  pollResultText,
-  pollText,
-  seriesText,
-  talliedFigures,
-} from '../../office/documents/text/group-text.ts'
+import { courseFields } from '../../office/documents/text/course.ts'
+import { whyNoResult } from '../../office/documents/text/election-text.ts'
+import { showGroup, showResult } from '../../office/documents/text/shown-group.ts'
 import { widgetLines } from '../../office/hosting/widget.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { fetchMember, fetchModel } from '../../office/network/queries/members.ts'
 import { statusText } from '../../office/network/queries/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { atTerminal, type OutputPassage } from '../layout/layout.ts'
+import { atTerminal } from '../layout/layout.ts'
 import { declareAdvice } from './declare-advice.ts'
 
 /** Number of newest elections that the list has, however long ago they ended. */
@@ -134,12 +114,20 @@ export async function runList(
   context.end({ height, elections: views, polls, omitted: omitted || undefined })
 }
 
-export async function runShow(id: string, options: ConnectionOptions & { readonly officer?: string }, context: CommandContext): Promise<void> {
+export async function runShow(
+  id: string,
+  options: ConnectionOptions & { readonly officer?: string },
+  context: CommandContext,
+): Promise<void> {
   await withNetwork(options, context, async ({ client, trust }) => {
     const genesis = await client.genesis()
     if (options.officer !== undefined) {
       const { describeSituation, fetchSituation } = await import('../../office/acts/situation.ts')
-      const situation = await fetchSituation({ client, trust, genesis }, id, findKeys(genesis, options.officer))
+      const situation = await fetchSituation(
+        { client, trust, genesis },
+        id,
+        findKeys(genesis, options.officer),
+      )
       context.say(...describeSituation(situation))
       return context.end({ election: id, ...situation })
     }
@@ -149,20 +137,23 @@ export async function runShow(id: string, options: ConnectionOptions & { readonl
     const widget = widgetLines(trust, genesis, group, await readSitesOf(options))
     const disposal = englishLines(viewDisposalState(group.lineage, genesis))
     context.say(text)
-      if (disposal.length > 0) context.say('', ...disposal)
-      if (widget)
-        context.say(
-          '',
-          'To show this on a web site, paste these two lines. The servers of the scripts can then run code on that site, ' +
-            'unless it has its own copy of them (see the guide for programmers).',
-          { verbatim: widget },
-        )
+    if (disposal.length > 0) context.say('', ...disposal)
+    if (widget)
+      context.say(
+        '',
+        'To show this on a web site, paste these two lines. The servers of the scripts can then run code on that site, ' +
+          'unless it has its own copy of them (see the guide for programmers).',
+        { verbatim: widget },
+      )
 
     let letters = {}
     if (!group.addsUp) {
       // The code for letters is large, and only the JSON has their texts.
       const sheets = context.isJson && (await import('../../office/documents/letters/sheets.ts'))
-      letters = { ...(sheets && sheets.sheetsField(trust.networkId, group.members)), ...(await fetchOrganiserField(client, group.members[0]!, context)) }
+      letters = {
+        ...(sheets && sheets.sheetsField(trust.networkId, group.members)),
+        ...(await fetchOrganiserField(client, group.members[0]!, context)),
+      }
     }
     context.end({ ...json, ...letters, ...disposalFields(group.lineage, genesis), widget })
   })
@@ -174,7 +165,9 @@ function findKeys({ next }: CertifiedGenesis, name: string): Pick<Asker, 'admini
   const [administrator, registrar] = parties.map((all) => all.find((party) => party.name === name)?.publicKey)
   if (administrator ?? registrar) return { administrator, registrar }
   const names = parties.flat().map((party) => `"${oneLine(party.name)}"`)
-  throw usageError(`no registrar or administrator is named "${oneLine(name)}"; choose among ${names.join(', ')}`)
+  throw usageError(
+    `no registrar or administrator is named "${oneLine(name)}"; choose among ${names.join(', ')}`,
+  )
 }
 
 /** Returns the web addresses that a node's settings name. The cards of a test network have none. */
@@ -224,15 +217,14 @@ async function waitForEnd(client: Client, id: string, context: CommandContext): 
       if (why !== shownCause) context.progress(why)
       shownCause = why
       const { status } = read
-      const next = await asResult(
-        client.waitFor(uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS),
-      )
+      const next = await asResult(client.waitFor(uuid, (now) => statusOf(now) !== status, LOOK_AGAIN_MS))
       read =
-        next.ok || next.error.code !== 'not-final-in-time' ? memberOf(orFail(next)) : await fetchMember(client, uuid)
+        next.ok || next.error.code !== 'not-final-in-time'
+          ? memberOf(orFail(next))
+          : await fetchMember(client, uuid)
     }
   }
 }
 
 /** How long `--wait` waits for a new status before it looks for a new cause. */
 const LOOK_AGAIN_MS = 60_000
-

@@ -24,7 +24,7 @@ import {
   rollsOfMember,
 } from '../../office/network/queries/joined-rolls.ts'
 import { type GroupPosition, readPosition } from '../../office/network/queries/members.ts'
-import { isPaperGroup, type PaperGroup } from '../../office/network/queries/papers.ts'
+import { type PaperGroup, requirePapers } from '../../office/network/queries/papers.ts'
 import { canHaveResult, recordsIn } from '../../office/network/queries/records.ts'
 import { isTooOld } from '../../office/network/require-version.ts'
 import type { ElectionFolder } from '../store/election.ts'

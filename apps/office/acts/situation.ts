@@ -1,7 +1,21 @@
 /** Says how a vote stands, and what an officer can do now or why not, as plain data for commands and programs. */
 
 import type { Awaited } from '../../../client/group/member.ts'
+import type { CertifiedGenesis } from '../../../client/types.ts'
+import { mapValues } from '../../../core/base/collections.ts'
+import { isoTime } from '../../../core/base/iso-time.ts'
+import { present } from '../../../core/base/present.ts'
 import type { ElectionStatus } from '../../../core/ledger/record/status.ts'
+import { type TranslatableMessage, textOf } from '../base/diagnostics/message.ts'
+import type { Refusal } from '../base/diagnostics/refusal.ts'
+import { oneLine } from '../base/format/text.ts'
+import type { NetworkConnection } from '../network/connection.ts'
+import { fetchWholeModel } from '../network/queries/members.ts'
+import { uuidsOf } from '../network/queries/records.ts'
+import type { Asker, Offer, Scope } from './offer.ts'
+import { listOffers } from './offers.ts'
+import type { ChangeScope } from './requests/changes.ts'
+import { readDecisions } from './succession.ts'
 
 /** An act that the officer can plan now. Times are in ISO 8601. */
 export interface PossibleAct {
@@ -37,19 +51,39 @@ export async function fetchSituation(
   id: string,
   keys: Pick<Asker, 'administrator' | 'registrar'>,
 ): Promise<Situation> {
-  const [group, decisions] = await Promise.all([fetchWholeModel(connection.client, id), readDecisions(connection)])
+  const [group, decisions] = await Promise.all([
+    readGroupForActs(connection.client, id),
+    readDecisions(connection),
+  ])
   const { status, waitsFor } = group.selected.length > 1 ? group.slowest : group.selected[0]!
-  const offers: Readonly<Record<string, Offer<Partial<ChangeScope> & Scope>>> = listOffers(group, { ...keys, decisions, genesis: connection.genesis, now: Date.now() })
-  return { status, ...present({ waitsFor }), acts: mapValues(offers, (offer) => (offer.ok ? toPossible(offer.value) : toRefused(offer.error))) }
+  const offers: Readonly<Record<string, Offer<Partial<ChangeScope> & Scope>>> = listOffers(group, {
+    ...keys,
+    decisions,
+    genesis: connection.genesis,
+    now: Date.now(),
+  })
+  return {
+    status,
+    ...present({ waitsFor }),
+    acts: mapValues(offers, (offer) => (offer.ok ? toPossible(offer.value) : toRefused(offer.error))),
+  }
 }
 
 function toPossible({ members, range, suggested, candidates }: Partial<ChangeScope> & Scope): PossibleAct {
-  const closing = range && suggested?.kind === 'move' ? { from: isoTime(range.from), to: isoTime(range.to), suggested: isoTime(suggested.to) } : undefined
-  return { isPossible: true, elections: uuidsOf(members), ...present({ closing, candidates: candidates?.map(({ name }) => name) }) }
+  const closing =
+    range && suggested?.kind === 'move'
+      ? { from: isoTime(range.from), to: isoTime(range.to), suggested: isoTime(suggested.to) }
+      : undefined
+  return {
+    isPossible: true,
+    elections: uuidsOf(members),
+    ...present({ closing, candidates: candidates?.map(({ name }) => name) }),
+  }
 }
 
 function toRefused({ code, message, values }: Refusal): RefusedAct {
-  const toPlain = (value: unknown): unknown => (typeof value === 'function' ? textOf(value as TranslatableMessage) : value)
+  const toPlain = (value: unknown): unknown =>
+    typeof value === 'function' ? textOf(value as TranslatableMessage) : value
   return { isPossible: false, code, message, values: mapValues(values, toPlain) }
 }
 
@@ -60,5 +94,9 @@ export function describeSituation({ status, waitsFor, acts }: Situation): readon
     const range = act.closing ? `, from ${act.closing.from} to ${act.closing.to}` : ''
     return `  ${name}: yes${range}${act.candidates ? `: ${oneLine(act.candidates.join(', '))}` : ''}`
   })
-  return [`Status: ${status}.${waitsFor ? ` It waits for: ${waitsFor}.` : ''}`, 'What this officer can do now:', ...lines]
+  return [
+    `Status: ${status}.${waitsFor ? ` It waits for: ${waitsFor}.` : ''}`,
+    'What this officer can do now:',
+    ...lines,
+  ]
 }

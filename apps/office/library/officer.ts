@@ -9,6 +9,7 @@ import { hasStableCode } from '../../../node/system/error.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
 import { type ActPlan, approve, hashOfPlan, requireSignable } from '../acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../acts/requests/disclosure.ts'
+import { fetchSituation, type Situation } from '../acts/situation.ts'
 import { type Act, type UnreportedAct, wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS, viewerOf, viewLines } from '../acts/view-lines.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
@@ -19,7 +20,7 @@ import { choosePeers, openClient, readTrust } from '../network/connection.ts'
 import { openSession, type SigningOffice, type SigningSession } from '../network/session.ts'
 import { pollUntil } from '../network/transactions.ts'
 import type * as api from './api.ts'
-import { checkOptions, OPTIONAL_TEXT, TEXT, TEXTS } from './arguments.ts'
+import { checkId, checkOptions, OPTIONAL_TEXT, TEXT, TEXTS } from './arguments.ts'
 
 const LISTENER = z.custom<(line: string) => void>((value) => typeof value === 'function').optional()
 const OPTIONS = z.strictObject({
@@ -100,7 +101,8 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
           return rethrowAsOfficeError(error)
         })
     },
-    situation: (id) => officer.run((session) => fetchSituation(session, checkId(id), { [office]: session.key.publicKey })),
+    situation: (id) =>
+      officer.run((session) => fetchSituation(session, checkId(id), { [office]: session.key.publicKey })),
     close: () => {
       signal?.removeEventListener('abort', officer.close)
       closing.abort()

@@ -3,11 +3,12 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/connection/client.ts'
-import { currentRecords, type ElectionGroup, readOriginals } from '../../../client/queries/group.ts'
+import { memberFor } from '../../../client/group/member.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
+import { currentRecords, readOriginals } from '../../../client/queries/group.ts'
 import { present } from '../../../core/base/present.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { provisionsOf } from '../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
 import { hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { electionName } from '../acts/requests/faults.ts'
@@ -20,6 +21,7 @@ import { CREDENTIALS_BYTES_MAX } from '../base/limits.ts'
 import { openColumns, openColumnWarning } from '../importing/voters/open-columns.ts'
 import { requiredScale, rescaleList } from '../importing/voters/scale.ts'
 import { carryMailAddresses } from '../mail/corrected-addresses.ts'
+import { fetchModel } from '../network/queries/members.ts'
 import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../network/queries/papers.ts'
 import { fetchExchanges } from '../network/queries/records.ts'
 import { copyCodes } from '../register/codes/changes/copy.ts'
@@ -161,8 +163,7 @@ async function fetchObstacleToCodes(
   record: ElectionRecord,
 ): Promise<string | undefined> {
   const { uuid, questions } = record.draft
-  const papers =
-    only && !only.corrects && (await fetchPapersAround(client, record))
+  const papers = only && !only.corrects && (await fetchPapersAround(client, record))
   if (papers) return `is a ballot paper; give the id of all, ${papers.id}`
   if (addsUp) return 'is one electorate of this poll; make the codes for the uuid of each'
 

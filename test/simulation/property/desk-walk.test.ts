@@ -1,7 +1,7 @@
 /**
  * Two clerks, the voters and the clock take random steps from a vote's publication to the deletion of its lists.
  * The desks are real, and share a ledger in memory. In each state, each listed task must be possible, the pages
- * must agree with what the people have done, and no page may fail.
+ * must agree with what the people have done, and no page may fail. Desk, command and library must offer the same acts.
  */
 
 import { strict as assert } from 'node:assert'
@@ -70,6 +70,7 @@ const FILE_SOURCES: Readonly<Record<string, string>> = {
 
 interface Clerk {
   readonly name: string
+  readonly registrar: string
   readonly scene: DeskScene
   browser: DeskBrowser
 }
@@ -101,14 +102,15 @@ class Walk {
   /** The clerks and elections whose register is deleted. */
   readonly #deleted = new Set<string>()
   #crawled = ''
+  #compared = ''
   /** Whether a motion was signed before a voter changed. These clerks cancel nothing, so it must lapse. */
   #hasOutdatedMotion = false
 
   constructor(kind: Kind, seed: number, first: DeskScene, second: DeskScene, skipTo: SkipTo) {
     this.#kind = kind
     this.#clerks = [
-      { name: 'first', scene: first, browser: first.browser },
-      { name: 'second', scene: second, browser: second.browser },
+      { name: 'first', registrar: 'registrar 1', scene: first, browser: first.browser },
+      { name: 'second', registrar: 'registrar 2', scene: second, browser: second.browser },
     ]
     this.#chain = first.chain
     this.#skipTo = skipTo
@@ -403,7 +405,18 @@ class Walk {
     for (const clerk of IS_DEEP || isLast ? this.#clerks : [chosen])
       await this.#crawl(clerk, isWhole ? Infinity : 3)
     this.#crawled = state
+    await this.#compareDoors(chosen)
     return tasks
+  }
+
+  /** The usual run compares the offers only if a status, a wait or the made changes differ from the last ones. */
+  async #compareDoors(clerk: Clerk): Promise<void> {
+    const state = this.#records().map((record) => [formatStatusKey(record), madeChanges(record).length, record.voted > 0]).join()
+    if (!IS_DEEP && state === this.#compared) return
+    this.#compared = state
+    await using library = await openLibraryAt(clerk.scene)
+    const uuids = [...this.#electorates.keys()]
+    await assertSameOffers({ ...clerk, library }, uuids[this.story.length % uuids.length]!)
   }
 
   /** Opens up to `most` pages about the vote, by the links of those that are open already. */

@@ -4,13 +4,13 @@ import type { Member } from '../../../../client/group/member.ts'
 import {
   awaitsCount,
   hasCountBegun,
-  hasEnded,
   hasEndedWithoutResult,
   hasResult,
   isBeforeClosing,
   isDraft,
 } from '../../../../core/ledger/record/status.ts'
 import { isDeclarable } from '../../../office/acts/declaration/declaration.ts'
+import { findOffer } from '../../../office/acts/offers.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../../office/acts/release/release.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
 import { awaitsAdministrator, type VacantSeat } from '../../../office/acts/succession.ts'
@@ -78,7 +78,8 @@ export const declare: TaskRule = (snapshot) => {
   const lacksPaper = members.some((member) => hasResult(member) && member.lacksPaperTotals)
   // Each member of a sum can be ready before the whole. A refusal with a remedy is for the task's page to explain.
   const { joint, now } = snapshot
-  const whole = joint?.addsUp && requests[0] && findOffer('declare', joint, { now, registrar: requests[0].awaited[0] })
+  const whole =
+    joint?.addsUp && requests[0] && findOffer('declare', joint, { now, registrar: requests[0].awaited[0] })
   if (requests.length === 0 || (whole && !whole.ok && (lacksPaper || whole.error.remedy === undefined)))
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
   return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)

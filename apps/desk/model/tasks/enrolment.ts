@@ -13,7 +13,8 @@ import {
   hasResult,
   isDraft,
 } from '../../../../core/ledger/record/status.ts'
-import { takesRoll } from '../../../office/acts/roll/checks.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
+import { checkRollPublication, takesRoll } from '../../../office/acts/roll/checks.ts'
 import { awaitedForResult } from '../../../office/acts/standing.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { liveAmong } from '../members.ts'

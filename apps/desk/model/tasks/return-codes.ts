@@ -1,7 +1,13 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
 
 import type { MemberWithCeremony } from '../../../../client/group/member.ts'
-import { isFixedMaker, needsReturnKey } from '../../../office/acts/roll/checks.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
+import {
+  checkReturnKey,
+  findFixedMaker,
+  isFixedMaker,
+  needsReturnKey,
+} from '../../../office/acts/roll/checks.ts'
 import { type GroupSelection, provisionsIn } from '../members.ts'
 import type { ElectionSnapshot } from './task.ts'
 
@@ -24,5 +30,8 @@ export function withoutReturnKey({ single, members }: ElectionSnapshot): readonl
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */
 export function isReturnKeyDue(snapshot: ElectionSnapshot): boolean {
   const selected = withoutReturnKey(snapshot)
-  return selected[0] !== undefined && offerOf(() => checkReturnKey({ selected }, { registrar: findFixedMaker(selected[0]!) })).ok
+  return (
+    selected[0] !== undefined &&
+    offerOf(() => checkReturnKey({ selected }, { registrar: findFixedMaker(selected[0]!) })).ok
+  )
 }

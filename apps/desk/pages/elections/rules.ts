@@ -6,6 +6,7 @@ import { loadTexts as loadChangeTexts } from '../../../locales/compiled/changes.
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { describeRules, plannedSubjects, shownQuestionsOf } from '../../../office/acts/standing.ts'
 import type { Html } from '../../../office/base/format/html.ts'
+import { isolated } from '../../../office/documents/report/locale.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
 import { stepLink } from '../draft/steps.ts'

@@ -1,41 +1,26 @@
 /** Words a group and its results for `psephos election show` and `result`, with the fields of `--json`. */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import { asResult } from '../../../../client/error.ts'
-import { allRecords, contestsIn, currentRecords } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { contestsIn } from '../../../../client/queries/group.ts'
 import type { GroupResult } from '../../../../client/queries/group-result.ts'
-import { pollsAmong, seriesAmong } from '../../../../client/queries/listed-groups.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import { countGroup } from '../../../../client/queries/results.ts'
-import { groupTable } from '../../../../client/records/result-rows.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { shownCounts } from '../../../../client/result/projects.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
-import { shell } from '../../../../core/base/shell.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { checkedExchangesAmong } from '../../../../core/election/exchange/find-exchanges.ts'
 import { addCounts } from '../../../../core/election/tally/result.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import { hasEnded, hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { disposalFields, viewDisposalState } from '../../acts/disposal/view.ts'
 import { paperText, paperView } from '../../acts/paper/paper-text.ts'
-import { selectedRecords } from '../../acts/requests/subjects.ts'
-import { englishLines } from '../../acts/view-lines.ts'
-import { OfficeError, orFail, usageError } from '../../base/error.ts'
-import { oneLine, table, toIntegers } from '../../base/format/text.ts'
+import { OfficeError } from '../../base/error.ts'
+import { oneLine, toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
 import { resultFields, resultText } from '../../base/terminal/result-text.ts'
-import { fetchOrganiserField } from '../../documents/letters/organiser.ts'
-import type { SaveOptions } from '../../documents/results/result-file.ts'
-import { changedFields, changedLines, courseFields } from '../../documents/text/course.ts'
-import {
-  ballotsText,
-  electionJson,
-  electionText,
-  whyNoResult,
-} from '../../documents/text/election-text.ts'
+import { changedFields, changedLines } from '../../documents/text/course.ts'
+import { ballotsText, electionJson, electionText, whyNoResult } from '../../documents/text/election-text.ts'
 import {
   pollJson,
   pollResultJson,
@@ -44,14 +29,16 @@ import {
   seriesText,
   talliedFigures,
 } from '../../documents/text/group-text.ts'
-import { widgetLines } from '../../hosting/widget.ts'
-import type { ConnectionOptions } from '../../network/connection.ts'
-import { statusText } from '../../network/queries/request-status.ts'
 
 type Line = string | false | undefined
 
 /** Words how a group stands. */
-export async function showGroup(client: Client, group: GroupModel, genesis: CertifiedGenesis, wording: Wording): Promise<{ readonly text: string; readonly json: object }> {
+export async function showGroup(
+  client: Client,
+  group: GroupModel,
+  genesis: CertifiedGenesis,
+  wording: Wording,
+): Promise<{ readonly text: string; readonly json: object }> {
   const { id, name, members, only } = group
   if (group.addsUp) {
     const poll = await countGroup(group)
@@ -59,10 +46,15 @@ export async function showGroup(client: Client, group: GroupModel, genesis: Cert
   }
   if (only) {
     const exchanges = await client.exchanges(only)
-    return { text: electionText(only.read, genesis, exchanges, wording), json: electionJson(only.read, genesis, exchanges) }
+    return {
+      text: electionText(only.read, genesis, exchanges, wording),
+      json: electionJson(only.read, genesis, exchanges),
+    }
   }
   const { papersJson, requirePapers } = await import('../../network/queries/papers.ts')
-  const json = group.sharedId ? papersJson(requirePapers(group)) : { election: id, name, members: members.map(({ read }) => electionJson(read, genesis)) }
+  const json = group.sharedId
+    ? papersJson(requirePapers(group))
+    : { election: id, name, members: members.map(({ read }) => electionJson(read, genesis)) }
   return { text: seriesText(group, genesis), json }
 }
 
@@ -77,7 +69,11 @@ export interface ShownResult {
 export function showResult(group: GroupResult, genesis: CertifiedGenesis, wording: Wording): ShownResult {
   if (group.kind === 'election') return showElectionResult(group, genesis, wording)
   if (group.kind !== 'poll') return showSeriesResult(group, wording)
-  return { figures: [talliedFigures(group)], lines: [pollResultText(group, genesis, wording)], json: pollResultJson(group) }
+  return {
+    figures: [talliedFigures(group)],
+    lines: [pollResultText(group, genesis, wording)],
+    json: pollResultJson(group),
+  }
 }
 
 function showElectionResult(

@@ -28,6 +28,7 @@ import {
 } from '../../../../core/ledger/record/course.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { isPollId } from '../../../../core/ledger/record/poll.ts'
+import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import { isSeriesId, membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'

@@ -4,10 +4,10 @@ import type { Client } from '../../../../client/connection/client.ts'
 import { asResult } from '../../../../client/error.ts'
 import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import { pollDifferences } from '../../../../client/queries/results.ts'
-import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { say, type TranslatableMessage, warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { otherQuestionsMessage } from './other-questions.ts'
+import { mayNameElectorate } from './papers.ts'
 
 /**
  * Returns a warning if the electorates have different questions or descriptions. That can happen because a

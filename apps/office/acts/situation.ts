@@ -10,11 +10,11 @@ import { type TranslatableMessage, textOf } from '../base/diagnostics/message.ts
 import type { Refusal } from '../base/diagnostics/refusal.ts'
 import { oneLine } from '../base/format/text.ts'
 import type { NetworkConnection } from '../network/connection.ts'
-import { fetchWholeModel } from '../network/queries/members.ts'
 import { uuidsOf } from '../network/queries/records.ts'
 import type { Asker, Offer, Scope } from './offer.ts'
 import { listOffers } from './offers.ts'
 import type { ChangeScope } from './requests/changes.ts'
+import { readGroupForActs } from './requests/subjects.ts'
 import { readDecisions } from './succession.ts'
 
 /** An act that the officer can plan now. Times are in ISO 8601. */

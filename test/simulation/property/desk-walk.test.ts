@@ -16,6 +16,7 @@ import { checkTransaction } from '../../../core/ledger/kinds/check.ts'
 import { closingOf, madeChanges } from '../../../core/ledger/record/course.ts'
 import { isRoster } from '../../../core/ledger/record/series.ts'
 import {
+  formatStatusKey,
   hasEnded,
   isBeforeClosing,
   isDraft,
@@ -47,6 +48,7 @@ import {
 } from '../../support/desk/plain-clerk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { SECOND } from '../../support/desk/registrar.ts'
+import { assertSameOffers, openLibraryAt } from '../../support/desk/same-offers.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 
@@ -411,7 +413,9 @@ class Walk {
 
   /** The usual run compares the offers only if a status, a wait or the made changes differ from the last ones. */
   async #compareDoors(clerk: Clerk): Promise<void> {
-    const state = this.#records().map((record) => [formatStatusKey(record), madeChanges(record).length, record.voted > 0]).join()
+    const state = this.#records()
+      .map((record) => [formatStatusKey(record), madeChanges(record).length, record.voted > 0])
+      .join()
     if (!IS_DEEP && state === this.#compared) return
     this.#compared = state
     await using library = await openLibraryAt(clerk.scene)

@@ -2,7 +2,12 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { type Change, type PossibleAct, Registrar, type Situation } from '../../../apps/office/library/office.ts'
+import {
+  type Change,
+  type PossibleAct,
+  Registrar,
+  type Situation,
+} from '../../../apps/office/library/office.ts'
 import { runCommand } from '../processes/command-line.ts'
 import { type DeskBrowser, type DeskScene, PASSPHRASE } from './desk.ts'
 import { visibleHtml } from './page-rules.ts'
@@ -49,7 +54,11 @@ export async function assertSameOffers(doors: RegistrarAtDoors, uuid: string): P
     const words = wordsIn(visibleHtml(page.text))
     // The desk offers the withdrawal of a draft in place of its cancellation.
     if (act !== 'cancel' || !targets.some((target) => target.endsWith('act=draft')))
-      assert.equal(targets.includes(address), offer.isPossible, `desk and library differ about ${act}: ${words}`)
+      assert.equal(
+        targets.includes(address),
+        offer.isPossible,
+        `desk and library differ about ${act}: ${words}`,
+      )
 
     if (!offer.isPossible) {
       const reason = lettersIn(offer.message)
@@ -60,9 +69,17 @@ export async function assertSameOffers(doors: RegistrarAtDoors, uuid: string): P
 
     await library.planChange(uuid, suggestedChange(act, offer), REASON)
     const form = ownOffers(page).find(({ isMain, form }) => isMain && form)!
-    const answer = async (field: string, tag: string) => field === 'reason' ? REASON.reason : /type="radio"/.test(tag) ? / value="([^"]*)"/.exec(tag)![1] : undefined
+    const answer = async (field: string, tag: string) =>
+      field === 'reason'
+        ? REASON.reason
+        : /type="radio"/.test(tag)
+          ? / value="([^"]*)"/.exec(tag)![1]
+          : undefined
     const preview = await press(browser, form, answer)
-    assert.ok(!preview.text.includes('class="mistakes"'), `${act} fails as suggested: ${wordsIn(visibleHtml(preview.text))}`)
+    assert.ok(
+      !preview.text.includes('class="mistakes"'),
+      `${act} fails as suggested: ${wordsIn(visibleHtml(preview.text))}`,
+    )
   }
 
   // A plan without elections has nothing left to sign.
@@ -81,14 +98,25 @@ export async function assertSameOffers(doors: RegistrarAtDoors, uuid: string): P
 
 async function askCommand({ registrar, scene }: RegistrarAtDoors, uuid: string): Promise<Situation> {
   const network = ['--genesis', join(scene.folder, 'genesis.json'), '--peer', scene.peer]
-  const { stdout, stderr } = await runCommand(['election', 'show', uuid, '--officer', registrar, '--json', ...network])
+  const { stdout, stderr } = await runCommand([
+    'election',
+    'show',
+    uuid,
+    '--officer',
+    registrar,
+    '--json',
+    ...network,
+  ])
   assert.ok(stdout.includes('"acts"'), stdout + stderr)
   return JSON.parse(stdout)
 }
 
 /** Leaves out the ranges, which begin at the moment of asking. */
 function outline({ status, waitsFor, acts }: Situation): unknown {
-  const offers = Object.entries(acts).map(([name, act]) => [name, act.isPossible ? act.elections : [act.code, act.message]])
+  const offers = Object.entries(acts).map(([name, act]) => [
+    name,
+    act.isPossible ? act.elections : [act.code, act.message],
+  ])
   return { status, waitsFor, offers }
 }
 

@@ -2,7 +2,6 @@
 
 import { compact, mapAsync } from '../../../core/base/lists.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import { type Desk, folderOf } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
@@ -38,13 +37,13 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
       ({ corrects }) => corrects === original.uuid || (i === 0 && corrects === election.uuid),
     )
     const [pending] = await fetchPendingCopies(desk, original)
-    const last = ofOriginal[0]?.record
+    const last = ofOriginal[0]?.member
     return {
       original: original.record,
       faulty: original,
-      edit: ofOriginal.find(({ record }) => record === undefined)?.uuid,
+      edit: ofOriginal.find(({ member }) => member === undefined)?.uuid,
       copy: pending && (await loadElection(desk, pending.uuid)),
-      hasLapsed: last !== undefined && statusOf(last) === 'abandoned',
+      hasLapsed: last?.status === 'abandoned',
     }
   })
   return (await Promise.all(corrections)).filter((correction) => isUnfinished(correction, election.snapshot))

@@ -1,7 +1,6 @@
 /** The tasks after the vote. */
 
 import type { Member } from '../../../../client/group/member.ts'
-import { votersOnPaper } from '../../../../core/ledger/record/course.ts'
 import {
   awaitsCount,
   hasCountBegun,

@@ -1,6 +1,5 @@
 /** The tasks of a disposal. None exists until a registrar asks for one. */
 
-import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import { mayHold } from '../../../office/acts/disposal/hold.ts'
 import {
   done,

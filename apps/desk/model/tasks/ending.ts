@@ -1,6 +1,6 @@
 /** The tasks with which registrars end an election, and fill a vacant seat. */
 
-import type { Member } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import {
   awaitsCount,
   hasCountBegun,
@@ -95,11 +95,13 @@ export const print: TaskRule = (snapshot) => {
 
 /** Whether work waits for a seat. Only a later motion or a copy needs an administrator or a new trustee. */
 function isNeeded({ office, records }: VacantSeat): boolean {
-  return records.some(
-    (member) =>
-      !hasEndedWithoutResult(member) &&
-      (office === 'registrar' || !member.isVotedOn || (isDraft(member) && office !== 'trustee')),
-  )
+  return records
+    .map(memberFor)
+    .some(
+      (member) =>
+        !hasEndedWithoutResult(member) &&
+        (office === 'registrar' || !member.isVotedOn || (isDraft(member) && office !== 'trustee')),
+    )
 }
 
 export const successor: TaskRule = (snapshot) => {

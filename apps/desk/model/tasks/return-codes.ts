@@ -1,6 +1,6 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
 
-import type { MemberWithCeremony } from '../../../../client/group/member.ts'
+import type { CertifiedMember, MemberWithCeremony } from '../../../../client/group/member.ts'
 import { offerOf } from '../../../office/acts/offer.ts'
 import {
   checkReturnKey,
@@ -29,9 +29,7 @@ export function withoutReturnKey({ single, members }: ElectionSnapshot): readonl
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */
 export function isReturnKeyDue(snapshot: ElectionSnapshot): boolean {
-  const selected = withoutReturnKey(snapshot)
-  return (
-    selected[0] !== undefined &&
-    offerOf(() => checkReturnKey({ selected }, { registrar: findFixedMaker(selected[0]!) })).ok
-  )
+  const selected = withoutReturnKey(snapshot) as readonly CertifiedMember[]
+  const registrar = selected[0] && findFixedMaker(selected[0])
+  return registrar !== undefined && offerOf(() => checkReturnKey({ selected }, { registrar })).ok
 }

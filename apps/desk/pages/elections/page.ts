@@ -17,7 +17,6 @@ import {
   isUpcoming,
   takesBallots,
 } from '../../../../core/ledger/record/status.ts'
-import { isExchange } from '../../../office/acts/disposal/evidence.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'

@@ -124,7 +124,7 @@ describe("a station's list of all voters", () => {
 
       const unmarked = await bring(listText({ heading: 'Voted on paper', mark: () => '' }))
       assertFails(
-        unmarked,
+        unmarked.stderr,
         'voters-invalid',
         say.mapping.unusedValues({ columns: ANY, values: ANY }),
         '"Voted on paper"',

@@ -259,7 +259,10 @@ describe('correcting an election', () => {
       await exits(
         administer('draft', write('b.yaml', weaker), '--dry-run'),
         1,
-        failure('draft-invalid', '"corrects"'),
+        failure(
+          'draft-invalid',
+          say.publication.errors.uncorrectable({ name: ANY, cause: 'officers', other: '' }),
+        ),
       )
       const drafted = await exits(administer('draft', path('copy.yaml'), '--json'), 0)
       assert.deepEqual(companionOf(recordOf(chain, JSON.parse(drafted).election)), {

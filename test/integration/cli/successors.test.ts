@@ -30,6 +30,10 @@ function amend(chain: b.TestChain, change: OfficeChange): void {
 const aNetwork = (): b.TestChain =>
   b.aChain(b.aGenesis({ trustees: [b.aTrustee('trustee 1')], noticeBlocks: 2 }))
 
+const OTHER_TEXTS = failure(
+  'draft-invalid',
+  say.publication.errors.uncorrectable({ name: ANY, cause: 'texts', other: '' }),
+)
 const LEAVES = aChange('registrar', { leaving: 'registrar 3' })
 
 describe('psephos change successor', () => {
@@ -151,11 +155,7 @@ describe('after a change of officers', () => {
       await administer('withdraw', ward, '--reason', 'The notary is gone')
       await exits(run('election', 'copy', ward, '--out', path('a.json')), 0)
       const copy = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), mandatoryTrustees: [] }
-      await exits(
-        draft({ ...copy, translations: { de: { Yes: 'Nein' } } }),
-        1,
-        failure('draft-invalid', '"corrects"'),
-      )
+      await exits(draft({ ...copy, translations: { de: { Yes: 'Nein' } } }), 1, OTHER_TEXTS)
       const { election } = JSON.parse(await exits(draft(copy), 0))
       const roll = write('roll.json', JSON.stringify([toHex(b.aRoll(1)[0]!.credential)]))
       await exits(
@@ -189,7 +189,7 @@ describe('after a change of officers', () => {
       const text = readFileSync(path('a.json'), 'utf8')
       assertLacks(text, 'answer-2', '.pdf')
       for (const changed of [text.replace('answer-1', 'answer-3'), text.replace('More buses', 'No buses')])
-        await exits(draft(JSON.parse(changed)), 1, failure('draft-invalid', '"corrects"'))
+        await exits(draft(JSON.parse(changed)), 1, OTHER_TEXTS)
       const { election } = JSON.parse(await exits(draft(JSON.parse(text)), 0))
       const [original, copy] = [b.recordOf(chain, ward), b.recordOf(chain, election)]
       assert.deepEqual(

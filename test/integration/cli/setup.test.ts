@@ -81,7 +81,10 @@ describe('psephos setup', () => {
         [`${good} --tls acme`, failure('usage', '--agree-terms')],
         [`${good} --tls none`, failure('usage', 'TLS')],
         [`${good} --email a@a.example`, failure('usage', '--email', '--tls')],
-        [`${good} --tls own --certificate missing --certificate-key missing`, failure('usage', 'missing')],
+        [
+          `${good} --tls own --certificate missing --certificate-key missing`,
+          failure('certificate', 'missing'),
+        ],
         [`${good} --port 8080`, failure('usage', 8080)],
         [`${good} --domain 0.0.0.0`, /that others can reach/],
         [`${good} --tls acme --agree-terms --acme-trust missing`, failure('usage', 'missing')],

@@ -60,9 +60,14 @@ const CHECKS: { readonly [A in OfferedAct]: Check<Scopes[A]> } = {
   dispose: (group, asker) => checkDisposal(disposalGroupOf(group, asker), asker),
 }
 
+/** Returns the scope of an act. Throws the refusal that its plan would meet. */
+export function requireOffer<A extends OfferedAct>(act: A, group: GroupModel, asker: Asker): Scopes[A] {
+  return CHECKS[act](group, asker)
+}
+
 /** Returns the scope of an act if the asker can do it now, or else the refusal that its plan would meet. */
 export function findOffer<A extends OfferedAct>(act: A, group: GroupModel, asker: Asker): Offer<Scopes[A]> {
-  return offerOf(() => CHECKS[act](group, asker))
+  return offerOf(() => requireOffer(act, group, asker))
 }
 
 /** Returns the offer of each act. */

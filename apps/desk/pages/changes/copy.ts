@@ -69,7 +69,7 @@ export const copyPage: DeskPage = electionPage({
 })
 
 /** Whether a mistake is corrected in all ballot papers at once. The copy of one would need letters of its own. */
-export function isRedrafted({ papers, members, snapshot }: DeskElection): boolean {
+function isRedrafted({ papers, members, snapshot }: DeskElection): boolean {
   return (
     papers !== undefined &&
     members.every(

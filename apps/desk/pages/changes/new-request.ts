@@ -18,9 +18,6 @@ import { say } from '../../../office/base/diagnostics/message.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { fieldTime } from '../../../office/base/format/local-time.ts'
 import { readTime } from '../../../office/importing/tables/times.ts'
-import { readGroupAt } from '../../model/ending.ts'
-import type { DeskElection } from '../../model/load-election.ts'
-import { actPage } from '../elections/election-page.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { details, link, list, type PageContent } from '../frame/components.ts'
 import { drawMessage, errorHtml, errorText } from '../frame/errors.ts'
@@ -28,34 +25,25 @@ import { button, choices, electionForm, field, hidden, hiddenFields, PROPOSED } 
 import { formatOf } from '../frame/format.ts'
 import { messageScreen, submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import { type DeskPage, type DeskScreen, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { actName } from '../phrases.ts'
 import { lettersOfCopyHtml } from './copy.ts'
 import { changeSigningPage } from './request.ts'
+import { groupPage, type Visit } from './visit.ts'
 
-export const newRequestPage: DeskPage = actPage('change', answerChange, ['changes'])
+export const newRequestPage: DeskPage = groupPage('change', (texts) => texts.plans.title, answerChange, [
+  'changes',
+])
 
-interface Asking extends ChangeScope {
-  readonly request: DeskPageRequest
+interface Asking extends ChangeScope, Visit {
   readonly act: ChangeAct
 }
 
 /** The fields that the signing page passes on. */
 const TYPED = ['act', 'reason', 'end-date', 'end-time', 'candidate']
 
-async function answerChange(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts, query } = request
+async function answerChange(visit: Visit): Promise<PageResponse> {
+  const { texts, election, group, form, query } = visit
   const { uuid, snapshot } = election
   const t = texts.plans
   const back = [linkTo('changes', uuid), t.title] as const
@@ -63,7 +51,6 @@ async function answerChange(
   if (act === undefined) return messageScreen({ title: t.title, back }, t.refused)
 
   const frame = { title: actName(texts, act), back }
-  const group = await readGroupAt(request, election)
   const offer = findOffer(act, group, snapshot)
   if (!offer.ok) return { ...frame, body: errorHtml(texts, offer.error) }
 
@@ -72,7 +59,7 @@ async function answerChange(
   const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
 
-  const asking = { ...offer.value, request, act }
+  const asking = { ...visit, ...offer.value, act }
   const isCancellation = CHANGE_KINDS[act] === 'cancel'
   const drawForm = (errors: FieldErrors): DeskScreen => ({
     ...frame,
@@ -81,7 +68,7 @@ async function answerChange(
       hidden('act', act),
       drawMessage(texts, say.request.effects[act === 'shorten' ? 'move' : act]),
       act === 'correct' && lettersOfCopyHtml(texts, snapshot, members[0]!),
-      drawFields(asking, errors, form),
+      drawFields(asking, errors),
       election.papers && isCancellation && details(texts.correction.onePaper, papers),
     ]),
   })
@@ -100,12 +87,11 @@ async function answerChange(
 
   const fields = pickFields(form, TYPED)
   const more = electionForm('change', uuid, [hiddenFields(fields), button(texts.back, 'edit', 'plain')])
-  return changeSigningPage(request, election, { plan: plan.value, path: 'change', fields, more }, form)
+  return changeSigningPage(visit, election, { plan: plan.value, path: 'change', fields, more }, form)
 }
 
-function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): PageContent {
-  const { request, act, members, range, candidates } = asking
-  const { texts } = request
+function drawFields(asking: Asking, errors: FieldErrors): PageContent {
+  const { texts, form, act, members, range, candidates } = asking
   const t = texts.plans
   const end = form ? timeFrom(form, 'end') : proposeEnd(asking)
   const reason = form?.text('reason') ?? (act === 'end' ? texts.meeting.reasons.usual : '')
@@ -132,25 +118,23 @@ function proposeEnd({ act, members, suggested }: Asking): string {
     : ''
 }
 
-function rangeText({ request: { texts }, members, range }: Asking): string {
+function rangeText({ texts, members, range }: Asking): string {
   const at = (time: number): string => formatOf(texts).timeWithZone(time, zoneOfElection(members[0]!))
   return texts.plans.range({ from: at(range!.from), to: at(range!.to) })
 }
 
 function takeIntent(asking: Asking, form: SubmittedForm): ChangeIntent | { readonly errors: FieldErrors } {
-  const { request, members, suggested, range, candidates } = asking
+  const { texts, now, members, suggested, range, candidates } = asking
   if (candidates) {
     const candidate = candidates.find(({ id }) => id === form.text('candidate'))
-    return candidate
-      ? { kind: 'withdraw', candidate }
-      : { errors: { candidate: request.texts.plans.candidate } }
+    return candidate ? { kind: 'withdraw', candidate } : { errors: { candidate: texts.plans.candidate } }
   }
 
   // The fields cannot tell apart the two hours that are alike when summer time ends.
   const typed = timeFrom(form, 'end')
   if (range === undefined || (typed === proposeEnd(asking) && typed !== '')) return suggested
 
-  const end = readTime(typed, request.now, zoneOfElection(members[0]!))
+  const end = readTime(typed, now, zoneOfElection(members[0]!))
   const fits = end.ok && end.value >= range.from && end.value <= range.to
   return fits ? { kind: 'move', to: end.value } : { errors: { 'end-date': rangeText(asking) } }
 }

@@ -2,7 +2,6 @@
 
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
 import type { Member } from '../../../../client/group/member.ts'
-import type { GroupModel } from '../../../../client/group/model.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
 import { planAnswer } from '../../../office/acts/cosign.ts'
@@ -24,12 +23,10 @@ import {
   lapsesAt,
   waitingActs,
 } from '../../../office/network/queries/request-status.ts'
-import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { seatIn } from '../../model/meeting.ts'
 import { findMissedRevocations } from '../../model/paper/carried.ts'
 import { fetchVotersHome } from '../../model/spares.ts'
-import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { list, paragraph, remark, sheet, subheading } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
@@ -39,6 +36,7 @@ import { type ActSigning, signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { buttonParagraph, foldedText } from '../parts.ts'
 import { timeText } from '../phrases.ts'
+import { groupPage, type Visit } from './visit.ts'
 
 /** The acts that only a page of their own can show: with their figures, or with the person whom they are about. */
 const PAGE_OF_ACT: Readonly<Record<string, string>> = {
@@ -54,7 +52,9 @@ const PAGE_OF_ACT: Readonly<Record<string, string>> = {
   remove: 'spares',
 }
 
-export const requestPage: DeskPage = actPage('request', answerRequest, ['changes'])
+export const requestPage: DeskPage = groupPage('request', (texts) => texts.plans.title, answerRequest, [
+  'changes',
+])
 
 /** Returns each signed request by its id, with its state in every election that has it. */
 export function requestsIn(
@@ -104,17 +104,12 @@ export function requestHtml(
   ])
 }
 
-async function answerRequest(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts, query, now } = request
+async function answerRequest(visit: Visit): Promise<PageResponse> {
+  const { texts, election, group, form, query, signer, now } = visit
   const { uuid, snapshot } = election
   const t = texts.plans
   const id = form?.text('request') ?? query.request ?? ''
   const does = (form?.does ?? query.does) === 'sign' ? 'sign' : 'retract'
-  const group = await readGroupAt(request, election)
   const outcomes = requestsIn(group.members, now).get(id) ?? []
   const open = outcomes.find((one) => canAnswer(one, does, snapshot.registrar))
   const common = { title: t[does], back: [linkTo('changes', uuid), t.title] as const }
@@ -122,13 +117,13 @@ async function answerRequest(
   if (!open && outcomes[0]?.outdatedBy) return goToPage('changes', uuid)
   if (!open) return messageScreen(common, t.gone)
 
-  const elsewhere = does === 'sign' && (await findSigningPage(request, uuid, group, open))
+  const elsewhere = does === 'sign' && (await findSigningPage(visit, open))
   if (elsewhere) return elsewhere
 
-  const plan = offerOf(() => planAnswer(group, id, does, { publicKey: snapshot.registrar! }))
+  const plan = offerOf(() => planAnswer(group, id, does, signer))
   if (!plan.ok) return { ...common, body: errorHtml(texts, plan.error) }
   return changeSigningPage(
-    request,
+    visit,
     election,
     { plan: plan.value, path: 'request', fields: { request: id, does } },
     form,
@@ -136,23 +131,21 @@ async function answerRequest(
 }
 
 /** Leads to the page that signs a request, if that is another one. */
-async function findSigningPage(
-  request: DeskPageRequest,
-  uuid: string,
-  { roster }: GroupModel,
-  status: AnyStatus,
-): Promise<PageResponse | undefined> {
+async function findSigningPage(visit: Visit, status: AnyStatus): Promise<PageResponse | undefined> {
+  const { roster } = visit.group
   const { change } = status.request
   // Only the meeting's page checks that a motion's codes are still valid.
   if (change.kind === 'open') return roster && goToPage('meeting', roster.uuid)
   const page = PAGE_OF_ACT[change.kind]
   if (page !== 'spares' && page !== 'unstrike')
-    return page === undefined ? undefined : goToPage(page, page === 'totals' ? status.member.uuid : uuid)
+    return page === undefined
+      ? undefined
+      : goToPage(page, page === 'totals' ? status.member.uuid : visit.election.uuid)
 
-  const home = await fetchVotersHome(request, status.member)
+  const home = await fetchVotersHome(visit, status.member)
   if (change.kind === 'remove') {
     // The page for spare codes would remove the voter from all ballot papers.
-    const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
+    const missed = await findMissedRevocations(visit, (await loadElection(visit, home))!)
     if (missed.some((one) => equalBytes(one.change.credential, change.credential)))
       return goToPage('release', home)
   }

@@ -5,59 +5,49 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { fetchHeldMembers, HOLD_ACT, isHolding, planHold } from '../../../office/acts/disposal/hold.ts'
 import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
-import { isFailure } from '../../../office/base/error.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { listHolderOffices } from '../../model/tasks/disposal.ts'
-import { actPage } from '../elections/election-page.ts'
-import type { SubmittedForm } from '../forms.ts'
+import { groupPage, type Visit } from '../changes/visit.ts'
+import { pickFields, type SubmittedForm } from '../forms.ts'
 import { heading, type PageContent, paragraph } from '../frame/components.ts'
-import { errorHtml } from '../frame/errors.ts'
 import { electionForm, field, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
-import { goToPage, submitRow } from '../frame/patterns.ts'
+import { submitRow } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
-import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
+import { type DeskPage, type FieldErrors, hasErrors, linkTo, type PageResponse } from '../page.ts'
+import { errorsIn } from '../refusals.ts'
 
-export const holdPage: DeskPage = actPage(
+export const holdPage: DeskPage = groupPage(
   'disposal-hold',
-  async (request, election, form) => {
-    const { texts, network } = request
-    const { uuid, snapshot } = election
-    if (form === undefined || !election.slowest) return goToPage('disposal', uuid)
-    const members = await fetchHeldMembers(await network!.client(), uuid)
-    const office = findHolder(election, members)?.office
-    if (office === undefined) return goToPage('disposal', uuid)
-
-    const title = texts.elections.tasks.disposal
-    const back = [linkTo('disposal', uuid), title] as const
-    const reason = form.text('why')
-    const fault = wordReasonError(texts, reason)
-    if (fault) {
-      const errors = { why: fault }
-      return { title, back, errors, body: drawHoldForm(request, election, members, errors, form) }
-    }
-
-    try {
-      const plan = planHold(
-        members,
-        { publicKey: snapshot[office]! },
-        { office, reason, isLifting: form.isYes('lift') },
-      )
-      if (plan.isSettled) return goToPage('disposal', uuid)
-      const fields = { election: uuid, why: reason, lift: form.text('lift') }
-      return await signAct(
-        request,
-        { act: HOLD_ACT, plan, path: 'disposal-hold', fields, back, next: back[0] },
-        form,
-      )
-    } catch (error) {
-      if (!isFailure(error)) throw error
-      return { title, back, body: errorHtml(texts, error) }
-    }
-  },
+  (texts) => texts.elections.tasks.disposal,
+  answerHold,
   ['disposal'],
 )
+
+async function answerHold(visit: Visit): Promise<PageResponse> {
+  const { texts, network, election, form, path, title } = visit
+  const { uuid, snapshot } = election
+  const next = linkTo('disposal', uuid)
+  const members = await fetchHeldMembers(await network!.client(), uuid)
+  const office = findHolder(election, members)?.office
+  if (!form || !office) return { goTo: next }
+
+  const back = [next, title] as const
+  const reason = form.text('why')
+  const errors = errorsIn({ why: wordReasonError(texts, reason) })
+  if (hasErrors(errors)) return { title, back, errors, body: drawHoldForm(visit, members, errors) }
+
+  const plan = planHold(
+    members,
+    { publicKey: snapshot[office]! },
+    { office, reason, isLifting: form.isYes('lift') },
+  )
+  const fields = pickFields(form, ['election', 'why', 'lift'])
+  return plan.isSettled
+    ? { goTo: next }
+    : signAct(visit, { act: HOLD_ACT, plan, path, fields, back, next }, form)
+}
 
 /** Chooses this desk's key whose hold stands, or else the first that can hold. */
 function findHolder({ snapshot }: DeskElection, members: readonly Member[]) {
@@ -70,11 +60,9 @@ function findHolder({ snapshot }: DeskElection, members: readonly Member[]) {
 
 /** Offers to lift this desk's hold, or else to place one. */
 export function drawHoldForm(
-  { texts }: DeskPageRequest,
-  election: DeskElection,
+  { texts, election, form }: Visit,
   members: readonly Member[],
   errors: FieldErrors = {},
-  form?: SubmittedForm,
 ): PageContent {
   const holder = findHolder(election, members)
   if (holder === undefined) return undefined

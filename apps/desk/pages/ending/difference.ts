@@ -11,18 +11,19 @@ import {
 } from '../../../office/acts/declaration/declaration.ts'
 import { listFigures } from '../../../office/acts/declaration/view.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
+import type { Visit } from '../changes/visit.ts'
 import { actions, heading, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { showPart } from '../frame/view.ts'
-import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { type DeskScreen, linkTo } from '../page.ts'
 import { listBelow } from '../parts.ts'
 import { recordName } from '../phrases.ts'
 import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
 export async function drawAcceptance(
-  { texts, now }: DeskPageRequest,
-  { uuid, overview, canWait, errors }: Omit<LotForm, 'ties' | 'drawn'>,
+  { texts, election: { uuid }, now }: Visit,
+  { overview, canWait, errors }: Omit<LotForm, 'ties' | 'drawn'>,
   contests: readonly DeclaredContest[],
   typed: string,
 ): Promise<DeskScreen> {

@@ -7,11 +7,12 @@ import type { DeclaredContest, DrawnLots } from '../../../office/acts/declaratio
 import { isOfMeeting } from '../../../office/acts/requests/subjects.ts'
 import { html, listed, userText } from '../../../office/base/format/html.ts'
 import { OPTIONAL_STRING, STRINGS, STRINGS_OR_NONE } from '../../store/json-file.ts'
+import type { Visit } from '../changes/visit.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm, fieldGroup, hidden, selectField } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
-import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
+import type { DeskScreen, FieldErrors } from '../page.ts'
 
 const NUMBER = z.int().min(0)
 const DRAWN = z.object({
@@ -108,7 +109,6 @@ export function withLotEntries(
 }
 
 export interface LotForm {
-  readonly uuid: string
   readonly overview: PageContent
   readonly ties: readonly ContestTie[]
   readonly drawn: LotEntries
@@ -117,8 +117,10 @@ export interface LotForm {
   readonly errors: FieldErrors
 }
 
-export function drawLotForm({ texts }: DeskPageRequest, asked: LotForm, form?: SubmittedForm): DeskScreen {
-  const { uuid, overview, ties, drawn, canWait, errors } = asked
+export function drawLotForm(
+  { texts, election: { uuid }, form }: Visit,
+  { overview, ties, drawn, canWait, errors }: LotForm,
+): DeskScreen {
   const t = texts.ending.lot
   const groups = ties.map((tie, index) => {
     const member = tie.contest.members[0]!

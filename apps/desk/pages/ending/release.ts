@@ -14,6 +14,7 @@ import {
   needsAcceptance,
   planRelease,
   type ReleaseFacts,
+  type ReleaseOptions,
   type ReleasePlan,
 } from '../../../office/acts/release/release.ts'
 import {
@@ -27,12 +28,12 @@ import { wordCourse } from '../../../office/acts/requests/overview.ts'
 import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
 import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { takesUnstrikes } from '../../../office/acts/strike/unstrike.ts'
-import { mergeProblems } from '../../../office/base/diagnostics/problem.ts'
+import { mergeProblems, type Problem } from '../../../office/base/diagnostics/problem.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
 import { idOf } from '../../../office/network/queries/request-status.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { readGroupAt } from '../../model/ending.ts'
-import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
+import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { registersOf } from '../../model/paper/carried.ts'
 import { isPlain } from '../../model/paper/joined-acts.ts'
 import { fetchLapsed } from '../../model/paper/late.ts'
@@ -43,12 +44,11 @@ import { leavesOutPapers } from '../../model/tasks/requests.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { actPage } from '../elections/election-page.ts'
+import { groupPage, signRequest, type Visit } from '../changes/visit.ts'
 import { taskLink } from '../elections/task-parts.ts'
-import type { SubmittedForm } from '../forms.ts'
 import { details, heading, list, type PageContent, paragraph, subheading } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { electionForm, hiddenFields, postForm } from '../frame/fields.ts'
+import { electionForm, hiddenFields } from '../frame/fields.ts'
 import {
   answerButtons,
   buttonLine,
@@ -59,107 +59,122 @@ import {
   paragraphs,
   submitRow,
 } from '../frame/patterns.ts'
-import { type ActSigning, addConsequences, refuseStalePlan, signAct } from '../frame/signing.ts'
+import { addConsequences, refuseStalePlan } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { linkParagraph, listIfAny } from '../parts.ts'
 import { recordName } from '../phrases.ts'
 import { drawLapsed } from '../polling/retract.ts'
 import { drawCheckedName } from '../polling/search.ts'
-import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
+import { pendingRequestsFor, signedHtml } from './parts.ts'
 
-export const releasePage: DeskPage = actPage('release', answerRelease)
+export const releasePage: DeskPage = groupPage(
+  'release',
+  (texts) => texts.elections.tasks.release,
+  answerRelease,
+)
 
-export const countOthersPage: DeskPage = actPage('count-others', answerForOthers)
+export const countOthersPage: DeskPage = groupPage(
+  'count-others',
+  (texts) => texts.elections.tasks['count-others'],
+  answerForOthers,
+)
 
-async function answerRelease(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts, now } = request
-  const title = texts.elections.tasks.release
-  if (election.slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
-
-  const group = await readGroupAt(request, election)
-  const all = group.members
-  const { registrar: publicKey } = election.snapshot
-  const uncounted = all.filter(awaitsTotals)
+async function answerRelease(visit: Visit): Promise<PageResponse> {
+  const { election, group, form, query, title, signer, now } = visit
+  const { members } = group
   // Sealed ballots, and too few for a count, are released only at the clerk's wish.
-  const isOpening = (request.query.open ?? form?.text('open')) === 'yes'
-  const sealed = all.filter((member) => isOpening && needsAcceptance(member, now))
-  const due = requestsOf(all, now).flatMap(({ kind, member }) => (kind === 'release' ? [member] : []))
-  if (
-    publicKey === undefined ||
-    ![...due, ...uncounted, ...sealed].some((member) => isRegistrarOf(member, publicKey))
-  )
-    return hasReleased(request, election)
-      ? goToPage('election', election.uuid)
-      : { title, body: await standingHtml(request, election, all) }
+  const isOpening = (query.open ?? form?.text('open')) === 'yes'
+  const sealed = members.filter((member) => isOpening && needsAcceptance(member, now))
+  const waiting = [...listDue(members, now), ...members.filter(awaitsTotals), ...sealed]
+  if (!waiting.some((member) => isRegistrarOf(member, signer.publicKey))) return showStanding(visit)
 
-  const asked = pendingRequestsFor('release', all, election)
+  const asked = pendingRequestsFor('release', members, election)
   const [open] = asked.open
-  if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
+  if (!open && asked.signed.length > 0) return { title, body: await signedHtml(visit, election, asked) }
 
-  const earlier = readEarlierPaper(form)
   if (!open && sealed.length > 0) {
-    const named = sealed.filter(
-      (member) => group.addsUp || member.uuid === (request.query.paper ?? form?.text('paper')),
-    )
+    const named = sealed.filter(({ uuid }) => group.addsUp || uuid === (query.paper ?? form?.text('paper')))
     const chosen = named.length > 0 ? named : sealed
-    const facts = chosen.every(hasCountBegun) ? { group: all } : await loadFacts(request, group)
-    if ('obstacle' in facts) return { title, body: facts.obstacle }
-    const opening = planRelease(chosen, { publicKey }, { ...facts, ...earlier, acceptDisclosure: true, now })
+    const plan: Planner = (facts) => planRelease(chosen, signer, { ...facts, acceptDisclosure: true })
     const fields = { open: 'yes', paper: named[0]?.uuid ?? '' }
-    const bar = await showBar(request, title, signingAt('release', election, opening, fields), facts)
-    return bar ?? signAct(request, signingAt('release', election, opening, { ...fields, ...earlier }), form)
+    if (chosen.every(hasCountBegun)) return signRequest(visit, plan({ now }), fields)
+    return planWithChecks(visit, plan, (opening, all) => signRequest(visit, opening, all), fields)
   }
 
-  const prior = findPriorCancellation(group, { publicKey }, now)
+  const prior = findPriorCancellation(group, signer, now)
   if (prior !== undefined)
+    return leavesOutPapers(prior, group)
+      ? goToPage('count-others', group.id)
+      : goToPage('request', group.id, { request: prior.id, does: 'sign' })
+
+  return planWithChecks(
+    visit,
+    (facts) =>
+      open ? planSignature(group, idOf(open[0]!), signer, facts) : planRelease(members, signer, facts),
+    async (plan, fields) => showSigning(visit, await addConsequences(visit, plan), fields),
+  )
+}
+
+/** Cancels the ballot papers with too few ballots and releases the others, with one signature. */
+async function answerForOthers(visit: Visit): Promise<PageResponse> {
+  const { texts, election, group, signer, now } = visit
+  const next = linkTo('election', election.uuid)
+  const offer = findOffer('count-others', group, election.snapshot)
+  if (!election.papers || !offer.ok) return { goTo: next }
+
+  const figures = wordShortages(group, offer.value, await loadChangeLocale(texts, group.slowest))
+  const reason =
+    requestsOf(offer.value.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ??
+    (reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures))
+  return planWithChecks(
+    visit,
+    (facts) => planCountOfOthers(group, reason, signer, facts),
+    (plan, fields) => signRequest(visit, plan, fields, { next }),
+  )
+}
+
+function listDue(members: readonly Member[], now: number): readonly Member[] {
+  return requestsOf(members, now).flatMap(({ kind, member }) => (kind === 'release' ? member : []))
+}
+
+type Planner = (facts: ReleaseOptions) => ReleasePlan
+type Fields = Readonly<Record<string, string>>
+
+/**
+ * Shows what must come before a release: other work, a revocation, or the question about the paper voters from
+ * before a correction. If nothing must, passes the plan to `show`, with the answer among the fields.
+ */
+async function planWithChecks(
+  visit: Visit,
+  makePlan: Planner,
+  show: (plan: AnyPlan, fields: Fields) => Promise<PageResponse>,
+  fields: Fields = {},
+): Promise<PageResponse> {
+  const { texts, election, group, form, path, title, now } = visit
+  const facts = await loadFacts(visit, group)
+  if ('obstacle' in facts) return { title, body: facts.obstacle }
+
+  const earlierPaper = (['struck', 'void'] as const).find((answer) => answer === form?.text('earlierPaper'))
+  const plan = makePlan({ ...facts, earlierPaper, now })
+  const { revocation } = plan
+  if (revocation?.isSigned)
     return {
-      goTo: leavesOutPapers(prior, group)
-        ? linkTo('count-others', group.id)
-        : linkTo('request', group.id, { request: prior.id, does: 'sign' }),
+      title,
+      body: await signedHtml(visit, election, pendingRequestsFor('remove', [memberOf(revocation)], election)),
     }
+  if (revocation) return signRequest(visit, plan, fields)
 
-  const releaseFacts = await loadFacts(request, group)
-  if ('obstacle' in releaseFacts) return { title, body: releaseFacts.obstacle }
-  const plan = open
-    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...releaseFacts, ...earlier, now })
-    : planRelease(all, { publicKey }, { ...releaseFacts, ...earlier, now })
-  if (plan.revocation) return showRevocation(request, election, 'release', plan, plan.revocation, form)
-  const bar = await showBar(request, title, signingAt('release', election, plan), releaseFacts)
-  return bar ?? showSigning(request, election, await addConsequences(request, plan), all, form)
-}
-
-/** Reads the answer to the question of {@link showBar}. The result fits a plan's options, and a form's fields. */
-function readEarlierPaper(form?: SubmittedForm): { readonly earlierPaper?: 'struck' | 'void' } {
-  const earlierPaper = form?.text('earlierPaper')
-  return earlierPaper === 'struck' || earlierPaper === 'void' ? { earlierPaper } : {}
-}
-
-/** Asks about the paper voters from before a correction, if they bar a release. */
-async function showBar(
-  request: DeskPageRequest,
-  title: string,
-  { plan, path, fields }: ActSigning<AnyPlan>,
-  { uncarried }: Partial<ReleaseFacts<KnownVoter>>,
-): Promise<PageResponse | undefined> {
-  const { texts } = request
   const bars = plan.problems.filter(({ isBarring }) => isBarring)
-  if (bars.length === 0) return undefined
+  if (bars.length === 0) return show(plan, { ...fields, ...(earlierPaper && { earlierPaper }) })
 
-  const copies = plan.requests
-    .map(memberOf)
-    .filter(({ uuid }) => bars.some(({ field }) => field?.[0] === uuid))
-  const voters = copies.flatMap(({ uuid }) => uncarried?.get(uuid) ?? [])
-  const homes = unique(await mapAsync(copies, (copy) => fetchVotersHome(request, copy)))
+  const copies = selectNamed(plan, bars)
+  const voters = copies.flatMap(({ uuid }) => facts.uncarried.get(uuid) ?? [])
   const body = [
     bars.map(({ code, message }) => drawMessage(texts, message, code)),
     listIfAny(voters.map((voter) => drawCheckedName(texts, voter, false))),
-    list(homes.map((home) => taskLink(texts, 'paper', home))),
-    postForm(path, [
+    list(unique(await fetchHomes(visit, copies)).map((home) => taskLink(texts, 'paper', home))),
+    electionForm(path, election.uuid, [
       hiddenFields(fields),
       answerButtons('earlierPaper', [
         voters.length === 0 && [texts.ending.allStruck, 'struck'],
@@ -170,33 +185,14 @@ async function showBar(
   return { title, body }
 }
 
-/** Cancels the ballot papers with too few ballots and releases the others, with one signature. */
-async function answerForOthers(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts, now } = request
-  const { uuid, snapshot } = election
-  const next = linkTo('election', uuid)
-  const group = election.papers && (await readGroupAt(request, election))
-  const offer = group && findOffer('count-others', group, snapshot)
-  if (!group || !offer?.ok) return { goTo: next }
+/** Returns the elections of a plan that these problems are about. */
+function selectNamed({ requests }: AnyPlan, problems: readonly Problem[]): readonly Member[] {
+  return requests.map(memberOf).filter(({ uuid }) => problems.some(({ field }) => field?.[0] === uuid))
+}
 
-  const papers = offer.value
-  const publicKey = snapshot.registrar!
-  const title = texts.elections.tasks['count-others']
-  const releaseFacts = await loadFacts(request, group)
-  if ('obstacle' in releaseFacts) return { title, body: releaseFacts.obstacle }
-  const figures = wordShortages(group, papers, await loadChangeLocale(texts, group.slowest))
-  const newReason = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
-  const reason =
-    requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? newReason
-  const earlier = readEarlierPaper(form)
-  const plan = planCountOfOthers(group, reason, { publicKey }, { ...releaseFacts, ...earlier, now })
-  if (plan.revocation) return showRevocation(request, election, 'count-others', plan, plan.revocation, form)
-  const bar = await showBar(request, title, signingAt('count-others', election, plan), releaseFacts)
-  return bar ?? signAct(request, { ...signingAt('count-others', election, plan, earlier), next }, form)
+/** Ballot papers share their pages for strikes and totals. Each electorate of a poll has its own. */
+function fetchHomes(request: DeskPageRequest, members: readonly Member[]): Promise<readonly string[]> {
+  return mapAsync(members, (member) => fetchVotersHome(request, member))
 }
 
 /** What the registrar signs just before a release, with the same click. */
@@ -218,95 +214,75 @@ export async function planPlainRelease(
   const { now } = request
   const group = await readGroupAt(request, election)
   const signer = { publicKey: election.snapshot.registrar! }
-  const all = group.members.map(prior.expect)
-  const isDue = requestsOf(all, now).some(
-    ({ kind, member }) => kind === 'release' && isRegistrarOf(member, signer.publicKey),
-  )
+  const members = group.members.map(prior.expect)
+  const isDue = listDue(members, now).some((member) => isRegistrarOf(member, signer.publicKey))
   if (!isDue || findPriorCancellation(group, signer, now)) return undefined
 
-  const releaseFacts = await loadFacts(request, group, prior)
-  if ('obstacle' in releaseFacts) return undefined
-  const plan = await addConsequences(request, planRelease(all, signer, { ...releaseFacts, group: all, now }))
+  const facts = await loadFacts(request, group, prior)
+  if ('obstacle' in facts) return undefined
+  const plan = await addConsequences(request, planRelease(members, signer, { ...facts, group: members, now }))
   return isPlain(plan) && plan.requests.length > 0 ? plan : undefined
 }
 
-/** Loads what the checks of a release need, or else draws the work that must come first. */
+/** Loads what the checks of a release need, or else draws the strikes or totals that must come first. */
 async function loadFacts(
   request: DeskPageRequest,
   group: GroupModel,
   { expect, strikesIn }: PriorActs = NO_ACTS,
 ): Promise<ReleaseFacts<KnownVoter> | { readonly obstacle: PageContent }> {
-  const all = group.members
-  const closed = all.filter(awaitsCount)
+  const { texts, network } = request
+  const { obstacles, tasks } = texts.elections
   const homes: DeskElection[] = []
-  for (const id of new Set(await mapAsync(closed, (one) => fetchVotersHome(request, one)))) {
+  for (const id of unique(await fetchHomes(request, group.members.filter(awaitsCount)))) {
     const home = await loadElection(request, id)
     if (home === undefined || !isRegistrar(home.snapshot)) continue
-    const obstacle = await strikesHtml(request, home, home.uuid === strikesIn)
-    if (obstacle) return { obstacle }
+    if (id !== strikesIn && needsOwnSignature(home.snapshot.files.paper))
+      return { obstacle: [paragraph(obstacles['not-struck']), buttonLine('paper', id, tasks.paper)] }
+    if ((await fetchLapsed(request, home)).length > 0) return { obstacle: drawLapsed(texts, id) }
     homes.push(home)
   }
 
-  const client = await request.network!.client()
-  const releaseFacts = await loadReleaseFacts(client, group, registersOf(request, homes))
-  const uncounted = all.map(expect).filter(awaitsTotals)
-  return uncounted.length > 0 && releaseFacts.missed.length === 0
-    ? { obstacle: totalsHtml(request, uncounted) }
-    : releaseFacts
-}
-
-/** Whether this page has signed, and has nothing to report about that. */
-function hasReleased({ work }: DeskPageRequest, { uuid }: DeskElection): boolean {
-  const last = work.at(linkTo('release', uuid))
-  return last?.state === 'done' && last.warnings.length === 0
+  const facts = await loadReleaseFacts(await network!.client(), group, registersOf(request, homes))
+  const links = group.members
+    .map(expect)
+    .filter(awaitsTotals)
+    .map(({ uuid, title }) => linkToPage('totals', uuid, html`${tasks.totals}: ${userText(title)}`))
+  return links.length > 0 && facts.missed.length === 0
+    ? { obstacle: [paragraph(obstacles['no-totals']), list(links)] }
+    : facts
 }
 
 /** Shows the figures for signing. If they are in doubt, first asks whether the clerk can put them right. */
-async function showSigning(
-  request: DeskPageRequest,
-  election: DeskElection,
-  plan: AnyPlan,
-  all: readonly Member[],
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts } = request
+async function showSigning(visit: Visit, plan: AnyPlan, answers: Fields): Promise<PageResponse> {
+  const { texts, election, group, form, title } = visit
+  const { uuid, slowest, snapshot } = election
   const t = texts.ending
-  const title = texts.elections.tasks.release
-  const members = plan.requests.map(memberOf)
-  const hasPaper = election.snapshot.files.allowsPaper !== false
-  const despite = hashOfPlan(plan)
-  const fields = { ...readEarlierPaper(form), despite }
-  const doubtful = members.filter(({ uuid }) =>
-    plan.problems.some(({ code, field }) => code !== 'request-waits' && field?.[0] === uuid),
+  const fields = { ...answers, despite: hashOfPlan(plan) }
+  const doubtful = selectNamed(
+    plan,
+    plan.problems.filter(({ code }) => code !== 'request-waits'),
   )
   const lacksCopy = plan.problems.some(({ code }) => code === 'paper-cancelled')
-  if ((doubtful.length > 0 || lacksCopy) && form?.text('despite') !== despite) {
-    // Ballot papers share their pages for strikes and totals. Each electorate of a poll has its own.
-    const homes = await mapAsync(members, (one) => fetchVotersHome(request, one))
-    const body = [
-      await showPart(texts, listChecks(members, all)),
-      mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
-      heading(t.canMend),
-      [...groupBy(doubtful, (one) => homes[members.indexOf(one)]!)].map(([home, papers]) => [
-        new Set(homes).size > 1 && subheading(recordName(papers[0]!)),
-        mendsHtml(request, home, papers),
-      ]),
-      lacksCopy && linkLine('election', election.uuid, texts.draft.toTasks),
-      doubtful.length > 0 && paragraph(t.despiteStory),
-      electionForm('release', election.uuid, [
-        hiddenFields(fields),
-        submitRow(t.despite, undefined, 'secondary'),
-      ]),
-    ]
-    return { title, body, errors: refuseStalePlan(request, form) }
+  if ((doubtful.length === 0 && !lacksCopy) || form?.text('despite') === fields.despite) {
+    const more = snapshot.files.allowsPaper !== false && details(t.mend, mendsHtml(visit, uuid, [slowest!]))
+    return signRequest(visit, plan, fields, { more, statesDeadline: true })
   }
 
-  const more = hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!]))
-  return signAct(
-    request,
-    { ...signingAt('release', election, plan, fields), more, statesDeadline: true },
-    form,
-  )
+  const released = plan.requests.map(memberOf)
+  const homes = await fetchHomes(visit, released)
+  const body = [
+    await showPart(texts, listChecks(released, group.members)),
+    mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
+    heading(t.canMend),
+    [...groupBy(doubtful, (one) => homes[released.indexOf(one)]!)].map(([home, papers]) => [
+      new Set(homes).size > 1 && subheading(recordName(papers[0]!)),
+      mendsHtml(visit, home, papers),
+    ]),
+    lacksCopy && linkLine('election', uuid, texts.draft.toTasks),
+    doubtful.length > 0 && paragraph(t.despiteStory),
+    electionForm('release', uuid, [hiddenFields(fields), submitRow(t.despite, undefined, 'secondary')]),
+  ]
+  return { title, body, errors: refuseStalePlan(visit, form) }
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
@@ -318,65 +294,29 @@ function mendsHtml({ texts }: DeskPageRequest, election: string, members: readon
   ])
 }
 
-/** Leads to the strikes that this registrar must still sign; undefined if there are none. */
-async function strikesHtml(
-  request: DeskPageRequest,
-  home: DeskElection,
-  signsTicks: boolean,
-): Promise<PageContent> {
-  const { texts } = request
+/** Says why there is nothing to sign. If this page has signed, and has nothing to report, leads to the tasks. */
+async function showStanding({
+  texts,
+  work,
+  election,
+  group: { members },
+  title,
+  now,
+}: Visit): Promise<PageResponse> {
+  const { uuid, slowest, snapshot } = election
+  const last = work.at(linkTo('release', uuid))
+  if (last?.state === 'done' && last.warnings.length === 0) return goToPage('election', uuid)
 
-  if (!signsTicks && needsOwnSignature(home.snapshot.files.paper))
-    return [
-      paragraph(texts.elections.obstacles['not-struck']),
-      buttonLine('paper', home.uuid, texts.elections.tasks.paper),
-    ]
-  return (await fetchLapsed(request, home)).length > 0 ? drawLapsed(texts, home.uuid) : undefined
-}
-
-function totalsHtml({ texts: { elections: t } }: DeskPageRequest, members: readonly Member[]): PageContent {
-  const links = members.map(({ uuid, title }) =>
-    linkToPage('totals', uuid, html`${t.tasks.totals}: ${userText(title)}`),
-  )
-  return [paragraph(t.obstacles['no-totals']), list(links)]
-}
-
-/** Shows the revocation that must come before the release. */
-async function showRevocation(
-  request: DeskPageRequest,
-  election: DeskElection,
-  path: string,
-  plan: AnyPlan,
-  revocation: NonNullable<ReleasePlan['revocation']>,
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  if (revocation.isSigned)
-    return {
-      title: request.texts.elections.tasks.release,
-      body: await signedHtml(
-        request,
-        election,
-        pendingRequestsFor('remove', [memberOf(revocation)], election),
-      ),
-    }
-  return signAct(request, signingAt(path, election, plan), form)
-}
-
-/** Says why there is nothing to sign. */
-async function standingHtml(
-  request: DeskPageRequest,
-  { uuid, slowest, snapshot }: DeskElection,
-  all: readonly Member[],
-): Promise<PageContent> {
-  const { texts } = request
-  const lines = wordCourse(all.find(awaitsCount) ?? slowest!, await loadChangeLocale(texts, slowest!)).wait
+  const { wait } = wordCourse(members.find(awaitsCount) ?? slowest!, await loadChangeLocale(texts, slowest!))
   const obstacle =
     findTask(snapshot, 'release')?.obstacle ?? (hasEndedWithoutResult(slowest) ? 'abandoned' : 'not-closed')
-  if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
-  return [
-    paragraphs(lines.length > 0 ? lines : [texts.ending.begun]),
-    all.some((one) => needsAcceptance(one, request.now)) &&
+  if (wait.length === 0 && !members.some(hasCountBegun))
+    return messageScreen(title, texts.elections.obstacles[obstacle])
+  const body = [
+    paragraphs(wait.length > 0 ? wait : [texts.ending.begun]),
+    members.some((one) => needsAcceptance(one, now)) &&
       linkParagraph(linkTo('release', uuid, { open: 'yes' }), texts.disclosure.optional),
     buttonLine('election', uuid, texts.continue),
   ]
+  return { title, body }
 }

@@ -1,7 +1,7 @@
 /** Checks what a registrar states about the copy that it keeps of a vote. */
 
+import { memberFor } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
-import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { countLeftOutBallots } from '../../../../core/ledger/record/course.ts'
 import { hasResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -37,7 +37,9 @@ export function checkEvidence(
     evidence.records.some(
       (kept) => kept.draft.uuid === draft.uuid && equalBytes(kept.board!.hash, board!.hash),
     )
-  const lacking = records.filter((record) => hasResult(record) && !isExchange(record) && !isKept(record))
+  const lacking = records.filter(
+    (record) => hasResult(record) && !memberFor(record).isExchange && !isKept(record),
+  )
   if (lacking.length > 0) {
     const message = say.disposal.dossier.incomplete({ names: draftNames(lacking) })
     throw new Refusal('dossier-incomplete', message, 'add-archives')
@@ -53,8 +55,4 @@ export function checkEvidence(
       ? [{ code: 'left-out-ballots', message: t.leftOut({ names: draftNames(sealed) }) }]
       : []),
   ]
-}
-
-export function isExchange({ draft }: ElectionRecord): boolean {
-  return exchangeIn(draft.questions) !== undefined
 }

@@ -110,14 +110,6 @@ export async function fetchHeldMembers(
   return others.length < lineage.length ? [named, ...others] : [named]
 }
 
-/** Like {@link fetchHeldMembers}, for audits. */
-export async function fetchHeldRecords(
-  client: SigningSession['client'],
-  id: string,
-): Promise<readonly ElectionRecord[]> {
-  return recordsIn(await fetchHeldMembers(client, id))
-}
-
 /** Its outcome is the named election's record. */
 export const HOLD_ACT: Act<HoldPlan, ElectionRecord, HoldReport> = {
   view: ({ content: { isLifting, reason }, record, records, isSettled }, { genesis }) => {

@@ -6,7 +6,7 @@ import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { compact, includesAny, without } from '../../../../core/base/lists.ts'
 import { type FileReference, filesOf } from '../../../../core/election/rules/appearance.ts'
 import { companionOf, shownDraft } from '../../../../core/ledger/record/companion.ts'
-import { countHoldsOf, findStandingHold, isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { countHoldsOf, isDisposed } from '../../../../core/ledger/record/disposal.ts'
 import { removalsAt } from '../../../../core/ledger/record/removals.ts'
 import type { FileRemoval, HoldLifting } from '../../../../core/ledger/state/measure.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -14,9 +14,10 @@ import { OfficeError, usageError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import { nameOf } from '../../network/party-names.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { electionName } from '../requests/faults.ts'
 import { fetchRecords, requireDisposals } from './group.ts'
-import { fetchHeldRecords } from './hold.ts'
+import { fetchHeldMembers, isHolding } from './hold.ts'
 import { listHolds } from './view.ts'
 
 /** Names a part as an operator types it, such as `logo`, `document 2` or `picture 1.3`. */
@@ -116,8 +117,8 @@ export async function findHoldToLift(
   Pick<HoldLifting, 'uuid' | 'holder' | 'number'> & { readonly isAlike: (measure: HoldLifting) => boolean }
 > {
   await requireDisposals(client)
-  const records = await fetchHeldRecords(client, id)
-  const holds = listHolds(records).map(({ office, holder }) => ({
+  const members = await fetchHeldMembers(client, id)
+  const holds = listHolds(members).map(({ office, holder }) => ({
     holder,
     name: nameOf(genesis, office, holder),
     key: toHex(holder).slice(0, 16),
@@ -130,13 +131,11 @@ export async function findHoldToLift(
   }
 
   const { holder } = chosen
-  const record = records.find((one) => findStandingHold(one, holder))!
+  const { record, uuid } = members.find((one) => isHolding([one], holder))!
   const number = countHoldsOf(record, holder)
   const isAlike = (measure: HoldLifting): boolean =>
-    records.some(({ draft }) => draft.uuid === measure.uuid) &&
-    equalBytes(measure.holder, holder) &&
-    measure.number === number
-  return { uuid: record.draft.uuid, holder, number, isAlike }
+    uuidsOf(members).includes(measure.uuid) && equalBytes(measure.holder, holder) && measure.number === number
+  return { uuid, holder, number, isAlike }
 }
 
 /** Returns the pieces among `hashes` that no measure has removed by this height. */

@@ -1,7 +1,8 @@
 /** Shows what a disposal deletes and keeps, and how a vote's disposal and holds stand. */
 
-import type { Member } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
+import { isExchange } from '../../../../client/verdict/json.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, sumOf } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
@@ -22,7 +23,6 @@ import type { AnyRequested } from '../../network/queries/request-status.ts'
 import { timeWriter } from '../draft/terms.ts'
 import { asMember } from '../requests/faults.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer, zoneOfElection } from '../view.ts'
-import { isExchange } from './evidence.ts'
 
 type Vote = readonly (ElectionRecord | Member)[]
 type Names = Pick<CertifiedGenesis, 'nameOf'>
@@ -38,7 +38,7 @@ export function viewDisposal(
   { genesis, now }: Viewer,
 ): Partial<View> {
   const t = say.disposal
-  const ballots = sumOf(records, (record) => (isExchange(record) ? 0 : record.ballots))
+  const ballots = sumOf(records.map(memberFor), ({ isExchange, ballots }) => (isExchange ? 0 : ballots))
   const earliest: Text = (_, locale) =>
     locale.format.day(fieldTime(now + DISPOSAL_NOTICE_MS, zoneOfElection(records[0]!)).slice(0, 10))
   return {
@@ -118,10 +118,10 @@ export function viewDisposalState(vote: Vote, genesis: Names & Pick<CertifiedGen
       timeWriter(asMember(vote[0]!).record, locale)(ms)
   const holds = listHolds(vote).map(
     ({ office, holder, time, reason }): Part =>
-      ({ disposal: t }, locale) =>
-        t.state.held({
+      (texts, locale) =>
+        texts.disposal.state.held({
           name: locale.name(nameOf(genesis, office, holder)),
-          time: timeWriter(asMember(vote[0]!).record, locale)(time),
+          time: sayTime(time)(texts, locale),
           reason: locale.name(reason),
         }),
   )

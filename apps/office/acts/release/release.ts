@@ -15,12 +15,7 @@ import { companionOf, type WithCompanion } from '../../../../core/ledger/record/
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import { canOpenSealedBallots } from '../../../../core/ledger/record/secrecy.ts'
-import {
-  awaitsCount,
-  hasCountBegun,
-  hasEndedWithoutResult,
-  statusOf,
-} from '../../../../core/ledger/record/status.ts'
+import { awaitsCount, hasCountBegun, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
 import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
@@ -52,7 +47,7 @@ import {
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
 import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
-import { groupForActs, hasPapers, withoutRoster } from '../requests/subjects.ts'
+import { groupForActs, hasPapers, isOfMeeting, withoutRoster } from '../requests/subjects.ts'
 import { viewOpening, viewRelease } from './view.ts'
 
 export interface ReleasePlan extends AnyPlan {
@@ -272,33 +267,45 @@ export function withReleaseChecks(
   options: ReleaseOptions,
 ): ReleasePlan {
   const { mayHaveMissed, unremovable = [], registerWarnings = [] } = options
-  const group = recordsIn(options.group?.map(asMember))
+  const group = options.group?.map(asMember) ?? []
   const records = recordsIn(plan.requests)
   if (records.length === 0) return plan
   if (records.every(hasCountBegun)) return { ...plan, view: viewOpening }
 
-  const problems = [
+  const t = say.ending
+  // A meeting's motions are counted one by one, so none waits for the copy of another.
+  const uncorrected = group.filter((member) => member.status === 'cancelled' && !isOfMeeting(member))
+  const problems: Problem[] = [
     ...records.flatMap((record) => [
       ...findUnfinishedWork(record, signer, options),
       ...findDifference(record),
     ]),
-    ...findUncorrected(group),
-    ...group.filter(awaitsTotals).map(missingTotalsProblem),
-    ...unremovable.map(countingBallotProblem),
+    ...uncorrected.map(({ uuid, title: name }) => ({
+      code: 'paper-cancelled',
+      field: [uuid],
+      message: t.uncorrected({ name }),
+    })),
+    ...group
+      .filter(awaitsTotals)
+      .map(({ uuid, title: name }) => ({
+        code: 'totals-missing',
+        field: [uuid],
+        message: t.uncounted({ name }),
+        isAdvisory: true,
+      })),
+    // These have a code of their own, because a program that accepts a removal has not accepted a release.
+    ...unremovable.map(({ record, person, why }) => ({
+      code: 'revoked-ballot-counts',
+      field: [record.draft.uuid],
+      message: t.unremovable({ name: labelOf(person) }),
+      advice: why,
+    })),
   ]
-  const warnings: Problem[] = []
-  if (mayHaveMissed)
-    warnings.push({
-      code: 'revocations-unchecked',
-      message: say.ending.mayBeRevoked,
-      remedy: 'give-register',
-    })
-  return {
-    ...plan,
-    problems,
-    warnings: [...registerWarnings, ...warnings],
-    view: (viewer, final) => viewRelease(final, group, viewer),
-  }
+  const warnings = compact<Problem>([
+    ...registerWarnings,
+    mayHaveMissed && { code: 'revocations-unchecked', message: t.mayBeRevoked, remedy: 'give-register' },
+  ])
+  return { ...plan, problems, warnings, view: (viewer, final) => viewRelease(final, group, viewer) }
 }
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
@@ -320,44 +327,12 @@ export function awaitsTotals(election: ElectionRecord | Member): boolean {
   return status === 'closed' && lacksPaperTotals && waitsFor !== 'voting' && !hasTooFewBallots(election)
 }
 
-function missingTotalsProblem({ draft }: ElectionRecord): Problem {
-  return {
-    code: 'totals-missing',
-    field: [draft.uuid],
-    message: say.ending.uncounted({ name: draft.name }),
-    isAdvisory: true,
-  }
-}
-
-/** Has a code of its own, because a program that accepts a removal has not accepted a release. */
-function countingBallotProblem({ record, person, why }: ReleaseFacts['unremovable'][number]): Problem {
-  return {
-    code: 'revoked-ballot-counts',
-    field: [record.draft.uuid],
-    message: say.ending.unremovable({ name: labelOf(person) }),
-    advice: why,
-  }
-}
-
-/** Names the cancelled elections that no copy replaces yet. A meeting's motions are counted one by one anyway. */
-function findUncorrected(group: readonly ElectionRecord[]): readonly Problem[] {
-  if (group.some((record) => !memberFor(record).isVotedOn)) return []
-  return group
-    .filter((record) => statusOf(record) === 'cancelled')
-    .map(({ draft }) => ({
-      code: 'paper-cancelled',
-      field: [draft.uuid],
-      message: say.ending.uncorrected({ name: draft.name }),
-    }))
-}
-
 function findUnfinishedWork(
   record: ElectionRecord,
   signer: RequestSigner,
   { originals = [], uncarried, earlierPaper, now = Date.now() }: ReleaseOptions,
 ): readonly Problem[] {
-  const { uuid } = record.draft
-  const name = oneLine(record.draft.name)
+  const { uuid, name } = record.draft
   const missing = earlierPaper === 'void' ? 0 : uncarried?.get(uuid)?.length
   const count =
     missing !== undefined

@@ -19,7 +19,7 @@ import { inZoneOf, type Part, type View, type Viewer } from '../view.ts'
 /** `group` has all elections of the vote. */
 export function viewRelease(
   { requests, problems }: AnyPlan,
-  group: readonly ElectionRecord[],
+  group: readonly Member[],
   { now }: Viewer,
 ): Partial<View> {
   const records = recordsIn(requests)

@@ -1,6 +1,7 @@
 /** The plan of any request: a new one, a further signature, or a retraction. Also signs it. `act.ts` shows it. */
 
-import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
+import { modelOf } from '../../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
@@ -119,7 +120,7 @@ export function withLeftOut<P extends AnyPlan>(plan: P, leftOut: AnyPlan['leftOu
 }
 
 /** Whether a request brings the closing forward, or ends the hold after a standstill. */
-export function hastensCount({ request: { change } }: AnyRequested): boolean {
+function hastensCount({ request: { change } }: AnyRequested): boolean {
   return change.kind === 'close' || (change.kind === 'move' && change.to < change.from)
 }
 
@@ -168,8 +169,8 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
   const { change } = parts[0]!.request
   if (isVoterChange(change))
     throw new Refusal('usage', say.changeError.ofVoter, 'sign-by-voter', { kind: change.kind })
-  const member = group.members.find(({ read }) => read.record === parts[0]!.record)
-  if (change.kind === 'open' && member && isOfMeeting(memberOf(member.read)))
+  const member = modelOf(group).members.find(({ record }) => record === parts[0]!.record)
+  if (change.kind === 'open' && member && isOfMeeting(member))
     throw new Refusal('usage', say.changeError.ofMotion, 'sign-opening', {
       id: group.id,
       number: member.number,

@@ -1,5 +1,6 @@
 /** The page that lists the network's elections and this desk's drafts. */
 
+import { isExchange } from '../../../../client/verdict/json.ts'
 import { fromHex } from '../../../../core/base/bytes.ts'
 import {
   compact,

@@ -29,9 +29,9 @@ import { type DeskPage, type DeskScreen, type FieldErrors, linkTo, type PageResp
 import { actName } from '../phrases.ts'
 import { lettersOfCopyHtml } from './copy.ts'
 import { changeSigningPage } from './request.ts'
-import { groupPage, type Visit } from './visit.ts'
+import { groupActPage, type Visit } from './visit.ts'
 
-export const newRequestPage: DeskPage = groupPage('change', (texts) => texts.plans.title, answerChange, [
+export const newRequestPage: DeskPage = groupActPage('change', (texts) => texts.plans.title, answerChange, [
   'changes',
 ])
 

@@ -36,7 +36,7 @@ import { type ActSigning, signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { buttonParagraph, foldedText } from '../parts.ts'
 import { timeText } from '../phrases.ts'
-import { groupPage, type Visit } from './visit.ts'
+import { groupActPage, type Visit } from './visit.ts'
 
 /** The acts that only a page of their own can show: with their figures, or with the person whom they are about. */
 const PAGE_OF_ACT: Readonly<Record<string, string>> = {
@@ -52,7 +52,7 @@ const PAGE_OF_ACT: Readonly<Record<string, string>> = {
   remove: 'spares',
 }
 
-export const requestPage: DeskPage = groupPage('request', (texts) => texts.plans.title, answerRequest, [
+export const requestPage: DeskPage = groupActPage('request', (texts) => texts.plans.title, answerRequest, [
   'changes',
 ])
 

@@ -26,7 +26,7 @@ export interface Visit extends DeskPageRequest {
   readonly signer: RequestSigner
 }
 
-export function groupPage(
+export function groupActPage(
   path: string,
   nameTitle: (texts: Texts, election: DeskElection) => string,
   answer: (visit: Visit) => Promise<PageResponse>,

@@ -8,7 +8,7 @@ import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { listHolderOffices } from '../../model/tasks/disposal.ts'
-import { groupPage, type Visit } from '../changes/visit.ts'
+import { groupActPage, type Visit } from '../changes/visit.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { heading, type PageContent, paragraph } from '../frame/components.ts'
 import { electionForm, field, hidden } from '../frame/fields.ts'
@@ -18,7 +18,7 @@ import { signAct } from '../frame/signing.ts'
 import { type DeskPage, type FieldErrors, hasErrors, linkTo, type PageResponse } from '../page.ts'
 import { errorsIn } from '../refusals.ts'
 
-export const holdPage: DeskPage = groupPage(
+export const holdPage: DeskPage = groupActPage(
   'disposal-hold',
   (texts) => texts.elections.tasks.disposal,
   answerHold,

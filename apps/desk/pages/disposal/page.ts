@@ -12,7 +12,7 @@ import { isFailure } from '../../../office/base/error.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { verifyKeptFiles } from '../../../office/documents/report/kept-dossier.ts'
 import { checkedDossiers, findFreshDossier } from '../../model/disposal.ts'
-import { groupPage, signRequest, type Visit } from '../changes/visit.ts'
+import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
 import { pendingRequestsFor, signedHtml } from '../ending/parts.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, facts, type PageContent, paragraph } from '../frame/components.ts'
@@ -26,7 +26,11 @@ import { errorsIn } from '../refusals.ts'
 import { drawHoldForm, reasonField, wordReasonError } from './hold.ts'
 import { drawOwnFiles } from './own-files.ts'
 
-export const disposalPage: DeskPage = groupPage('disposal', (texts) => texts.elections.tasks.disposal, answer)
+export const disposalPage: DeskPage = groupActPage(
+  'disposal',
+  (texts) => texts.elections.tasks.disposal,
+  answer,
+)
 
 /** A visit with all elections that a disposal reaches. */
 interface DisposalVisit extends Visit {

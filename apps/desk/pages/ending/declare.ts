@@ -21,7 +21,7 @@ import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
-import { groupPage, signRequest, type Visit } from '../changes/visit.ts'
+import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
 import { lead, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
@@ -43,7 +43,7 @@ import {
 } from './lot.ts'
 import { pendingRequestsFor, signedHtml } from './parts.ts'
 
-export const declarePage: DeskPage = groupPage(
+export const declarePage: DeskPage = groupActPage(
   'declare',
   ({ tag }, { kind }) => translate(say.declaration.title({ kind }), tag),
   answerDeclaration,

@@ -44,7 +44,7 @@ import { leavesOutPapers } from '../../model/tasks/requests.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { groupPage, signRequest, type Visit } from '../changes/visit.ts'
+import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
 import { taskLink } from '../elections/task-parts.ts'
 import { details, heading, list, type PageContent, paragraph, subheading } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
@@ -68,13 +68,13 @@ import { drawLapsed } from '../polling/retract.ts'
 import { drawCheckedName } from '../polling/search.ts'
 import { pendingRequestsFor, signedHtml } from './parts.ts'
 
-export const releasePage: DeskPage = groupPage(
+export const releasePage: DeskPage = groupActPage(
   'release',
   (texts) => texts.elections.tasks.release,
   answerRelease,
 )
 
-export const countOthersPage: DeskPage = groupPage(
+export const countOthersPage: DeskPage = groupActPage(
   'count-others',
   (texts) => texts.elections.tasks['count-others'],
   answerForOthers,

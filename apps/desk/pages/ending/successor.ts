@@ -11,7 +11,7 @@ import { html, userText } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import { fetchDecisions } from '../../model/ending.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import { groupPage, signRequest, type Visit } from '../changes/visit.ts'
+import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
 import { paragraph } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
 import { choices, electionForm } from '../frame/fields.ts'
@@ -20,7 +20,7 @@ import { type DeskPage, linkTo, type PageResponse } from '../page.ts'
 import { linkParagraph } from '../parts.ts'
 import { pendingRequestsFor, signedHtml } from './parts.ts'
 
-export const successorPage: DeskPage = groupPage(
+export const successorPage: DeskPage = groupActPage(
   'successor',
   (texts) => texts.elections.tasks.successor,
   answerSuccession,

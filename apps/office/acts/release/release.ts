@@ -285,14 +285,12 @@ export function withReleaseChecks(
       field: [uuid],
       message: t.uncorrected({ name }),
     })),
-    ...group
-      .filter(awaitsTotals)
-      .map(({ uuid, title: name }) => ({
-        code: 'totals-missing',
-        field: [uuid],
-        message: t.uncounted({ name }),
-        isAdvisory: true,
-      })),
+    ...group.filter(awaitsTotals).map(({ uuid, title: name }) => ({
+      code: 'totals-missing',
+      field: [uuid],
+      message: t.uncounted({ name }),
+      isAdvisory: true,
+    })),
     // These have a code of their own, because a program that accepts a removal has not accepted a release.
     ...unremovable.map(({ record, person, why }) => ({
       code: 'revoked-ballot-counts',

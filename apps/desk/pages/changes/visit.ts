@@ -28,7 +28,7 @@ export interface Visit extends DeskPageRequest {
 
 export function groupActPage(
   path: string,
-  nameTitle: (texts: Texts, election: DeskElection) => string,
+  nameTitle: (texts: DeskPageRequest['texts'], election: DeskElection) => string,
   answer: (visit: Visit) => Promise<PageResponse>,
   waitsFor?: string[],
 ): DeskPage {

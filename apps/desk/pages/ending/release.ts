@@ -30,6 +30,7 @@ import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { takesUnstrikes } from '../../../office/acts/strike/unstrike.ts'
 import { mergeProblems, type Problem } from '../../../office/base/diagnostics/problem.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
+import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { idOf } from '../../../office/network/queries/request-status.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { readGroupAt } from '../../model/ending.ts'
@@ -274,7 +275,7 @@ async function showSigning(visit: Visit, plan: AnyPlan, answers: Fields): Promis
     await showPart(texts, listChecks(released, group.members)),
     mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
     heading(t.canMend),
-    [...groupBy(doubtful, (one) => homes[released.indexOf(one)]!)].map(([home, papers]) => [
+    [...groupBy(doubtful, (one) => homes[uuidsOf(released).indexOf(one.uuid)]!)].map(([home, papers]) => [
       new Set(homes).size > 1 && subheading(recordName(papers[0]!)),
       mendsHtml(visit, home, papers),
     ]),

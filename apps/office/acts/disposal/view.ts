@@ -2,7 +2,6 @@
 
 import { type Member, memberFor } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
-import { isExchange } from '../../../../client/verdict/json.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, sumOf } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'

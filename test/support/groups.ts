@@ -4,12 +4,12 @@ import type { ElectionGroup } from '../../client/queries/group.ts'
 import type { CertifiedElection } from '../../client/types.ts'
 import type { ElectionRecord } from '../../core/ledger/types.ts'
 
-/** Returns a group in which all members are selected. Its reads have only their records. */
+/** Returns a group in which all members are selected. Its reads have only their records, and a finished ceremony. */
 export function aGroup(
   records: readonly ElectionRecord[],
   kind: ElectionGroup['kind'] = 'papers',
 ): ElectionGroup {
-  const selected = records.map((record) => ({ record }) as CertifiedElection)
+  const selected = records.map((record) => ({ record, ceremony: { step: 'done' } }) as CertifiedElection)
   const members = selected.map((read, number) => ({
     number,
     name: read.record.draft.name,

@@ -8,7 +8,7 @@ import { sortBy } from '../../../core/base/lists.ts'
 import { memoize } from '../../../core/base/memoize.ts'
 import { type ElectionStatus, hasEndedWithoutResult, isUpcoming } from '../../../core/ledger/record/status.ts'
 import type { ListedElection } from '../../office/network/queries/members.ts'
-import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
+import type { CachedRead, NetworkCache } from './network-cache.ts'
 
 /** The parts of a complete group that its drafts fix. A meeting may have further motions by now. */
 export interface GroupOutline extends Pick<GroupModel, 'id' | 'kind' | 'name'> {
@@ -58,7 +58,7 @@ export async function readOutline(network: NetworkCache, id: string): Promise<Ca
 /** Returns the complete groups in a list, by the uuids of their members. */
 export async function readListedGroups(
   network: NetworkCache,
-  elections: readonly ElectionListEntry[],
+  elections: readonly ListedElection[],
 ): Promise<ReadonlyMap<string, GroupOutline>> {
   const list = { elections, administrators: elections.map(({ administrator }) => administrator) }
   const failures = failuresIn(network)

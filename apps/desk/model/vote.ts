@@ -39,8 +39,7 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
     const [pending] = await fetchPendingCopies(desk, original)
     const last = ofOriginal[0]?.member
     return {
-      original: original.record,
-      faulty: original,
+      original,
       edit: ofOriginal.find(({ member }) => member === undefined)?.uuid,
       copy: pending && (await loadElection(desk, pending.uuid)),
       hasLapsed: last?.status === 'abandoned',

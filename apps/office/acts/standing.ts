@@ -3,7 +3,7 @@
 import { storedCause } from '../../../client/causes/stored-cause.ts'
 import { storedCauseText } from '../../../client/causes/text.ts'
 import { waitLines } from '../../../client/changes/count.ts'
-import { changeText, courseLines, withdrawalLines } from '../../../client/changes/lines.ts'
+import { courseLines, withdrawalLines } from '../../../client/changes/lines.ts'
 import { originLines, provisionLines } from '../../../client/changes/provisions.ts'
 import { hasTurnout, stateText } from '../../../client/changes/status.ts'
 import type { ChangeLocale } from '../../../client/changes/texts.ts'
@@ -25,6 +25,7 @@ import { mayExceedBudget } from '../../../client/rules/budget.ts'
 import { measureQuorum, type QuorumProgress } from '../../../client/verdict/eligible.ts'
 import { compact } from '../../../core/base/lists.ts'
 import type { AnyQuestion } from '../../../core/election/question-types.ts'
+import { canElectionBeCopied } from '../../../core/ledger/changes/copy.ts'
 import { awaitsValidators } from '../../../core/ledger/mixing/review.ts'
 import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
 import { companionOf, publishesBallots, shownDraft } from '../../../core/ledger/record/companion.ts'
@@ -39,6 +40,7 @@ import type { SignatureRequest } from '../network/queries/requests.ts'
 import type { PublicationPlan } from './draft/plan.ts'
 import type { PublishedTerms } from './draft/terms.ts'
 import { plannedRecords } from './draft/view.ts'
+import { isChangeable } from './requests/subjects.ts'
 import { zoneOfElection } from './view.ts'
 /** The people that an election waits for, of whom `needed` must act. */
 export interface AwaitedPeople {
@@ -107,15 +109,9 @@ export function describeStanding(
   }
 }
 
-/** Words the change of plans that a request asks for, and the lines that tell voters of it once it is made. */
-export function describeRequest(
-  { record, asked }: SignatureRequest,
-  words: ChangeLocale,
-): { readonly change: string | undefined; readonly notice: readonly string[] } {
-  return {
-    change: asked && changeText(asked.change, record, words),
-    notice: (asked?.change.kind === 'withdraw' ? withdrawalLines : courseLines)(record, words),
-  }
+/** Words a change of plans that is made, for voters. */
+export function wordNotice({ record, asked }: SignatureRequest, words: ChangeLocale): readonly string[] {
+  return (asked?.change.kind === 'withdraw' ? withdrawalLines : courseLines)(record, words)
 }
 
 /** Returns the code of the cause for which an election has ended without a result, and its sentence. */
@@ -183,4 +179,10 @@ export function publishedTermsOf(
     custody: custodyOf(member, offices),
     original: originalsOf(member, versions)[0]?.record,
   }
+}
+
+/** Whether a copy could take an election's place, now or after a cancellation. */
+export function isCorrectable(member: Member, now: number): boolean {
+  if (member.isDisposalScheduled) return false
+  return isChangeable(member, now) || (canElectionBeCopied(member.record) && member.successor === undefined)
 }

@@ -4,13 +4,9 @@
  */
 
 import type { Member } from '../../../../client/group/member.ts'
-import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
-import { administratorOf } from '../../../../core/ledger/record/registrars.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
-import { isChangeable } from '../../../office/acts/requests/subjects.ts'
-import { type MemberOrRecord, toRecord } from '../../../office/network/queries/records.ts'
+import { isCorrectable } from '../../../office/acts/standing.ts'
 import { requestsOf, type SignatureRequest } from '../../../office/network/queries/requests.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { isSameKey } from '../../store/keys.ts'
@@ -24,8 +20,7 @@ export const GIVEN_UP = 'correction'
 
 export interface PendingCorrection {
   /** The election or ballot paper with the mistake. */
-  readonly faulty: Member
-  readonly original: ElectionRecord
+  readonly original: Member
   /** The uuid of this desk's unpublished draft. */
   readonly edit?: string | undefined
   /** The published copy. It takes the original's place when its roll is accepted. */
@@ -36,20 +31,13 @@ export interface PendingCorrection {
 
 export type CorrectionStage = 'edit' | 'cancel' | 'publish' | 'roll'
 
-export function isAdministratorOf(election: MemberOrRecord, { administrator }: ElectionSnapshot): boolean {
-  return isSameKey(administrator, administratorOf(toRecord(election)))
-}
-
-/** Whether a copy could take an election's place, now or after a cancellation. */
-export function isCorrectable(election: MemberOrRecord, now: number): boolean {
-  const record = toRecord(election)
-  if (record.disposal?.scheduled) return false
-  return isChangeable(record, now) || (canElectionBeCopied(record) && record.course?.successor === undefined)
+export function isAdministratorOf(member: Member, { administrator }: ElectionSnapshot): boolean {
+  return isSameKey(administrator, member.administrator)
 }
 
 /** Whether a correction is begun, and neither finished nor given up. */
 export function isUnfinished(correction: PendingCorrection, { now, files }: ElectionSnapshot): boolean {
-  const { faulty: original, edit, copy, hasLapsed = false } = correction
+  const { original, edit, copy, hasLapsed = false } = correction
   if (!isCorrectable(original, now)) return false
   if (edit !== undefined || copy !== undefined) return true
   if (!hasEndedWithoutResult(original)) return cancellationsOf(correction, now).length > 0
@@ -65,7 +53,7 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
 export function cancellationsOf(
-  { original, edit }: { readonly original: MemberOrRecord; readonly edit?: string | undefined },
+  { original, edit }: { readonly original: Member; readonly edit?: string | undefined },
   now: number,
 ): readonly SignatureRequest[] {
   return requestsOf([original], now).filter(
@@ -78,7 +66,7 @@ export function cancellationsOf(
 }
 
 export function correctionStage(correction: PendingCorrection, now: number): CorrectionStage {
-  const { faulty: original, edit, copy } = correction
+  const { original, edit, copy } = correction
   if (hasEndedWithoutResult(original)) return copy !== undefined && edit === undefined ? 'roll' : 'publish'
   const canWithdraw = edit !== undefined && original.roll === undefined
   return canWithdraw || cancellationsOf(correction, now).length === 0 ? 'edit' : 'cancel'
@@ -86,7 +74,7 @@ export function correctionStage(correction: PendingCorrection, now: number): Cor
 
 /** Returns the next step of an unfinished correction. In the stage `roll`, it is a task of the copy. */
 export function correctionTask(correction: PendingCorrection, snapshot: ElectionSnapshot): TaskStatus {
-  const { faulty: original, copy } = correction
+  const { original, copy } = correction
   const { now, nameOf, isRemoved } = snapshot
   const waitingFor = (names: readonly string[]): TaskStatus => awaiting('correction', names, 1)
 

@@ -2,7 +2,6 @@ import type { Member } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { compact } from '../../../../core/base/lists.ts'
-import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
 import type { MadeChange } from '../../../../core/ledger/types.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
 import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
@@ -42,7 +41,8 @@ export function groupOf(request: SignatureRequest, snapshot: ElectionSnapshot): 
 /** Finds a made change of a voter on the first paper that has it. Its parts share their block and their reason. */
 function firstAlike({ member, asked }: SignatureRequest, papers: readonly Member[]): string | undefined {
   const made = member.changes.find(({ request }) => request === asked)
-  if (made === undefined || !isVoterChange(made.request.change)) return undefined
+  if (made === undefined || !('spare' in made.request.change || 'credential' in made.request.change))
+    return undefined
 
   const markOf = ({ time, request }: MadeChange): string =>
     [time, request.change.kind, request.expiresAt, request.reason].join()

@@ -37,7 +37,7 @@ export function voteTasks(current: CurrentElection): VoteTasks {
   })
 
   // A result could influence the people who are still to vote on the corrected paper.
-  const lacksPaper = corrections.some(({ faulty }) => hasEndedWithoutResult(faulty))
+  const lacksPaper = corrections.some(({ original }) => hasEndedWithoutResult(original))
   const ownTasks = tasksOf(snapshot).map((task) =>
     lacksPaper && task.id === 'release' && task.state === 'todo'
       ? { ...task, ...blocked(task.id, 'others-vote') }
@@ -77,8 +77,8 @@ function split(election: DeskElection, tasks: readonly ClerkTask[]): VoteTasks {
 function covers(step: VoteTask, { id, election, request }: VoteTask): boolean {
   if (id === step.id && (election.snapshot === step.election.snapshot || id === 'successor')) return true
   const correction = step.correction!
-  if (request?.member.uuid !== correction.faulty.uuid) return false
-  if (id === 'tell-voters') return hasEndedWithoutResult(correction.faulty)
+  if (request?.member.uuid !== correction.original.uuid) return false
+  if (id === 'tell-voters') return hasEndedWithoutResult(correction.original)
   return cancellationsOf(correction, election.snapshot.now).some(
     (cancellation) => cancellation.id === request.id,
   )

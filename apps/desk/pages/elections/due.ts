@@ -3,7 +3,8 @@
 import { compact } from '../../../../core/base/lists.ts'
 import { hasCountBegun, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { describeRequest } from '../../../office/acts/standing.ts'
+import { wordAct } from '../../../office/acts/requests/overview.ts'
+import { wordNotice } from '../../../office/acts/standing.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import type { SignatureRequest } from '../../../office/network/queries/requests.ts'
@@ -107,7 +108,7 @@ async function drawStart(
     return electionForm('letters', election.uuid, submitRow(label, 'propose', kind))
 
   if (!correction || address) return buttonParagraph(address!, label, kind)
-  return editForm(correction.faulty.uuid, [correction.hasLapsed && trusteesField(request), submit])
+  return editForm(correction.original.uuid, [correction.hasLapsed && trusteesField(request), submit])
 }
 
 /** Names a task, and its ballot paper if that has letters of its own. */
@@ -139,7 +140,7 @@ function exitsHtml(
   return (
     stage === 'publish' &&
     electionForm('election', uuid, [
-      hidden('cancelled', correction.faulty.uuid),
+      hidden('cancelled', correction.original.uuid),
       button(texts.correction.giveUp, undefined, 'plain'),
     ])
   )
@@ -152,7 +153,7 @@ export async function subjectOf(
   { id, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): Promise<HtmlPart> {
   const t = texts.elections
-  if (correction) return html`${texts.correction.title}: ${recordName(correction.faulty)}`
+  if (correction) return html`${texts.correction.title}: ${recordName(correction.original)}`
   if (id === 'paper') {
     const { step, atRisk: count } = files.paper ?? {}
     return count ? texts.paper[step === 'unclear' ? 'toFind' : 'atRisk']({ count }) : undefined
@@ -169,7 +170,7 @@ export async function subjectOf(
     return member.uuid !== uuid && (kind === 'motion' || request.follows)
       ? html`${t.tasks[id]}: ${recordName(member)}`
       : undefined
-  const change = lineHtml(describeRequest(request, await loadChangeLocale(texts, member)).change!)
+  const change = lineHtml(wordAct(member, asked.change, await loadChangeLocale(texts, member)))
   if (id === 'requests') return html`${texts.plans.requests}: ${change}`
   return id === 'tell-voters' ? html`${t.tasks[id]}: ${change}` : change
 }
@@ -214,7 +215,7 @@ async function messageOf(
   const lines = compact([
     ...(isForAll ? [name] : changed.map(({ title }) => title)),
     ...(kind === undefined ? [t.correctedText, t.from({ time: time(member.opensAt) })] : []),
-    ...describeRequest(made, words).notice,
+    ...wordNotice(made, words),
     isBeforeClosing(member) && t.until({ time: time(member.closesAt) }),
     kind === undefined && needsLetters && own.publish.letters({ areKept: false }),
   ])

@@ -18,17 +18,19 @@ import {
   isUpcoming,
   takesBallots,
 } from '../../../../core/ledger/record/status.ts'
+import { isCorrectable } from '../../../office/acts/standing.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
+import type { ListedElection } from '../../../office/network/queries/members.ts'
 import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { fetchPublishedPoll } from '../../model/groups.ts'
 import { type ElectionListRow, entriesOf, type GroupOutline, readListedGroups } from '../../model/listing.ts'
 import { readPlace } from '../../model/members.ts'
-import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
+import type { NetworkCache } from '../../model/network-cache.ts'
 import { findOldVotes } from '../../model/old-votes.ts'
-import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
+import { isAdministratorOf } from '../../model/tasks/correction.ts'
 import { isToDo } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type CurrentElection, voteTasks } from '../../model/tasks/vote.ts'
@@ -90,7 +92,7 @@ export const electionsPage: DeskPage = {
       request,
       entries.map(({ first }) => first.uuid),
     )
-    const rowsIn = (belongs: (election: ElectionListEntry) => boolean): readonly Html[] =>
+    const rowsIn = (belongs: (election: ListedElection) => boolean): readonly Html[] =>
       entries
         .filter(({ first }) => belongs(first))
         .map((entry) => drawEntry(inZone(request, zones.get(entry.first.uuid)), entry, authors))
@@ -144,7 +146,7 @@ export const electionsPage: DeskPage = {
 /** Names the most urgent task of each election in which a request concerns this registrar. */
 async function drawReminders(
   request: DeskPageRequest,
-  elections: readonly ElectionListEntry[],
+  elections: readonly ListedElection[],
   outlines: ReadonlyMap<string, GroupOutline>,
 ): Promise<readonly Html[]> {
   const t = request.texts.elections
@@ -171,13 +173,13 @@ async function drawReminders(
 /** Loads this clerk's votes that can have requests. Those with files at this desk take precedence. */
 async function loadBusyVotes(
   desk: DeskPageRequest,
-  elections: readonly ElectionListEntry[],
+  elections: readonly ListedElection[],
   outlines: ReadonlyMap<string, GroupOutline>,
 ): Promise<readonly CurrentElection[]> {
   const folders = new Set(await electionsIn(desk.folder))
-  const isOwn = ({ uuid }: ElectionListEntry): boolean =>
+  const isOwn = ({ uuid }: ListedElection): boolean =>
     folders.has(uuid) || folders.has(outlines.get(uuid)?.id ?? '')
-  const rank = (one: ElectionListEntry): number =>
+  const rank = (one: ListedElection): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = sortBy(elections, rank).slice(-REQUESTS_READ_MAX)
   const members = await desk.network!.knownMembers(newest.map(({ uuid }) => uuid))
@@ -197,15 +199,15 @@ async function loadBusyVotes(
   const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
     isRegistrar(snapshot) ||
     isToDo(snapshot, 'disposal-due') ||
-    corrections.some(({ faulty }) => isAdministratorOf(faulty, snapshot))
+    corrections.some(({ original }) => isAdministratorOf(original, snapshot))
   return compact([...loaded.values()]).filter(isConcerned)
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */
 async function withoutExchanges(
   network: NetworkCache,
-  elections: readonly ElectionListEntry[],
-): Promise<readonly ElectionListEntry[]> {
+  elections: readonly ListedElection[],
+): Promise<readonly ListedElection[]> {
   const administrators = elections.map(({ administrator }) => administrator)
   const hasSafeguards = elections.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(
@@ -221,7 +223,7 @@ async function withoutExchanges(
  */
 async function loadAuthors(
   network: NetworkCache,
-  elections: readonly ElectionListEntry[],
+  elections: readonly ListedElection[],
 ): Promise<ReadonlyMap<string, string>> {
   if (countDistinct(elections, ({ administrator }) => administrator) < 2) return new Map()
   const offices = await network.knownOffices()

@@ -71,5 +71,5 @@ function findCorrection(
   { uuid }: Member,
   corrections: readonly PendingCorrection[],
 ): PendingCorrection | undefined {
-  return corrections.find(({ faulty }) => faulty.uuid === uuid)
+  return corrections.find(({ original }) => original.uuid === uuid)
 }

@@ -1,7 +1,6 @@
 /** Links tasks to their pages, and draws their deadlines there and in the list of tasks. */
 
 import { joinSentences } from '../../../../client/format/format.ts'
-import { isVoterChange } from '../../../../core/ledger/changes/allowed.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -47,7 +46,7 @@ export function addressOf(
   if (correction?.edit && state === 'todo') return linkTo('correction', correction.edit)
   if (request && (id === 'requests' || id === 'correction') && state === 'todo')
     // Only the page for spare codes can show which person a request is about.
-    return request.asked && isVoterChange(request.asked.change) && request.asked.change.kind !== 'remove'
+    return request.asked && 'spare' in request.asked.change
       ? linkTo('spares', uuid, { request: request.id })
       : linkTo('request', uuid, { request: request.id, does: 'sign' })
   if (id === 'finish-change') return linkTo('spares', uuid, { request: snapshot.files.lagging![0]! })
@@ -133,7 +132,7 @@ export function awaitedHtml(
     sentence(names.slice(apart), needed - apart),
     mayNeedOperators && remark(texts.disclosure.held),
     id === 'codes' && namesMaker(snapshot) && remark(texts.codes.withoutMaker),
-    foldedText(texts, `text-${id}-${correction?.faulty.uuid ?? request?.id ?? ''}`, t.askThem, text),
+    foldedText(texts, `text-${id}-${correction?.original.uuid ?? request?.id ?? ''}`, t.askThem, text),
   ])
 }
 

@@ -8,7 +8,6 @@ import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
 import { sha256Hex } from '../../../../core/base/sha256.ts'
-import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
 import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { isPlanChange } from '../../../../core/ledger/record/changes-ssz.ts'
@@ -27,7 +26,7 @@ import {
 import { isSameRegistrarAct, withoutEvidence } from '../../../../core/ledger/record/requests-ssz.ts'
 import { isDisclosureReason, isOnlineCountAccepted } from '../../../../core/ledger/record/secrecy.ts'
 import { hasResult, isBeforeCount, statusOf, type WithStatus } from '../../../../core/ledger/record/status.ts'
-import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
 import { countMissingSignatures } from '../../../../core/ledger/requests/waiting.ts'
 import type {
@@ -87,11 +86,6 @@ export function idOf(requested: AnyRequested): string {
 
 export function isChange<T extends AnyRequested>(requested: T): requested is T & RequestedChange {
   return isPlanChange(requested.request.change)
-}
-
-/** Describes why an act is impossible in an election of any protocol version; undefined if it is possible. */
-export function obstacleTo(record: ElectionRecord, act: WholeAct, now: number): string | undefined {
-  return isPlanChange(act) ? faultOfChange(record, act, now) : findRegistrarActError(record, act, now)
 }
 
 type Pending = AnyRequested & Pick<WaitingRequest, 'signers' | 'retracted'>
@@ -195,7 +189,7 @@ export function outcomeOf<A extends WholeAct>(
 
   // The signers of a request for several elections may all have their seats in the other ones.
   const isUnsigned = pending.signers.length === 0 && (pending.whole?.elections ?? 1) > 1
-  const isOpen = (signers.length > 0 || isUnsigned) && obstacleTo(record, request.change, now) === undefined
+  const isOpen = (signers.length > 0 || isUnsigned) && findObstacle(record, request.change, now) === undefined
 
   const outdatedBy = isOpen ? findLaterDecisions(common, group) : []
   if (outdatedBy.length > 0) return { ...common, state: 'lapsed', signers, missing, outdatedBy }

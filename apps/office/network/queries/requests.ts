@@ -37,7 +37,7 @@ import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ChangeRequest, ElectionRecord, PlanChange, WholeAct } from '../../../../core/ledger/types.ts'
 import { includesBytes } from '../../base/lists.ts'
 import { isTooOld } from '../require-version.ts'
-import { type MemberOrRecord, recordsIn, toRecord } from './records.ts'
+import { type MemberOrRecord, toRecord } from './records.ts'
 import {
   type AnyStatus,
   countDeadline,
@@ -104,15 +104,6 @@ export function requestsOf(
           ]),
     )
     .filter((request) => request.missing > 0 || (request.follows && isCurrent(request, now)))
-}
-
-/** Like {@link requestsOf}, for members. */
-export function listRequests(
-  members: readonly Member[],
-  now: number,
-  group: readonly Member[] = members,
-): readonly SignatureRequest[] {
-  return requestsOf(recordsIn(members), now, recordsIn(group))
 }
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */

@@ -1,18 +1,14 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 
 import { shell } from '../../../core/base/shell.ts'
+import { unseenProblems, type VoterDecision } from '../../office/acts/code-change/code-change.ts'
+import { type NamedVoterChange, planNamedVoterChange } from '../../office/acts/code-change/named-voter.ts'
+import { entryText, voterChangeJson } from '../../office/acts/code-change/view.ts'
 import {
   endedPaperWarnings,
-  unseenProblems,
-  type VoterDecision,
-} from '../../office/acts/code-change/code-change.ts'
-import {
   fetchVoterGroup,
-  type NamedVoterChange,
-  planNamedVoterChange,
   withRegistersOf,
-} from '../../office/acts/code-change/named-voter.ts'
-import { entryText, voterChangeJson } from '../../office/acts/code-change/view.ts'
+} from '../../office/acts/code-change/voter-group.ts'
 import { textOf, warn } from '../../office/base/diagnostics/message.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { personKey } from '../../office/importing/voters/directory.ts'

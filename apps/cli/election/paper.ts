@@ -1,6 +1,7 @@
 /** Implements `psephos election paper`. */
 
-import { planCountedTotals, TOTALS } from '../../office/acts/paper/paper-count.ts'
+import { TOTALS } from '../../office/acts/paper/paper-count.ts'
+import { planCountedTotals } from '../../office/acts/paper/totals-file.ts'
 import type { DisclosureOptions } from '../../office/acts/requests/disclosure.ts'
 import { viewerOf } from '../../office/acts/view-lines.ts'
 import { readInput } from '../../office/base/files/read-write.ts'
@@ -17,8 +18,8 @@ export async function runPaper(
 ): Promise<void> {
   await withOffice('registrar', options, context, async (session) => {
     const plan = await planCountedTotals(session, uuid, file, await readInput(file, PAPER_COUNT_BYTES_MAX))
-    const { record, isStated } = plan.parts[0]!
-    if (isStated) return context.end(printReport(TOTALS.report([record], plan, viewerOf(session)), context))
+    const { member, isStated } = plan.parts[0]!
+    if (isStated) return context.end(printReport(TOTALS.report([member], plan, viewerOf(session)), context))
     const { json } = await runAct(TOTALS, plan, session, context, {
       isRoutine: true,
       accepting: options,

@@ -2,25 +2,20 @@
 
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import type { CertifiedElection } from '../../../client/types.ts'
+import { type CertifiedMember, type Member, memberOf } from '../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../core/base/bytes.ts'
-import { mapAsync } from '../../../core/base/lists.ts'
-import { isVoterChange, openRequests } from '../../../core/ledger/changes/allowed.ts'
+import { flatMapAsync } from '../../../core/base/lists.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
-import { madeChanges } from '../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../core/ledger/record/group.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
+import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import { describeVoterChanges } from '../../office/acts/code-change/code-change.ts'
+import { toMember } from '../../office/acts/strike/standing.ts'
+import { say } from '../../office/base/diagnostics/message.ts'
+import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { createReadCache } from '../../office/base/files/read-cache.ts'
 import { changesMaker } from '../../office/importing/drafts/copy.ts'
-import { cancelledWithSpares, isFirstPaper } from '../../office/network/queries/papers.ts'
-import { requestId } from '../../office/network/queries/request-status.ts'
-import {
-  ADDED_FILE,
-  type PaperRegister,
-  type SharedRegisters,
-} from '../../office/register/codes/changes/added.ts'
+import { cancelledWithSpares } from '../../office/network/queries/papers.ts'
+import { ADDED_FILE, type SharedRegisters } from '../../office/register/codes/changes/added.ts'
 import { type CopyOptions, keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
 import { registersIn } from '../../office/register/codes/forget.ts'
@@ -36,11 +31,23 @@ import { isSameKey } from '../store/keys.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import { ifExists } from '../store/small-files.ts'
 import type { Desk } from './desk.ts'
-import { ownRecord, type PublishedElection, readPlace, recordsIn, recordsOf } from './members.ts'
+import { type PublishedElection, readPlace } from './members.ts'
 
-/** Returns the id of the folder that has the codes of a record of this election's vote. */
-export function codesHomeOf({ voteId }: Pick<PublishedElection, 'voteId'>, record: ElectionRecord): string {
-  return isFirstPaper(record) ? voteId : record.draft.uuid
+/** The registers at this desk, each with its election. */
+export type DeskRegisters = SharedRegisters<{ readonly read: CertifiedMember; readonly register: string }>
+
+/** Whether an election's codes were made together with those of the other ballot papers. */
+function sharesCodes({ codesId, membership }: Member): boolean {
+  return codesId === membership?.id
+}
+
+/** Returns the id of the folder that has the codes of a member of this election's vote. */
+export function codesHomeOf(
+  { voteId }: Pick<PublishedElection, 'voteId'>,
+  one: Member | ElectionRecord,
+): string {
+  const member = toMember(one)
+  return sharesCodes(member) ? voteId : member.uuid
 }
 
 /** Whether the codes that were first made for `id` are those of this election's ballot papers. */
@@ -48,18 +55,15 @@ export function areSeriesCodes({ group }: Pick<PublishedElection, 'group'>, id: 
   return group?.kind === 'papers' && group.id === id
 }
 
-/** Returns the path of the register of a record's accepted roll, if this desk has it. */
-export function registerFor(
-  election: PublishedElection,
-  record: ElectionRecord,
-): Promise<string | undefined> {
+/** Returns the path of the register of a member's accepted roll, if this desk has it. */
+export function registerFor(election: PublishedElection, member: Member): Promise<string | undefined> {
   const { folder } = election
-  const home = codesHomeOf(election, record)
+  const home = codesHomeOf(election, member)
   const path = join(folder.path, '..', home)
   return registerIn(
     home === folder.uuid ? folder : { path, credentials: fileIn(path, 'credentials') },
-    record.roll && toHex(record.roll.hash),
-    isFirstPaper(record) ? record.draft.uuid : '',
+    member.roll && toHex(member.roll.hash),
+    sharesCodes(member) ? member.uuid : '',
   )
 }
 
@@ -85,53 +89,54 @@ export function hasCodesIn(directory: string): boolean {
 }
 
 /** Returns the cancelled ballot papers that gave out spares. */
-export function cancelledIn({ papers }: PublishedElection): readonly CertifiedElection[] {
-  return papers ? cancelledWithSpares(papers) : []
+export function cancelledIn({ papers }: PublishedElection): readonly CertifiedMember[] {
+  return papers ? cancelledWithSpares(papers).map(memberOf) : []
 }
 
-/** Pairs each of these records with its register. `all` is the register of all voters. */
-export async function knownRegisters(election: PublishedElection, all: string): Promise<SharedRegisters> {
-  const paired = async (record: ElectionRecord): Promise<readonly PaperRegister[]> => {
-    const register = election.papers === undefined ? all : await registerFor(election, record)
-    return register === undefined ? [] : [{ read: { record }, register }]
-  }
-  const papers = await mapAsync(recordsOf(election), paired)
-  const cancelled = await mapAsync(cancelledIn(election), ({ record }) => paired(record))
-  return { all, papers: papers.flat(), cancelled: cancelled.flat() }
+/** Pairs the members with the registers that this desk has. `all` is the register of all voters. */
+export async function knownRegisters(election: PublishedElection, all: string): Promise<DeskRegisters> {
+  const pair = (members: readonly CertifiedMember[]) =>
+    flatMapAsync(members, async (read) => {
+      const register = election.papers ? await registerFor(election, read) : all
+      return register === undefined ? [] : [{ read, register }]
+    })
+  return { all, papers: await pair(election.members), cancelled: await pair(cancelledIn(election)) }
 }
 
 /** Returns this desk's files of the election that the visited one corrects. */
 export async function findOldFiles(
   { network, folder: desk }: Pick<Desk, 'network' | 'folder'>,
   election: PublishedElection,
-  copy: Parameters<typeof keepsCodes>[1] | undefined = ownRecord(election),
+  copy: Pick<Member, 'corrects' | 'terms'> | undefined = election.single,
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes' | 'registerOf'> | undefined> {
-  const corrects = copy && companionOf(copy).corrects
-  if (corrects === undefined) return undefined
+  if (copy?.corrects === undefined) return undefined
 
-  const { value: position } = await readPlace(network!, corrects)
-  if (position?.read === undefined)
-    throw new OfficeError('no-peer', `no peer shows election ${corrects}; try again`)
-  const { record } = position.read
-  const oldRegister = await registerFor({ ...election, voteId: position.voteId }, record)
+  const { value: position } = await readPlace(network!, copy.corrects)
+  const original = position?.read
+  if (!position || !original) throw new Refusal('no-peer', say.striking.unread({ election: copy.corrects }))
+  const oldRegister = await registerFor({ ...election, voteId: position.voteId }, original)
   if (oldRegister === undefined) return undefined
 
-  const oldCodes = await codesFor(desk, position, record, oldRegister)
-  const hasCodes = keepsCodes(record, copy!) && hasCodesIn(oldCodes)
-  return { oldRegister, registerOf: (paper) => registerFor(election, paper), ...(hasCodes && { oldCodes }) }
+  const oldCodes = await codesFor(desk, position, original, oldRegister)
+  const hasCodes = !original.terms.returnCodes && !copy.terms.returnCodes && hasCodesIn(oldCodes)
+  return {
+    oldRegister,
+    registerOf: (paper) => registerFor(election, toMember(paper)),
+    ...(hasCodes && { oldCodes }),
+  }
 }
 
 /** Returns the directory for the codes of a register. Ballot papers and their copies use those of the series. */
 async function codesFor(
   desk: DeskFolder,
   position: Pick<PublishedElection, 'group'>,
-  record: ElectionRecord,
+  member: Member,
   register: string,
 ): Promise<string> {
   const directory = dirname(register)
   if (basename(register) !== 'register.csv' || hasCodesIn(directory)) return directory
-  if (isFirstPaper(record)) return dirname(directory)
-  const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).progress.read()
+  if (sharesCodes(member)) return dirname(directory)
+  const { codesFrom = '' } = await new ElectionFolder(desk, member.uuid).progress.read()
   return areSeriesCodes(position, codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
 }
 
@@ -145,7 +150,10 @@ export async function mayKeepLetters(
 ): Promise<boolean> {
   if (original.roll === undefined || changesMaker(original, copy)) return false
   if (!isSameKey(registrar, original.roll.registrar)) return keepsCodes(original, copy)
-  return (await findOldFiles(desk, election, copy))?.oldCodes !== undefined
+  return (
+    (await findOldFiles(desk, election, { corrects: companionOf(copy).corrects, terms: provisionsOf(copy) }))
+      ?.oldCodes !== undefined
+  )
 }
 
 /** A long register takes seconds to read, and a mailing's page asks for it every second. */
@@ -153,8 +161,8 @@ const cache = createReadCache<VoterRegister>()
 
 /** Loads an election's register of voters. Undefined if no voter has changed, or this desk has no register. */
 export async function loadChangedRegister(election: PublishedElection): Promise<VoterRegister | undefined> {
-  const records = [...recordsOf(election), ...recordsIn(cancelledIn(election))]
-  if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
+  const version = describeVoterChanges([...election.members, ...cancelledIn(election)], Date.now())
+  if (version === undefined) return undefined
   const all = await wholeRegister(election)
   if (all === undefined) {
     cache.forget()
@@ -163,11 +171,7 @@ export async function loadChangedRegister(election: PublishedElection): Promise<
 
   const registers = await knownRegisters(election, all)
   const files = [all, join(all, '..', ADDED_FILE), ...registers.papers.map(({ register }) => register)]
-  const version = records.map((record) => [
-    statusOf(record),
-    [...madeChanges(record), ...openRequests(record, Date.now())].map(({ request }) => requestId(request)),
-    madeChanges(record).length,
-  ])
+
   return cache.read(files, () => loadVoterRegister(registers), version)
 }
 
@@ -200,12 +204,10 @@ export async function loadSpareLetters(
 /** Returns the id under which an election's voters change. Ballot papers and their copies share one. */
 export async function fetchVotersHome(
   { network }: Pick<Desk, 'network'>,
-  record: ElectionRecord,
+  one: Member | ElectionRecord,
 ): Promise<string> {
-  const { uuid } = record.draft
+  const member = toMember(one)
   const position =
-    isCorrectedElectionCopy(record) || isFirstPaper(record)
-      ? (await readPlace(network!, uuid)).value
-      : undefined
-  return position?.group.kind === 'papers' ? position.voteId : uuid
+    member.corrects || sharesCodes(member) ? (await readPlace(network!, member.uuid)).value : undefined
+  return position && areSeriesCodes(position, position.voteId) ? position.voteId : member.uuid
 }

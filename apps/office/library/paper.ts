@@ -3,7 +3,8 @@
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { requireNameless } from '../acts/code-change/named-voter.ts'
-import { planCountedTotals, TOTALS } from '../acts/paper/paper-count.ts'
+import { TOTALS } from '../acts/paper/paper-count.ts'
+import { planCountedTotals } from '../acts/paper/totals-file.ts'
 import { CARRY, type CarryFiles, planCarry } from '../acts/strike/carried-strikes.ts'
 import {
   findListedVoters,

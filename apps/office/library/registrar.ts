@@ -10,13 +10,9 @@ import {
   planNamedSignature,
   planNamedSuccession,
 } from '../acts/by-name.ts'
-import {
-  fetchVoterGroup,
-  findVoter,
-  planNamedVoterChange,
-  withRegistersOf,
-} from '../acts/code-change/named-voter.ts'
+import { planNamedVoterChange } from '../acts/code-change/named-voter.ts'
 import { voterChangeJson } from '../acts/code-change/view.ts'
+import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/voter-group.ts'
 import { fetchRequestHistory } from '../acts/earlier-run.ts'
 import { planNamedMotion, writeMotions } from '../acts/meeting/named.ts'
 import { MOTION } from '../acts/meeting/view.ts'

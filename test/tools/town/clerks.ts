@@ -9,12 +9,8 @@ import { withConsequences } from '../../../apps/office/acts/consequences/consequ
 import { fetchWeightFacts } from '../../../apps/office/acts/consequences/public-figures.ts'
 import { contestsOf } from '../../../apps/office/acts/declaration/contests.ts'
 import { planDeclaration } from '../../../apps/office/acts/declaration/declaration.ts'
-import {
-  joinTotals,
-  planCountedTotals,
-  planTotals,
-  TOTALS,
-} from '../../../apps/office/acts/paper/paper-count.ts'
+import { joinTotals, planTotals, TOTALS } from '../../../apps/office/acts/paper/paper-count.ts'
+import { planCountedTotals } from '../../../apps/office/acts/paper/totals-file.ts'
 import type { JointTotalsPlan } from '../../../apps/office/acts/paper/totals-plan.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/acts/plan.ts'
 import { planRelease } from '../../../apps/office/acts/release/release.ts'

@@ -1,8 +1,7 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
 
+import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { collect } from '../../../../core/base/lists.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import {
   type CarryComparison,
   checkCarried,
@@ -10,6 +9,7 @@ import {
 } from '../../../office/acts/release/carried-notes.ts'
 import type { Registers } from '../../../office/acts/release/release.ts'
 import { fetchCarriedStrikes } from '../../../office/acts/strike/carried-strikes.ts'
+import { toMember } from '../../../office/acts/strike/standing.ts'
 import {
   fetchMissedRevocations,
   type MissedRevocation,
@@ -20,20 +20,15 @@ import { type Desk, folderOf } from '../desk.ts'
 import { findAcceptedRegisters } from '../enrolment/registers.ts'
 import { unlessFailed } from '../failures.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
-import { hasUuid, originalsIn, recordsOf } from '../members.ts'
 import { loadChangedRegister, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
 import { loadPaperPeople } from './people.ts'
 
 /** Returns this desk's register of an election, or else its registers of the election's tickets. */
-async function findRegisters(
-  desk: Desk,
-  home: DeskElection,
-  record: ElectionRecord,
-): Promise<readonly string[]> {
-  const register = await registerFor(home, record)
+async function findRegisters(desk: Desk, home: DeskElection, member: Member): Promise<readonly string[]> {
+  const register = await registerFor(home, member)
   if (register !== undefined) return [register]
-  const election = await loadElection(desk, record.draft.uuid)
+  const election = await loadElection(desk, member.uuid)
   return election?.snapshot.exchanges?.length ? [...(await findAcceptedRegisters(election)).values()] : []
 }
 
@@ -41,8 +36,8 @@ async function findRegisters(
 async function compareWithOriginal(
   desk: Desk,
   home: DeskElection,
-  copy: ElectionRecord,
-  original: ElectionRecord | undefined = originalsIn(home, copy)[0],
+  copy: Member,
+  original: Member | undefined = originalsOf(copy, home.versions)[0],
 ): Promise<CarryComparison<KnownVoter> | undefined> {
   if (original === undefined) return undefined
   const [register, ...others] = await findRegisters(desk, home, copy)
@@ -52,18 +47,18 @@ async function compareWithOriginal(
   const client = await desk.network!.client()
   // A voter who showed a code from a telephone can be in no register.
   const carried = await unlessFailed(
-    fetchCarriedStrikes(client, copy, {
+    fetchCarriedStrikes(client, copy.record, {
       register,
       oldRegister,
       otherRegisters: [...others, ...oldOthers],
-      registerOf: (other) => registerFor(home, other),
+      registerOf: (other) => registerFor(home, toMember(other)),
     }),
     'register-unfit',
   )
   if (carried === undefined) return undefined
 
   const find = tracerOf((await loadPaperPeople(home)) ?? [])
-  const lacking = await fetchUncarried(client, copy, carried.voters)
+  const lacking = await fetchUncarried(client, copy.record, carried.voters)
   const people = collect(lacking, ({ person }) => find(person))
   return {
     found: carried.voters.length + carried.settled - lacking.length + people.length,
@@ -75,9 +70,9 @@ async function compareWithOriginal(
 export async function findUncarriedTicks(
   desk: Desk,
   home: DeskElection,
-  copy: ElectionRecord,
+  copy: Member,
 ): Promise<readonly KnownVoter[] | undefined> {
-  const decision = home.papers && { copies: { [copy.draft.uuid]: 'yes' as const } }
+  const decision = home.papers && { copies: { [copy.uuid]: 'yes' as const } }
   return (await compareWithOriginal(desk, home, copy))?.uncarried.map((voter) => ({ ...voter, ...decision }))
 }
 
@@ -89,13 +84,15 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
       return home && loadChangedRegister(home)
     },
     findUncarried: async (record) => {
-      const home = homes.find((candidate) => recordsOf(candidate).some(hasUuid(record.draft.uuid)))
+      const home = homes.find(({ members }) => members.some(({ uuid }) => uuid === toMember(record).uuid))
       if (home === undefined) return undefined
       const client = await desk.network!.client()
       return checkCarried(client, record, async (copy, original) => {
-        const { uuid } = copy.draft
+        const { uuid } = toMember(copy)
         const file = await paperFileOf(home.papers ? home.folder : folderOf(desk, uuid)).read()
-        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy, original)
+        return new Map(refusedIn(file)).has(uuid)
+          ? 'void'
+          : compareWithOriginal(desk, home, toMember(copy), toMember(original))
       })
     },
   }
@@ -107,6 +104,6 @@ export async function findMissedRevocations(
   home: DeskElection,
 ): Promise<readonly MissedRevocation[]> {
   const register =
-    home.papers && recordsOf(home).some(isCorrectedElectionCopy) && (await loadChangedRegister(home))
+    home.papers && home.members.some(({ corrects }) => corrects) && (await loadChangedRegister(home))
   return register ? fetchMissedRevocations(await network!.client(), register) : []
 }

@@ -1,14 +1,13 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
 
-import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
-import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { strikesOf, toMember } from '../../../office/acts/strike/standing.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
-import { type GroupSelection, hasUuid, originalsIn, readPlace, recordsOf, uuidsOf } from '../members.ts'
+import { type PublishedElection, readPlace, uuidsOf } from '../members.ts'
 import { ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */
@@ -23,28 +22,27 @@ export interface UncopiedVoters {
 }
 
 /** Counts the voters whose strike has at least one signature. */
-export function namedIn(record: ElectionRecord): number {
-  return reconciliationOf(record).struckOff + undecidedStrikes(record)
+export function namedIn(member: Member | ElectionRecord): number {
+  return strikesOf(toMember(member)).named
 }
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */
-export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
-  const held = records.filter((record) => canStrikeVotersOff(record) || hasCountBegun(record))
-  return uuidsOf(held.filter(isCorrectedElectionCopy))
+export function copiesAmong(members: readonly Member[]): readonly string[] {
+  return uuidsOf(members.filter((one) => one.corrects && (canStrikeVotersOff(one) || hasCountBegun(one))))
 }
 
 /** Returns the decisions of a ballot that is for each corrected paper among these. */
-export function confirmCopies(records: readonly ElectionRecord[]): Record<string, 'yes'> {
-  return objectFrom(copiesAmong(records), () => 'yes')
+export function confirmCopies(members: readonly Member[]): Record<string, 'yes'> {
+  return objectFrom(copiesAmong(members), () => 'yes')
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */
 export function votingNow<Voter extends UnenrolledVoter>(
-  election: GroupSelection,
+  { members, papers }: PublishedElection,
   voters: readonly Voter[],
 ): readonly Voter[] {
-  const copies = confirmCopies(recordsOf(election))
-  return election.kind === 'papers' ? voters.map((voter) => ({ ...voter, copies })) : voters
+  const copies = confirmCopies(members)
+  return papers ? voters.map((voter) => ({ ...voter, copies })) : voters
 }
 
 /** Returns the clerk's answers "No". They also hold for earlier ballots that this desk learns of later. */
@@ -64,14 +62,14 @@ export function dateTicks(
 }
 
 /** Returns the voters with a line that says nothing about one of the corrected ballot papers. */
-export function undecidedIn(file: PaperFile, records: readonly ElectionRecord[]): readonly KnownVoter[] {
-  const uuids = copiesAmong(records)
+export function undecidedIn(file: PaperFile, members: readonly Member[]): readonly KnownVoter[] {
+  const uuids = copiesAmong(members)
   const isOpen = ({ copies }: KnownVoter): boolean => uuids.some((uuid) => !copies?.[uuid])
   return waitingIn({ waiting: [...file.sent, ...file.waiting].filter(isOpen) })
 }
 
 /** A corrected ballot paper, followed by its originals, newest first. */
-type Lineage = readonly [ElectionRecord, ...ElectionRecord[]]
+type Lineage = readonly [Member, ...Member[]]
 
 /** Writes the clerk's answer into the undecided lines. "Yes" passes on what holds for a copy's predecessor. */
 export function withClerkDecision(
@@ -82,9 +80,9 @@ export function withClerkDecision(
   const decide = (line: KnownVoter, isYes: boolean, isSigned = false): KnownVoter => {
     const copies = { ...line.copies }
     for (const [copy, ...originals] of lineages) {
-      const inherited = originals.map(({ draft }) => copies[draft.uuid]).find(Boolean) ?? 'yes'
+      const inherited = originals.map(({ uuid }) => copies[uuid]).find(Boolean) ?? 'yes'
       const isEarlier = line.copies !== undefined || (isSigned && namedIn(copy) === 0)
-      copies[copy.draft.uuid] ??= isYes ? inherited : isEarlier ? 'no' : 'unsure'
+      copies[copy.uuid] ??= isYes ? inherited : isEarlier ? 'no' : 'unsure'
     }
     return { ...line, copies }
   }
@@ -98,26 +96,26 @@ export function withClerkDecision(
 export async function findUncopiedVoters(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
-  records: readonly ElectionRecord[],
+  members: readonly Member[],
 ): Promise<UncopiedVoters> {
   const read = (uuid: string): Promise<PaperFile> => paperFileOf(folderOf(desk, uuid)).read()
   const ownFile = await read(id)
-  const isSeries = !records.some(hasUuid(id))
-  const copies = copiesAmong(records).filter((uuid) => !ownFile.copies?.includes(uuid))
+  const isSeries = !members.some(({ uuid }) => uuid === id)
+  const copies = copiesAmong(members).filter((uuid) => !ownFile.copies?.includes(uuid))
 
   const named: Record<string, number> = {}
   const earlier: PaperFile[] = []
   let isRepeated = false
-  for (const copy of records.filter(({ draft }) => copies.includes(draft.uuid))) {
-    const { uuid } = copy.draft
+  for (const copy of members.filter(({ uuid }) => copies.includes(uuid))) {
+    const { uuid } = copy
     const { value: position } = await readPlace(desk.network!, uuid)
     // The voters of a corrected ballot paper are ticked off for its series.
     if (position === undefined || (position.group.kind === 'papers') !== isSeries) continue
-    for (const original of originalsIn(position, copy)) {
-      const file = isSeries ? ownFile : await read(original.draft.uuid)
-      named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.draft.uuid] ?? 0)
+    for (const original of originalsOf(copy, position.versions)) {
+      const file = isSeries ? ownFile : await read(original.uuid)
+      named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.uuid] ?? 0)
       earlier.unshift(file)
-      if (!file.copies?.includes(original.draft.uuid)) continue
+      if (!file.copies?.includes(original.uuid)) continue
       isRepeated = true
       break
     }
@@ -127,7 +125,7 @@ export async function findUncopiedVoters(
     const isEarlier = (name: string) =>
       Object.keys(named).some((copyId) => !ownFile.unclearOn?.[copyId]?.includes(name))
     return {
-      ticks: undecidedIn(ownFile, records),
+      ticks: undecidedIn(ownFile, members),
       unclear: ownFile.unclear.filter(isEarlier),
       unenrolled: (ownFile.unenrolled ?? []).filter((voter) =>
         Object.keys(named).some((id) => !voter.copies?.[id]),

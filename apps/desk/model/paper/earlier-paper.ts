@@ -1,26 +1,24 @@
 /** Carries the paper voters of a corrected election over to its copy. */
 
-import { readOriginals } from '../../../../client/queries/group.ts'
+import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { collect, mapAsync, unique, without } from '../../../../core/base/lists.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type ApprovedSession, coveredBy } from '../../../office/acts/plan.ts'
-import { planStrikes } from '../../../office/acts/strike/strike.ts'
-import { recordsIn } from '../../../office/network/queries/records.ts'
+import { fetchOriginals } from '../../../office/acts/strike/carried-strikes.ts'
+import { strikesOf } from '../../../office/acts/strike/standing.ts'
+import { signStrikes } from '../../../office/acts/strike/strike.ts'
+import { fetchMember } from '../../../office/network/queries/members.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
-import { originalsIn, recordsOf } from '../members.ts'
 import { fetchVotersHome, registerFor } from '../spares.ts'
-import { loadRegisterElections } from './boxes.ts'
 import { findUncarriedTicks } from './carried.ts'
 import { copiesAmong, findUncopiedVoters, namedIn, refusedIn, withClerkDecision } from './copies.ts'
 import { fetchUnstruck } from './late.ts'
 import { changeTicks } from './namesakes.ts'
 import { loadPaperElectorate, loadPaperPeople } from './people.ts'
-import { labelOf, paperVoterOf, signWaitingStrikes } from './strike.ts'
+import { labelOf, planTicks } from './strike.ts'
 import { ticked, tickOf, waitingIn, withUnenrolled } from './ticks.ts'
 import { findTakenBack } from './unstrike.ts'
 
@@ -31,13 +29,11 @@ export async function carryOver(
   stillCount: boolean,
   copy: string,
 ): Promise<void> {
-  const copies = recordsOf(election).filter((record) =>
-    copiesAmong([record]).some((id) => !copy || id === copy),
-  )
-  const lineages = copies.map((record) => [record, ...originalsIn(election, record)] as const)
+  const copies = election.members.filter((member) => copiesAmong([member]).some((id) => !copy || id === copy))
+  const lineages = copies.map((member) => [member, ...originalsOf(member, election.versions)] as const)
   // An original can still have ticks whose strikes were taken back.
-  for (const { draft } of lineages.flat().filter(({ unstrikes }) => unstrikes))
-    await findTakenBack(desk, (await loadElection(desk, draft.uuid))!, true)
+  for (const { uuid } of lineages.flat().filter((member) => strikesOf(member).unstrikes.length > 0))
+    await findTakenBack(desk, (await loadElection(desk, uuid))!, true)
   const { ticks: earlier, ...uncopied } = await findUncopiedVoters(desk, election.uuid, copies)
 
   // A corrected election has other credentials. A label that fits several people identifies none.
@@ -48,8 +44,8 @@ export async function carryOver(
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
   const late = await findLateEnrolled(election, copies, stillCount ? uncopied.unenrolled : [], people)
   const agreed: KnownVoter[] = []
-  for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
-    agreed.push(...((await findUncarriedTicks(desk, election, record)) ?? []))
+  for (const member of stillCount ? copies.filter(({ uuid }) => uuid in uncopied.named) : [])
+    agreed.push(...((await findUncarriedTicks(desk, election, member)) ?? []))
 
   await changeTicks(election, registered, (before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
@@ -73,7 +69,7 @@ export async function carryOver(
  */
 async function findLateEnrolled(
   election: DeskElection,
-  copies: readonly ElectionRecord[],
+  copies: readonly Member[],
   unenrolled: readonly UnenrolledVoter[],
   people: ReadonlyMap<string, KnownVoter | undefined>,
 ): Promise<{ readonly ticks: readonly KnownVoter[]; readonly unclear: readonly string[] }> {
@@ -113,10 +109,10 @@ export async function settleEarlierPaper(
   session: ApprovedSession,
 ): Promise<void> {
   desk.network!.forgetAll()
-  const { record: copy } = await session.client.election(uuid)
+  const copy = await fetchMember(session.client, uuid)
   const home = (await loadElection(desk, await fetchVotersHome(desk, copy)))!
   // The copy has no place among the ballot papers before its roll is accepted.
-  const originals = recordsIn(await readOriginals(session.client, copy)).reverse()
+  const originals = await fetchOriginals(session.client, copy)
 
   const paper = paperFileOf(home.folder)
   await paper.change((before) => {
@@ -135,22 +131,10 @@ export async function settleEarlierPaper(
   const carried = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
   // A tick is for all ballot papers, but the clerk has approved no new strike outside the copy.
   const unapproved = new Set(
-    await fetchUnstruck(
-      desk,
-      home,
-      carried,
-      (record) => canStrikeVotersOff(record) && !isCorrectedElectionCopy(record),
-    ),
+    await fetchUnstruck(desk, home, carried, (member) => canStrikeVotersOff(member) && !member.corrects),
   )
   const ticks = without(carried, unapproved)
   if (ticks.length === 0) return
 
-  const boxes = await loadRegisterElections(home)
-  const strikes = await planStrikes(
-    session.client,
-    boxes,
-    ticks.map((tick) => paperVoterOf(tick)),
-  )
-  const plan = { ...strikes, lines: ticks, needsTrust: false }
-  await signWaitingStrikes(home, coveredBy(session.approved, plan), session)
+  await signStrikes(coveredBy(session.approved, await planTicks(session.client, home, ticks)), session)
 }

@@ -1,9 +1,10 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { intersect, mapAsync } from '../../../../core/base/lists.ts'
-import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { canStrikeVotersOff, isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import { strikesOf } from '../../../office/acts/strike/standing.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
 import { credentialIn, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
@@ -16,7 +17,6 @@ import {
 } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
-import { recordsOf } from '../members.ts'
 import { loadRegisterElections } from './boxes.ts'
 import { unlapsedIn } from './status.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
@@ -49,7 +49,7 @@ export async function fetchUnfinished(desk: Desk, election: DeskElection): Promi
 /** Returns the unfinished voters whose signature may have lapsed. The counters can hide them behind other strikes. */
 export async function fetchLapsed(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const sent = sentIn(election, await loadPaperFile(election))
-  const isQuiet = unlapsedIn(recordsOf(election)).length === 0
+  const isQuiet = unlapsedIn(election.members).length === 0
   const waiting = sent.filter((line) => isQuiet || isOverdue(line, election.slowest!.time))
   return fetchUnstruck(desk, election, waitingIn({ waiting }), canStrikeVotersOff)
 }
@@ -59,19 +59,17 @@ export async function fetchUnstruck(
   desk: Desk,
   election: DeskElection,
   doubtful: readonly KnownVoter[],
-  isChosen: (record: ElectionRecord) => boolean = () => true,
+  isChosen: (member: Member) => boolean = () => true,
 ): Promise<readonly KnownVoter[]> {
-  if (!recordsOf(election).some(isChosen)) return []
-  if (doubtful.length === 0 || !recordsOf(election).some((record) => record.paper ?? record.tickets))
-    return doubtful
+  if (!election.members.some(isChosen)) return []
+  if (doubtful.length === 0 || !election.members.some((member) => strikesOf(member).isUsed)) return doubtful
 
   const client = await desk.network!.client()
-  const boxes = (await loadRegisterElections(election)).filter(({ read }) => isChosen(read.record))
-  const struck = await mapAsync(boxes, ({ read }) => struckKeys(client, read.record.draft.uuid))
+  const boxes = (await loadRegisterElections(election)).filter(({ read }) => isChosen(read))
+  const struck = await mapAsync(boxes, ({ read }) => struckKeys(client, read.uuid))
   return doubtful.filter((voter) =>
     boxes.some(
-      (box, i) =>
-        voter.copies?.[box.read.record.draft.uuid] !== 'no' && isAmongIn(box, struck[i]!, voter) === false,
+      (box, i) => voter.copies?.[box.read.uuid] !== 'no' && isAmongIn(box, struck[i]!, voter) === false,
     ),
   )
 }
@@ -102,7 +100,7 @@ export async function findDoubleVoters(
 
   const twice = new Map<KnownVoter, DoubleVoter>()
   for (const box of await loadRegisterElections(election)) {
-    const { uuid, name } = box.read.record.draft
+    const { uuid, title } = box.read
     const candidates = late.flatMap((voter) => {
       const credential = credentialIn(box, fromHex(voter.credential)!)
       return !credential || voter.copies?.[uuid] === 'no' ? [] : [{ ...voter, credential, voter }]
@@ -110,9 +108,24 @@ export async function findDoubleVoters(
     const doubles = new Set(await votedTwice(client, uuid, candidates, reporter))
     for (const { voter } of intersect(candidates, doubles)) {
       const { papers = [] } = twice.get(voter) ?? {}
-      twice.set(voter, election.papers ? { ...voter, papers: [...papers, name] } : voter)
+      twice.set(voter, election.papers ? { ...voter, papers: [...papers, title] } : voter)
     }
   }
 
   await paper.set({ twice: [...twice.values()] })
+}
+
+/** Whether any registrars have struck a voter off, on one of the ballot papers that can still change. */
+export async function isStruckAnywhere(
+  desk: Desk,
+  election: DeskElection,
+  voter: KnownVoter,
+): Promise<boolean> {
+  const hasStrikes = (member: Member): boolean => member.votersOnPaper > 0 && isBeforeCount(member)
+  if (!election.members.some(hasStrikes)) return false
+
+  const client = await desk.network!.client()
+  for (const box of await loadRegisterElections(election))
+    if (hasStrikes(box.read) && isAmongIn(box, await struckKeys(client, box.read.uuid), voter)) return true
+  return false
 }

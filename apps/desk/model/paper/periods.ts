@@ -3,12 +3,11 @@
  * says that. Each correction that ruled out earlier paper ballots begins a new period.
  */
 
+import { originalsOf } from '../../../../client/group/member.ts'
 import { intersect, sortNumbers, unique } from '../../../../core/base/lists.ts'
-import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
-import { originalsIn, recordsOf } from '../members.ts'
 import { copiesAmong, refusedIn } from './copies.ts'
 import { ticked, withUnenrolled } from './ticks.ts'
 
@@ -22,21 +21,21 @@ export async function loadStartTimes(
   ownFile: PaperFile,
 ): Promise<CopyStartTimes> {
   const starts: Record<string, number> = {}
-  for (const record of recordsOf(election)) {
-    const lineage = [record, ...originalsIn(election, record)]
+  for (const member of election.members) {
+    const lineage = [member, ...originalsOf(member, election.versions)]
     // A copy that is not ready inherits later from its predecessor, so the predecessor stands in for it.
     const copy = lineage.find(
-      (version) => copiesAmong([version]).length > 0 || ownFile.copies?.includes(version.draft.uuid),
+      (version) => copiesAmong([version]).length > 0 || ownFile.copies?.includes(version.uuid),
     )
     if (copy === undefined) continue
 
     let start = 0
     for (const version of lineage) {
-      const { uuid } = version.draft
+      const { uuid } = version
       const file = election.papers ? ownFile : await paperFileOf(folderOf(desk, uuid)).read()
-      if (refusedIn(file).some(([id]) => id === uuid)) start ||= draftedAt(version)
+      if (refusedIn(file).some(([id]) => id === uuid)) start ||= version.draftedAt
     }
-    starts[copy.draft.uuid] = start
+    starts[copy.uuid] = start
   }
   return starts
 }

@@ -2,7 +2,7 @@
 
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
-import { recordsIn } from '../../../office/network/queries/records.ts'
+import { strikesOf } from '../../../office/acts/strike/standing.ts'
 import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
 import { changePaperFile, type KnownVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -10,7 +10,7 @@ import { type DeskElection, loadElection } from '../load-election.ts'
 import { readPlace } from '../members.ts'
 import { registerFor } from '../spares.ts'
 import { loadRegisterElections } from './boxes.ts'
-import { confirmCopies, namedIn, refusedIn } from './copies.ts'
+import { confirmCopies, refusedIn } from './copies.ts'
 import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { tickedIn, withStrikesSent } from './ticks.ts'
@@ -20,10 +20,11 @@ import { withUnstrikesSeen } from './unstrike.ts'
 export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
   const { value: position } = await readPlace(desk.network!, voteId)
   const election = await loadElection(desk, position?.holderId ?? voteId, true)
-  const records = recordsIn(election?.members)
-  if (!election || !records.some((record) => canStrikeVotersOff(record) && namedIn(record) > 0)) return
-  for (const record of election.papers ? records : [])
-    if (record.roll && !(await registerFor(election, record))) return
+  const members = election?.members ?? []
+  if (!election || !members.some((member) => canStrikeVotersOff(member) && strikesOf(member).named > 0))
+    return
+  for (const member of election.papers ? members : [])
+    if (member.roll && !(await registerFor(election, member))) return
 
   const struck = await fetchStruckVoters(desk, election)
   await changePaperFile(election, (file) => {
@@ -34,7 +35,7 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
       .map(({ copies, ...voter }) =>
         election.papers ? { ...voter, copies: { ...refused, ...copies } } : voter,
       )
-    return withUnstrikesSeen(withStrikesSent(file, lost), records)
+    return withUnstrikesSeen(withStrikesSent(file, lost), members)
   })
 }
 
@@ -42,12 +43,12 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
 async function fetchStruckVoters({ network }: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const client = await network!.client()
   const boxes = await loadRegisterElections(election)
-  const keys = await mapAsync(boxes, ({ read }) => struckKeys(client, read.record.draft.uuid))
+  const keys = await mapAsync(boxes, ({ read }) => struckKeys(client, read.uuid))
   return ((await loadPaperPeople(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {
     const voter = { name, about, credential, ...(isTicket && { isTicket }) }
     const isStruck = boxes.map((box, i) => isAmongIn(box, keys[i]!, voter))
     if (!isStruck.includes(true)) return []
-    const settled = boxes.filter((_, i) => isStruck[i] !== false).map(({ read }) => read.record)
+    const settled = boxes.filter((_, i) => isStruck[i] !== false).map(({ read }) => read)
     return { ...voter, copies: confirmCopies(settled) }
   })
 }

@@ -3,15 +3,17 @@
  * only counters, and not who has named whom, so this desk's own ticks decide whose turn it is.
  */
 
-import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { maxOf, sumOf } from '../../../../core/base/collections.ts'
-import { collect, countDistinct, countWhere } from '../../../../core/base/lists.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { countDistinct, countWhere } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
-import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
-import type { ElectionRecord, Requests } from '../../../../core/ledger/types.ts'
-import { requestDeadline, requestsOf } from '../../../office/network/queries/requests.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import {
+  findStrikeDeadline,
+  type StrikeStanding,
+  strikesOf,
+  toMember,
+} from '../../../office/acts/strike/standing.ts'
 import { loadAfterwards } from '../../store/afterwards.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
@@ -48,24 +50,25 @@ export interface PaperStatus {
 }
 
 /**
- * Reads the status. `records` has the election `id`, or the ballot papers of the series `id`. `time` is that of
+ * Reads the status. `members` has the election `id`, or the ballot papers of the series `id`. `time` is that of
  * their block, because the network's clock decides on a lapse.
  */
 export async function loadPaperStatus(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
-  records: readonly ElectionRecord[],
+  given: readonly (Member | ElectionRecord)[],
   time = 0,
   takenBack: readonly KnownVoter[] = [],
 ): Promise<PaperStatus> {
+  const members = given.map(toMember)
   const folder = folderOf(desk, id)
   const file = unsigned(await paperFileOf(folder).read(), takenBack)
-  const open = records.filter(canStrikeVotersOff)
+  const open = members.filter(canStrikeVotersOff)
   const waiting = waitingIn(file).length
   const sent = file.sent.length
   const common = { waiting, sent, isChecked: file.twice !== undefined }
 
-  const { ticks, unclear, unenrolled, named, isRepeated } = await findUncopiedVoters(desk, id, records)
+  const { ticks, unclear, unenrolled, named, isRepeated } = await findUncopiedVoters(desk, id, members)
   const uncopied = Math.max(
     ticks.length + unclear.length,
     Math.min(unenrolled.length, 1),
@@ -76,17 +79,17 @@ export async function loadPaperStatus(
   if (open.length === 0)
     return { ...common, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
 
-  const isDismissed = file.dismissed === countersOf(records)
-  const undecided = isDismissed ? 0 : maxOf(open, undecidedStrikes)
-  const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
+  const isDismissed = file.dismissed === countersOf(members)
+  const undecided = isDismissed ? 0 : maxOf(open, (member) => member.undecidedStrikes)
+  const isAwaited = open.some((member) => member.undecidedStrikes > 0 && sent < namedIn(member))
   const gaps = open.map(
-    (record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record) - (record.unstrikes?.length ?? 0),
+    (member) => (file.carried?.[member.uuid] ?? 0) - namedIn(member) - strikesOf(member).unstrikes.length,
   )
   const lacking = isDismissed ? 0 : Math.max(...gaps)
-  const unlapsed = sumOf(unlapsedIn(records), ({ voters }) => voters)
+  const unlapsed = sumOf(unlapsedIn(members), ({ voters }) => voters)
   // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.
   const recent = countWhere(file.sent, (line) => !isOverdue(line, time))
-  const lapsed = isDismissed ? 0 : lapsedAmong(records, sent, Math.min(unlapsed, recent))
+  const lapsed = isDismissed ? 0 : lapsedAmong(members, sent, Math.min(unlapsed, recent))
 
   const counts: readonly (readonly [PaperStep, number])[] = [
     ['uncopied', uncopied + Number(isRepeated)],
@@ -105,9 +108,7 @@ export async function loadPaperStatus(
       step === 'unclear'
         ? file.unclear.length
         : Math.max(uncopied, lacking, lapsed, undecided, isAwaited ? waiting : waiting + undecided),
-    deadline:
-      requestsOf(open, 0).find(({ kind }) => kind === 'strikes')?.deadline ??
-      requestDeadline('strikes', open),
+    deadline: findStrikeDeadline(open),
   }
 }
 
@@ -117,48 +118,40 @@ export function needsOwnSignature(status: PaperStatus | undefined): boolean {
 }
 
 /** Returns the groups of half-signed strikes that have not lapsed. */
-export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strikes'] {
-  return collect(liveAmong(records), ({ requests }) => requests?.strikes).filter(
-    ({ lapsesAt }) => lapsesAt > 0,
-  )
+export function unlapsedIn(members: readonly Member[]): StrikeStanding['unlapsed'] {
+  return liveAmong(members).flatMap((member) => strikesOf(member).unlapsed)
 }
 
 /**
  * Returns how many of the `sent` strikes need a new signature at least, if `holding` of them can still wait.
  * Only the list of struck-off voters says which.
  */
-function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: number): number {
-  const live = liveAmong(records)
+function lapsedAmong(members: readonly Member[], sent: number, holding: number): number {
+  const live = liveAmong(members)
   // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
   const isComparable =
-    records.length === 1 || (live.length === records.length && !records.some(isCorrectedElectionCopy))
+    members.length === 1 || (live.length === members.length && !members.some(({ corrects }) => corrects))
   if (!isComparable || live.length === 0) return 0
-  const made = sumOf(live, (record) => reconciliationOf(record).struckOff)
+  const made = sumOf(live, (member) => strikesOf(member).made)
   return Math.max(0, sent - made - holding)
 }
 
 /** Returns a text that changes whenever a registrar names a further voter, or a paper is corrected. */
-export function countersOf(records: readonly ElectionRecord[]): string {
-  return [...records.map(namedIn), ...(records.length > 1 ? copiesAmong(records) : [])].join()
+export function countersOf(members: readonly Member[]): string {
+  return [...members.map(namedIn), ...(members.length > 1 ? copiesAmong(members) : [])].join()
 }
 
 /**
  * Whether a ballot may still count although this registrar has struck off its voter. A strike needs other
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
-export function mayLackStrikes(records: readonly ElectionRecord[], sent: number): boolean {
-  const live = liveAmong(records)
+export function mayLackStrikes(given: readonly (Member | ElectionRecord)[], sent: number): boolean {
+  const members = given.map(toMember)
+  const live = liveAmong(members)
   return (
-    live.some((record) => undecidedStrikes(record) > 0) ||
-    live.some(mayHideLapses) ||
-    lapsedAmong(records, sent, 0) > 0 ||
-    countDistinct(live, closingOf) > 1 ||
-    (records.length > 1 && live.some(isCorrectedElectionCopy))
+    live.some((member) => member.undecidedStrikes > 0 || strikesOf(member).mayHideLapses) ||
+    lapsedAmong(members, sent, 0) > 0 ||
+    countDistinct(live, ({ closesAt }) => closesAt) > 1 ||
+    (members.length > 1 && live.some(({ corrects }) => corrects))
   )
-}
-
-/** Whether strikes that others made without this registrar can hide a lapsed one. A release has checked that. */
-function mayHideLapses({ draft: { registrars, registrarThreshold }, ending }: ElectionRecord): boolean {
-  const hasOthers = registrarThreshold > 1 && registrarThreshold < registrars.length
-  return hasOthers && ending !== undefined && ending.release === undefined
 }

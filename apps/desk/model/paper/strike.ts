@@ -1,23 +1,20 @@
 /** Gives the act `STRIKE` the voters who wait in this desk's list, and notes there who is signed. */
 
+import type { Client } from '../../../../client/connection/client.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { setOf } from '../../../../core/base/collections.ts'
 import { without } from '../../../../core/base/lists.ts'
-import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import type { ApprovedPlan } from '../../../office/acts/plan.ts'
-import {
-  isDraftOfCopy,
-  planStrikes,
-  type StrikePlan,
-  signStrikes,
-} from '../../../office/acts/strike/strike.ts'
-import type { SigningSession } from '../../../office/network/session.ts'
+import { canStrikeVotersOff, isDraft } from '../../../../core/ledger/record/status.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
+import { checkStrike } from '../../../office/acts/strike/standing.ts'
+import { planStrikes, type StrikePlan } from '../../../office/acts/strike/strike.ts'
 import { takesPaperCodes } from '../../../office/register/turnout/paper-codes.ts'
 import type { PaperVoter } from '../../../office/register/turnout/paper-voters.ts'
 import { changePaperFile, type KnownVoter, loadPaperFile } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
-import { type GroupSelection, provisionsIn, recordsIn, recordsOf } from '../members.ts'
+import type { GroupSelection } from '../members.ts'
 import { loadRegisterElections } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
 import { undecidedIn } from './copies.ts'
@@ -28,33 +25,28 @@ import { waitingIn, withStrikesSent } from './ticks.ts'
 import { withUnstrikesSeen } from './unstrike.ts'
 
 export interface WaitingStrikes extends StrikePlan {
-  /** The lines of the desk's list from which `voters` come. */
-  readonly lines: readonly KnownVoter[]
   /** Whether an unchecked voter is not signed yet, so that the clerk must decide on it. */
   readonly needsTrust: boolean
 }
 
-/** Returns the record that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
-export function pollingRecord(election: GroupSelection): ElectionRecord | undefined {
-  const record = election.slowest?.record
-  return record && isDraftOfCopy(record) ? (recordsOf(election).find(canStrikeVotersOff) ?? record) : record
+/** Returns the member that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
+export function pollingMember({ slowest, members }: GroupSelection): Member | undefined {
+  return isDraft(slowest) && slowest!.corrects ? (members.find(canStrikeVotersOff) ?? slowest) : slowest
 }
 
 /** Whether the published election rules out paper ballots. */
 export function hasNoPaper(election: GroupSelection): boolean {
-  return provisionsIn(election).paper === false
+  return election.slowest?.terms.paper === false
 }
 
 /** Whether the desk may take codes from voters' phones, from a scanner or from another registrar's file. */
 export function takesCodes(election: GroupSelection): boolean {
-  return recordsOf(election).every(takesPaperCodes)
+  return election.members.every(takesPaperCodes)
 }
 
-/** Whether the clerk can still strike off voters. */
+/** Whether this desk's registrar can strike off voters now. */
 export function isStrikeable(snapshot: DeskElection['snapshot']): boolean {
-  return (
-    snapshot.registrar !== undefined && !hasNoPaper(snapshot) && canStrikeVotersOff(pollingRecord(snapshot))
-  )
+  return offerOf(() => checkStrike({ selected: snapshot.members }, snapshot)).ok
 }
 
 /**
@@ -67,7 +59,7 @@ export async function planWaitingStrikes(
   isAgain = false,
 ): Promise<WaitingStrikes | undefined> {
   const file = await loadPaperFile(election)
-  if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
+  if (election.papers && undecidedIn(file, election.members).length > 0) return undefined
   if (!isStrikeable(election.snapshot)) return undefined
 
   const unfinished = isAgain ? await fetchUnfinished(desk, election) : []
@@ -77,10 +69,8 @@ export async function planWaitingStrikes(
   const people = await loadPaperPeople(election)
   const unchecked = new Set(uncheckedAmong(lines, people))
   const needsTrust = uncheckedAmong(waitingIn(file), people).length > 0
-  const voters = lines.map((line) => paperVoterOf(line, unchecked.has(line)))
-
-  const plan = await planStrikes(await desk.network!.client(), await loadRegisterElections(election), voters)
-  return { ...plan, isFirst: plan.isFirst && !lines.some(({ source }) => source), lines, needsTrust }
+  const plan = await planTicks(await desk.network!.client(), election, lines, unchecked)
+  return { ...plan, isFirst: plan.isFirst && !lines.some(({ source }) => source), needsTrust }
 }
 
 export function paperVoterOf(voter: KnownVoter, isUnconfirmed = false): PaperVoter {
@@ -94,27 +84,32 @@ export function paperVoterOf(voter: KnownVoter, isUnconfirmed = false): PaperVot
   }
 }
 
-/** Signs the strikes. A voter who is on no roll goes on waiting. */
-export function signWaitingStrikes(
+/** Plans the strikes of these lines. Once they are final, the lines count as signed. A voter on no roll goes on waiting. */
+export async function planTicks(
+  client: Client,
   election: DeskElection,
-  plan: ApprovedPlan<WaitingStrikes>,
-  session: SigningSession,
-): Promise<unknown> {
-  return signStrikes(plan, session, (outcomes) => {
-    const leftOut = new Set(
-      outcomes.flatMap((outcome) => outcome.leftOut).map(({ voter }) => toHex(voter.credential)),
-    )
+  lines: readonly KnownVoter[],
+  unchecked?: ReadonlySet<KnownVoter>,
+): Promise<StrikePlan> {
+  const voters = lines.map((line) => paperVoterOf(line, unchecked?.has(line)))
+  const plan = await planStrikes(client, await loadRegisterElections(election), voters)
 
-    // A signature lapses with the first one under its strike, and the record does not say which group has a voter.
-    const lapses = unlapsedIn(recordsIn(outcomes)).map(({ lapsesAt }) => lapsesAt)
+  const onSent: StrikePlan['onSent'] = (outcomes) => {
+    const leftOut = setOf(
+      outcomes.flatMap((outcome) => outcome.leftOut),
+      ({ voter }) => toHex(voter.credential),
+    )
+    // A signature lapses with the first one under its strike, and the network does not say which group has a voter.
+    const lapses = unlapsedIn(outcomes.map(({ member }) => member)).map(({ lapsesAt }) => lapsesAt)
     const lapse = lapses.length > 0 && { lapsesAt: Math.min(...lapses) }
-    const done = plan.lines
+    const done = lines
       .filter(({ credential }) => !leftOut.has(credential))
       .map((line) => ({ ...line, ...lapse }))
     return changePaperFile(election, (before) =>
-      withUnstrikesSeen(withStrikesSent(before, done), plan.records),
+      withUnstrikesSeen(withStrikesSent(before, done), plan.members),
     )
-  })
+  }
+  return { ...plan, onSent }
 }
 
 /** Removes the lines that this desk cannot check. A checked line of the same voter stays. */

@@ -1,26 +1,20 @@
 /** Takes back strikes that enough registrars have signed. */
 
-import type { Client } from '../../../../client/connection/client.ts'
-import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { indexBy } from '../../../../core/base/collections.ts'
-import { firstCredential } from '../../../../core/ledger/record/course.ts'
-import type { ElectionRecord, MadeUnstrike, Unstrike } from '../../../../core/ledger/types.ts'
-import type { ApprovedPlan } from '../../../office/acts/plan.ts'
-import { type AnyPlan, signChange } from '../../../office/acts/requests/plan.ts'
+import { strikesOf } from '../../../office/acts/strike/standing.ts'
+import { findRequestVoters } from '../../../office/acts/strike/unstrike.ts'
 import { isFailure } from '../../../office/base/error.ts'
 import { LockedError } from '../../../office/base/files/encryption.ts'
 import type { AnyRequested } from '../../../office/network/queries/request-status.ts'
-import type { SigningSession } from '../../../office/network/session.ts'
-import { credentialIn } from '../../../office/register/codes/voter-register.ts'
-import { takenBackKeys } from '../../../office/register/turnout/double-votes.ts'
+import { fetchUnseenUnstrikes } from '../../../office/register/turnout/double-votes.ts'
 import { type KnownVoter, loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
-import { recordsOf } from '../members.ts'
 import { loadRegisterElections } from './boxes.ts'
 import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
-import { tickOf, unsigned, unticked } from './ticks.ts'
+import { tickOf, unsigned } from './ticks.ts'
 
 /** Returns the people of this desk's register, and the other voters whose strike it has signed. */
 export async function loadKnownVoters(election: DeskElection): Promise<readonly KnownVoter[]> {
@@ -32,61 +26,14 @@ export async function loadKnownVoters(election: DeskElection): Promise<readonly 
 /** Finds the voters of a request. Returns undefined if one of them is unknown to this desk. */
 export async function votersOfRequest(
   election: DeskElection,
-  { record, request }: AnyRequested,
+  asked: AnyRequested,
 ): Promise<readonly KnownVoter[] | undefined> {
-  const { voters, tickets } = request.change as Unstrike
-  const box = (await loadRegisterElections(election)).find(
-    ({ read }) => read.record.draft.uuid === record.draft.uuid,
-  )
-
-  const byTicket = new Map<string, KnownVoter>()
-  const byCredential = new Map<string, KnownVoter>()
-  for (const voter of await loadKnownVoters(election)) {
-    const key = box && credentialIn(box, fromHex(voter.credential)!)
-    if (key && voter.isTicket) byTicket.set(toHex(key), voter)
-    else if (key) byCredential.set(toHex(firstCredential(record, key)), voter)
-  }
-
-  const matched = [
-    ...voters.map((key) => byCredential.get(toHex(firstCredential(record, key)))),
-    ...tickets.map((key) => byTicket.get(toHex(key))),
-  ]
-  return matched.every((voter) => voter !== undefined) ? matched : undefined
-}
-
-/** Signs the requests, and forgets the voters' ticks, so that this desk does not strike them off again. */
-export async function signUnstrike(
-  { folder }: DeskElection,
-  voters: readonly KnownVoter[],
-  plan: ApprovedPlan<AnyPlan>,
-  session: SigningSession,
-): Promise<void> {
-  await signChange(plan, session)
-  await paperFileOf(folder).change((before) => unsigned(unticked(before, voters.map(tickOf)), voters))
-}
-
-/** Returns those of the voters whose strike one of the chosen acts has taken back, on any ballot paper. */
-async function fetchTakenBack(
-  client: Client,
-  election: DeskElection,
-  voters: readonly KnownVoter[],
-  isChosen: (made: MadeUnstrike) => boolean,
-): Promise<readonly KnownVoter[]> {
-  if (voters.length === 0 || !recordsOf(election).some(({ unstrikes }) => unstrikes?.some(isChosen)))
-    return []
-
-  const matched = new Set<KnownVoter>()
-  for (const box of await loadRegisterElections(election)) {
-    const { record } = box.read
-    const keys = await takenBackKeys(client, record, record.unstrikes?.filter(isChosen))
-    for (const voter of voters) if (isAmongIn(box, keys, voter)) matched.add(voter)
-  }
-  return [...matched]
+  return findRequestVoters(asked, await loadRegisterElections(election), await loadKnownVoters(election))
 }
 
 /** Notes that the acts by which these elections have taken strikes back concern no line in `sent`. */
-export function withUnstrikesSeen(file: PaperFile, records: readonly ElectionRecord[]): PaperFile {
-  const ids = records.flatMap(({ unstrikes = [] }) => unstrikes.map(({ id }) => toHex(id)))
+export function withUnstrikesSeen(file: PaperFile, members: readonly Member[]): PaperFile {
+  const ids = members.flatMap((member) => strikesOf(member).unstrikes)
   const unseen = ids.filter((id) => !file.unstrikes?.includes(id))
   return unseen.length === 0 ? file : { ...file, unstrikes: [...(file.unstrikes ?? []), ...unseen] }
 }
@@ -100,18 +47,22 @@ export async function findTakenBack(
   election: DeskElection,
   settles: boolean,
 ): Promise<readonly KnownVoter[]> {
-  const records = recordsOf(election)
-  if (election.reading.problem || !records.some(({ unstrikes }) => unstrikes)) return []
+  const { members } = election
+  if (election.reading.problem || !members.some((member) => strikesOf(member).unstrikes.length > 0)) return []
 
   const paper = paperFileOf(election.folder)
   const file = await paper.read()
-  if (file.sent.length === 0 || withUnstrikesSeen(file, records) === file) return []
+  if (file.sent.length === 0 || withUnstrikesSeen(file, members) === file) return []
 
   try {
     const client = await network!.client()
-    const isUnseen = ({ id }: MadeUnstrike): boolean => !file.unstrikes?.includes(toHex(id))
-    const voters = await fetchTakenBack(client, election, file.sent, isUnseen)
-    if (settles) await paper.change((before) => withUnstrikesSeen(unsigned(before, voters), records))
+    const matched = new Set<KnownVoter>()
+    for (const box of await loadRegisterElections(election)) {
+      const keys = await fetchUnseenUnstrikes(client, box.read, file.unstrikes ?? [])
+      for (const voter of file.sent) if (isAmongIn(box, keys, voter)) matched.add(voter)
+    }
+    const voters = [...matched]
+    if (settles) await paper.change((before) => withUnstrikesSeen(unsigned(before, voters), members))
     return voters
   } catch (error) {
     // The next page tries again.

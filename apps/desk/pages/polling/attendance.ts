@@ -114,8 +114,8 @@ async function showAttendance(
       body: await drawMadeList(request, election, until),
     }
 
-  const record = snapshot.slowest?.record
-  if (record === undefined || !hasCountBegun(record))
+  const { slowest } = snapshot
+  if (slowest === undefined || !hasCountBegun(slowest))
     return messageScreen(common, texts.elections.obstacles['not-closed'])
 
   const { deletedAt } = await attendanceFile(folder).read()
@@ -135,7 +135,7 @@ async function showAttendance(
       paragraph(t.story),
       electionForm('attendance', uuid, [
         drawField('reason', 'text', ''),
-        drawField('until', 'date', contestDay({}, record)),
+        drawField('until', 'date', contestDay({}, slowest.record)),
         await unlockField(request, 'registrar', errors),
         submitRow(t.make, 'make'),
       ]),
@@ -178,7 +178,7 @@ async function makeList(request: DeskPageRequest, election: DeskElection, form: 
   const { uuid, folder, snapshot } = election
   const t = texts.attendance
   const isThere = (await loadDeletionDay(folder)) !== undefined
-  const mayMake = hasCountBegun(snapshot.slowest?.record) && isRegistrar(snapshot)
+  const mayMake = hasCountBegun(snapshot.slowest) && isRegistrar(snapshot)
   if (isThere || (await registerOf(election)) === undefined || !mayMake) return undefined
 
   const reason = form.text('reason')

@@ -6,25 +6,18 @@
  * network about that person only. Names are sent in POST requests, to keep them out of the browser's history.
  */
 
+import type { Member } from '../../../../client/group/member.ts'
 import type { CertifiedVoter } from '../../../../client/types.ts'
 import { fromHex } from '../../../../core/base/bytes.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import type { Html } from '../../../office/base/format/html.ts'
-import { hasLettersLeft, isFromSpareLetter } from '../../../office/register/codes/validity.ts'
-import {
-  credentialIn,
-  currentCodeIn,
-  type RegisterElection,
-} from '../../../office/register/codes/voter-register.ts'
+import { findValidCode } from '../../../office/acts/code-change/code-change.ts'
+import { type Html, userText } from '../../../office/base/format/html.ts'
+import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
-import { loadRegisterElections } from '../../model/paper/boxes.ts'
+import { type Box, loadRegisterElections } from '../../model/paper/boxes.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, loadPaperFile } from '../../store/paper.ts'
 import { lead, list, panel, paragraph, stack, subheading } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
-import { recordName } from '../phrases.ts'
 import { callsLink } from '../return-codes/calls.ts'
 
 /** Asks the network about one voter, and draws what the clerk can say, for each of the voter's ballot papers. */
@@ -43,37 +36,37 @@ export async function lookUpVoter(
 /** Draws what the clerk can say to a caller who is not on the list. */
 export function drawUnlistedAdvice(request: DeskPageRequest, election: DeskElection): Html {
   const { voting, spares } = request.texts
-  const canAdd = recordsOf(election).some(hasLettersLeft)
+  const canAdd = election.members.some((member) => member.hasLettersLeft)
   return drawAdvice(request, canAdd ? [voting.sayNobody[0]!, spares.sayAdd] : voting.sayNobody)
 }
 
 async function drawStanding(
-  box: RegisterElection,
+  box: Box,
   request: DeskPageRequest,
   election: DeskElection,
   voter: KnownVoter,
 ): Promise<Html> {
   const { texts, network } = request
 
-  const { record } = box.read
-  const current = currentCodeIn(box, fromHex(voter.credential)!)
-  const paperName = election.papers && subheading(recordName(record))
+  const member = box.read
+  const current = findValidCode(box, fromHex(voter.credential)!)
+  const paperName = election.papers && subheading(userText(member.title))
   if (current === undefined) return stack([paperName, lead(texts.spares.removed)])
 
-  const reading = await network!.voter(record.draft.uuid, current)
-  const hasSpare = isFromSpareLetter(record, current)
+  const reading = await network!.voter(member.uuid, current.credential)
+  const hasSpare = current.isSpare
   // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([paperName, panel(texts.errors['no-peer'])])
 
-  const isTicked = tickedIn(await loadPaperFile(election), [record.draft.uuid])(voter)
+  const isTicked = tickedIn(await loadPaperFile(election), [member.uuid])(voter)
   const standing = findCase(reading.value, isTicked)
   return stack([
     paperName,
     lead(texts.voting.cases[standing]),
-    standing === 'voted' && provisionsOf(record).returnCodes && paragraph(texts.digits.lookUp.unknown),
+    standing === 'voted' && member.terms.returnCodes && paragraph(texts.digits.lookUp.unknown),
     hasSpare && paragraph(texts.spares.hasSpare),
-    drawAdvice(request, chooseAdvice(request, standing, record, hasSpare)),
+    drawAdvice(request, chooseAdvice(request, standing, member, hasSpare)),
   ])
 }
 
@@ -85,12 +78,12 @@ const ON_PAPER = 4
 function chooseAdvice(
   { texts }: DeskPageRequest,
   standing: VoterCase,
-  record: ElectionRecord,
+  { hasLettersLeft, terms }: Member,
   hasSpare: boolean,
 ): readonly string[] {
   const usual = texts.voting.say[standing]
-  const offer = hasLettersLeft(record) ? [texts.spares.sayReplace] : []
-  const { returnCodes, oneBallot } = provisionsOf(record)
+  const offer = hasLettersLeft ? [texts.spares.sayReplace] : []
+  const { returnCodes, oneBallot } = terms
   // With return codes, a ballot that has arrived may be a cheating page's, and a call must change nothing.
   // Such a draft need not offer voting on paper, so the clerk does not promise it.
   const { sayArrived, sayNothing, sayInPerson, sayCallBack } = texts.digits.lookUp

@@ -3,6 +3,7 @@
  * other if the election requires several registrars to strike off each such voter.
  */
 
+import { memberOf } from '../../../../client/group/member.ts'
 import { fromHex, utf8 } from '../../../../core/base/bytes.ts'
 import { csvLine } from '../../../../core/base/csv.ts'
 import { hasResult } from '../../../../core/ledger/record/status.ts'
@@ -11,9 +12,9 @@ import { isHandover } from '../../../office/acts/handover.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
 import { readHolders } from '../../../office/register/codes/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../../office/register/codes/register.ts'
-import { COPIES_MARK, copiesIn } from '../../../office/register/turnout/paper-voters.ts'
+import { COPIES_MARK, copiesIn } from '../../../office/register/turnout/copy-decisions.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsIn, recordsOf, uuidsOf } from '../../model/members.ts'
+import { uuidsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
 import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
@@ -49,7 +50,7 @@ async function formatSentVoters(election: DeskElection): Promise<Uint8Array> {
   })
 
   const isLeftOut = (uuid: string): boolean => sent.some(({ copies }) => copies?.[uuid] !== 'yes')
-  if (election.papers && copiesAmong(recordsOf(election)).some(isLeftOut))
+  if (election.papers && copiesAmong(election.members).some(isLeftOut))
     rows.push([COPIES_MARK, '', '', '', ''])
   const lines = [['name', 'about', 'credential', 'code', ...more], ...rows].map((row) => csvLine(row))
   return utf8(`\ufeff${lines.join('\n')}\n`)
@@ -155,7 +156,7 @@ export async function takeOver(
 
   const source = identifyFile(file.name, voters)
   const refused = refusedIn(await loadPaperFile(election))
-  const uuids = uuidsOf(election.lineage)
+  const uuids = uuidsOf(election.versions)
   const copyAnswers = new Map(
     voters.map((voter) => [voter.credential, voter.copies && Object.entries(voter.copies)]),
   )
@@ -186,13 +187,13 @@ type Kind = 'ticket' | 'credential' | 'unknown'
  */
 async function fetchKind(
   network: Pick<NetworkCache, 'voter'>,
-  { uuid, snapshot }: DeskElection,
+  { uuid, snapshot, papers }: DeskElection,
   credential: Uint8Array,
 ): Promise<Kind | undefined> {
   // For several ballot papers, only a register knows the voters.
-  if (snapshot.kind === 'papers') return 'unknown'
+  if (papers) return 'unknown'
 
-  const held = recordsIn(heldExchanges(snapshot)).filter(hasResult)
+  const held = heldExchanges(snapshot).map(memberOf).filter(hasResult)
   for (const id of [...uuidsOf(held), uuid]) {
     const { value } = await network.voter(id, credential)
     if (value === undefined) return undefined

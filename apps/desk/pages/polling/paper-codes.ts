@@ -12,13 +12,12 @@
  * it refuses names. Once it has accepted a name, it refuses codes with an unknown owner.
  */
 
-import { votesText } from '../../../../client/format/votes.ts'
-import { fromHex, toHex } from '../../../../core/base/bytes.ts'
-import { firstCredential } from '../../../../core/ledger/record/course.ts'
+import { toHex } from '../../../../core/base/bytes.ts'
+import { present } from '../../../../core/base/present.ts'
+import { strikesOf } from '../../../office/acts/strike/standing.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
-import { statedScale } from '../../../office/importing/voters/scale.ts'
-import { isValidCode } from '../../../office/register/codes/validity.ts'
-import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
+import { firstKey } from '../../../office/register/turnout/double-votes.ts'
+import { describeScan, readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownerOfCode } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
@@ -106,25 +105,24 @@ async function submit(
   // Check the roll, because anybody can make a valid code for an invented credential.
   const { value, problem } = await request.network!.voter(uuid, scanned.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: request.texts.errors['no-peer'] })
-  const { record } = snapshot.slowest!
-  if (!value.isOnRoll || !isValidCode(record, scanned.credential, value.place))
-    return refuse({ code: t.notOnRoll })
+  const member = snapshot.slowest!
+  const { isValid, weight } = describeScan(member, scanned.credential, value)
+  if (!isValid) return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })
 
   const credential = toHex(scanned.credential)
-  const first = toHex(firstCredential(record, scanned.credential))
+  const first = firstKey(member, credential)
   const owner = ownerOfCode((await loadPaperPeople(election)) ?? [], first)
   // Remove white space. A valid code can contain any amount of it, which could make the exported file
   // unreadable for the other registrars.
   const code = form.text('code').replace(/\s+/g, '')
   const voter = owner ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
-  const hasTickets = record.tickets !== undefined
+  const { hasTickets } = strikesOf(member)
   let fault: string | undefined
 
   // Check and save in one step, because another window can tick off the same voter at the same moment.
   await paperFileOf(folder).change((file) => {
-    if (ticksIn(file).some((tick) => toHex(firstCredential(record, fromHex(tick.credential)!)) === first))
-      fault = t.again
+    if (ticksIn(file).some((tick) => firstKey(member, tick.credential) === first)) fault = t.again
     else if (owner === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
     return fault === undefined ? ticked(file, [voter]) : file
   })
@@ -132,6 +130,8 @@ async function submit(
 
   // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
   // voter's own, because the voter might have shown the code of someone who has fewer votes.
-  const weight = record.roll?.isWeighted ? { weight: votesText(value.weight, statedScale(record)) } : {}
-  return { goTo: `${linkTo('paper-codes', uuid, { station, only, taken: '1', ...weight })}#code` }
+
+  return {
+    goTo: `${linkTo('paper-codes', uuid, { station, only, taken: '1', ...present({ weight }) })}#code`,
+  }
 }

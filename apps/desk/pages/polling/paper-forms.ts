@@ -1,28 +1,45 @@
 /** The ballot papers to print, and with `sheet=yes` their counting sheets, which have the rows of the totals' form. */
 
 import { withdrawalLines } from '../../../../client/changes/lines.ts'
-import { tabulate } from '../../../../core/base/lists.ts'
+import { joinSentences } from '../../../../client/format/format.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import { limitLines } from '../../../../client/rules/budget.ts'
+import { costText } from '../../../../client/rules/money.ts'
+import { groupBy } from '../../../../core/base/collections.ts'
+import { tabulate, unique } from '../../../../core/base/lists.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
-import { budgetsOf } from '../../../../core/ledger/paper/budget-totals.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { shownAnswers, shownQuestion } from '../../../../core/election/rules/budget-question.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { wordQuestions } from '../../../office/acts/draft/ballot.ts'
-import { html, listed, userText } from '../../../office/base/format/html.ts'
+import type { WordedQuestion } from '../../../office/acts/draft/worded-ballot.ts'
+import type { ViewLocale } from '../../../office/acts/view.ts'
+import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
 import { labelParts, sheetOf } from '../../../office/counting/paper/paper-figures.ts'
+import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { languageOf, votersTexts } from '../../languages.ts'
-import { liveAmong, recordsOf } from '../../model/members.ts'
+import { liveAmong } from '../../model/members.ts'
 import { rowsLeft } from '../../model/paper/double-entry.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, heading, type PageContent, paragraph, stack, subheading } from '../frame/components.ts'
+import {
+  actions,
+  block,
+  heading,
+  list,
+  type PageContent,
+  paragraph,
+  section,
+  stack,
+  strong,
+  subheading,
+} from '../frame/components.ts'
 import { isolatedParagraphs } from '../frame/patterns.ts'
 import { drawBallot } from '../frame/sheet.ts'
 import { loadViewLocale, numbersTable } from '../frame/view.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
-import { recordName } from '../phrases.ts'
-import type { LabelledNumbers } from '../results/totals-tables.ts'
-import { drawBudgetBallot, drawBudgetSheet } from './budget-forms.ts'
+import type { LabelledNumbers } from '../results/totals-form.ts'
 
 /** The number of empty lines for different rankings on a counting sheet. */
 const RANKING_LINES = 12
@@ -32,10 +49,9 @@ export const paperFormsPage: DeskPage = electionPage({
   show: async (request, election) => {
     const isSheet = request.query.sheet === 'yes'
     const texts = isSheet ? request.texts : await votersTexts(request, election.progress.letters)
-    const records = liveAmong(recordsOf(election))
-    const forms = records.map(async (record) => {
-      const form = await (isSheet ? drawSheet : drawPaperBallot)(texts, record)
-      const content = stack([heading(recordName(record)), form])
+    const forms = liveAmong(election.members).map(async (member) => {
+      const form = await (isSheet ? drawSheet : drawPaperBallot)(texts, member)
+      const content = stack([heading(userText(member.title)), form])
       return html`<div class="sheet printout"${languageOf(texts)}>${content}</div>`
     })
 
@@ -51,11 +67,11 @@ export function showPrintout(title: string, content: PageContent): DeskScreen {
 }
 
 /** Draws the questions as the review shows them. The style sheet puts a box before each answer. */
-async function drawPaperBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {
-  const withdrawn = withdrawalLines(record, await loadChangeLocale(texts, record))
+async function drawPaperBallot(texts: Texts, member: Member): Promise<PageContent> {
+  const withdrawn = withdrawalLines(member.record, await loadChangeLocale(texts, member.record))
   const locale = await loadViewLocale(texts)
-  const { questions = [], ...rest } = wordQuestions({ election: record }, locale, {})
-  const drawn = budgetsOf(record).map((budget, i) =>
+  const { questions = [], ...rest } = wordQuestions({ election: member.record }, locale, {})
+  const drawn = sheetOf(member).questions.map(({ budget }, i) =>
     budget
       ? drawBudgetBallot(budget, questions[i]!, locale)
       : drawBallot({ questions: questions.slice(i, i + 1) }),
@@ -63,11 +79,11 @@ async function drawPaperBallot(texts: Texts, record: ElectionRecord): Promise<Pa
   return [isolatedParagraphs(withdrawn), drawn, drawBallot(rest)]
 }
 
-async function drawSheet(texts: Texts, record: ElectionRecord): Promise<PageContent> {
+async function drawSheet(texts: Texts, member: Member): Promise<PageContent> {
   const { paperTotals: t, tag } = texts
   const locale = await loadViewLocale(texts)
-  const { questions = [] } = wordQuestions({ election: record }, locale, {})
-  const sheet = sheetOf(record)
+  const { questions = [] } = wordQuestions({ election: member.record }, locale, {})
+  const sheet = sheetOf(member)
   // A budget has a table for its projects.
   const rows = rowsLeft(sheet, { settled: {} }).filter((row) => {
     const question = sheet.questions[row.question ?? -1]
@@ -97,4 +113,87 @@ async function drawSheet(texts: Texts, record: ElectionRecord): Promise<PageCont
       drawRows(i),
     ]),
   ]
+}
+
+/** The number of empty lines for packed ballots on a counting sheet. */
+const BALLOT_LINES = 20
+
+/** Draws the projects under their first category, each with a box. */
+function drawBudgetBallot(budget: BudgetQuestion, worded: WordedQuestion, locale: ViewLocale): PageContent {
+  const { ballot, categories = [] } = budget.rule
+  const projects = listProjects(budget, locale)
+  const groups = groupBy(projects, ({ inside }) => inside[0])
+  const lists = [...unique(categories.map(({ name }) => name)), undefined].map((name) => {
+    const items = groups
+      .get(name)
+      ?.map((project) => [drawProject(project, 1), html`<span>${project.cost}</span>`])
+    const title = name ?? (categories.length > 0 && locale.office.paperBudgets.others)
+    return items && [title && subheading(userText(title)), list(items, 'bullets')]
+  })
+
+  const instruction = paragraph(strong(locale.office.paperBudgets.mark({ kind: ballot?.kind ?? 'ticks' })))
+  return [drawRules(budget, worded, locale), block({ class: 'projects' }, [instruction, lists])]
+}
+
+/** Draws the projects by their numbers, with room for their votes. Packed ballots get empty lines instead. */
+function drawBudgetSheet(
+  budget: BudgetQuestion,
+  worded: WordedQuestion,
+  locale: ViewLocale,
+  equalBallots: string,
+): PageContent {
+  const t = locale.office.paperBudgets
+  const isPacked = isNumbers(budget.question)
+  const boxes = isPacked ? [] : [t.tally, t.total({ kind: budget.rule.ballot?.kind ?? 'ticks' })]
+  const rows = listProjects(budget, locale).map((project) => [
+    drawProject(project, 0),
+    project.cost,
+    ...boxes.map(() => ''),
+  ])
+  const lines = [[equalBallots, t.numbers], ...tabulate(BALLOT_LINES, () => ['x', ''])]
+  return [
+    drawRules(budget, { ...worded, decision: [] }, locale),
+    isPacked && block({ class: 'packed' }, numbersTable(lines)),
+    block({ class: 'projects' }, numbersTable([[t.project, t.cost, ...boxes], ...rows])),
+  ]
+}
+
+/** Draws the question, and its limits apart from the sentences on how it is decided. */
+function drawRules(
+  { question, rule }: BudgetQuestion,
+  worded: WordedQuestion,
+  locale: ViewLocale,
+): PageContent {
+  const limits = joinSentences(limitLines(rule, locale))
+  const shown = shownQuestion(question, rule)
+  const values = { isRanked: rule.ballot?.kind === 'ranks', isBlankAllowed: 'blank' in shown && shown.blank }
+  return section({ class: 'ballot' }, [
+    subheading([worded.number && html`<span class="place">${worded.number}</span>`, userText(worded.text)]),
+    worded.decision.map((sentences) => paragraph(lineHtml(sentences.replace(limits, '')))),
+    paragraph(strong(lineHtml(joinSentences([worded.rule, limits])))),
+    paragraph(locale.office.paperBudgets.invalid(values)),
+  ])
+}
+
+interface PrintedProject {
+  readonly number: number
+  readonly name: string
+  readonly cost: Html
+  /** The names of its categories. */
+  readonly inside: readonly string[]
+}
+
+function listProjects({ question, rule }: BudgetQuestion, locale: ViewLocale): readonly PrintedProject[] {
+  return shownAnswers(question, rule).map((name, i) => ({
+    number: i + 1,
+    name: String(name),
+    cost: userText(costText(i, rule, locale) ?? ''),
+    inside: (rule.categories ?? []).flatMap(({ name, projects }) => (projects.includes(i) ? name : [])),
+  }))
+}
+
+/** `headed` is the number of its categories that a heading names already. */
+function drawProject({ number, name, inside }: PrintedProject, headed: number): Html {
+  const categories = inside.length > headed ? html` <small>(${listed(inside.slice(headed))})</small>` : ''
+  return html`<b>${number}</b> <span>${userText(name)}${categories}</span>`
 }

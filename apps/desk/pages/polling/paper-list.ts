@@ -14,7 +14,6 @@ import {
   type UnmatchedReason,
 } from '../../../office/register/turnout/paper-list.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import { changeTicks } from '../../model/paper/namesakes.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
@@ -147,7 +146,7 @@ export async function showPreview(
   const current = await readStationList(request, election, electorate, paper.offered!)
   if (current.ready === undefined) return showMapping(current)
 
-  const isTicked = tickedIn(paper, copiesAmong(recordsOf(election.snapshot)))
+  const isTicked = tickedIn(paper, copiesAmong(election.members))
   const starts = await loadStartTimes(request, election, paper)
   const periods = periodsOf(election, starts)
   const { voters, unclear } = matchLines(electorate, current.ready)

@@ -9,23 +9,17 @@
 
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
-import {
-  canStrikeVotersOff,
-  hasCountBegun,
-  hasEndedWithoutResult,
-  isDraft,
-} from '../../../../core/ledger/record/status.ts'
-import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
+import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { takesUnstrikes } from '../../../office/acts/strike/unstrike.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
+import { checkStrike, checkUnstrike } from '../../../office/acts/strike/standing.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
+import { sheetOf } from '../../../office/counting/paper/paper-figures.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { liveAmong, recordsOf } from '../../model/members.ts'
+import { liveAmong } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { carryOver } from '../../model/paper/earlier-paper.ts'
@@ -35,7 +29,7 @@ import { changeTicks } from '../../model/paper/namesakes.ts'
 import { type DeskElectorate, loadPaperElectorate, loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, loadPaperStatus, type PaperStatus, type PaperStep } from '../../model/paper/status.ts'
-import { hasNoPaper, labelOf, pollingRecord, takesCodes } from '../../model/paper/strike.ts'
+import { hasNoPaper, labelOf, pollingMember, takesCodes } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -70,7 +64,7 @@ import {
   strong,
   withDetail,
 } from '../frame/components.ts'
-import { drawMessage } from '../frame/errors.ts'
+import { drawMessage, errorText } from '../frame/errors.ts'
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverForm } from '../frame/handover.ts'
@@ -87,7 +81,6 @@ import {
   type ScreenNotice,
 } from '../page.ts'
 import { listIfAny } from '../parts.ts'
-import { recordName } from '../phrases.ts'
 import { redrawing, refuseForm } from '../refusals.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { drawSource, drawSources, drawTakeOver, saveFile, takeOver } from './others.ts'
@@ -150,7 +143,7 @@ async function showPaper(
   const notices = listNotices(request, election, status)
   if (status.step === 'uncopied')
     return { ...common, notices, body: await askAboutCopy(request, election, file) }
-  if (hasCountBegun(pollingRecord(election)!)) {
+  if (hasCountBegun(pollingMember(election))) {
     const late = status.step
       ? [
           drawUnclearNames(request, election.uuid, file),
@@ -189,13 +182,13 @@ function showMistakes(
   return showPaper(request, election, { errors }, does === 'handover' || does === 'take-over' ? does : 'tick')
 }
 
-/** Says why this desk can tick off nobody; undefined if it can. */
+/** Says why this desk can tick off nobody; undefined if it can. After the count has begun, it looks for double votes. */
 function findObstacle(texts: Texts, election: DeskElection): string | undefined {
-  const record = pollingRecord(election)
-  if (record === undefined) return texts.errors['no-peer']
-  if (isDraft(record) || hasEndedWithoutResult(record)) return texts.elections.obstacles['not-ready']
-  if (hasNoPaper(election)) return texts.ending.noPaper
-  return isRegistrar(election.snapshot) ? undefined : texts.paper.notRegistrar
+  const member = pollingMember(election)
+  if (member === undefined) return texts.errors['no-peer']
+  if (hasCountBegun(member) && isRegistrar(election.snapshot) && !hasNoPaper(election)) return undefined
+  const offer = offerOf(() => checkStrike({ selected: election.members }, election.snapshot))
+  return offer.ok ? undefined : errorText(texts, offer.error)
 }
 
 function listNotices(
@@ -219,17 +212,16 @@ async function askAboutCopy(
 ): Promise<PageContent> {
   const { texts } = request
   const t = texts.paper
-  const { uuid } = election
-  const statuses = await mapAsync(recordsOf(election), (record) => loadPaperStatus(request, uuid, [record]))
-  const copy =
-    recordsOf(election).find((_, i) => statuses[i]!.step === 'uncopied') ?? pollingRecord(election)!
+  const { uuid, members } = election
+  const statuses = await mapAsync(members, (member) => loadPaperStatus(request, uuid, [member]))
+  const copy = members.find((_, i) => statuses[i]!.step === 'uncopied') ?? pollingMember(election)!
   const { ticks: voters, unenrolled } = await findUncopiedVoters(request, uuid, [copy])
-  const isCarried = file.carried?.[copy.draft.uuid] !== undefined
+  const isCarried = file.carried?.[copy.uuid] !== undefined
 
   return [
-    election.papers && heading(recordName(copy)),
+    election.papers && heading(userText(copy.title)),
     electionForm('paper', uuid, [
-      hidden('copy', copy.draft.uuid),
+      hidden('copy', copy.uuid),
       paragraph(isCarried ? texts.ending.carries({ isCarried }) : t.uncopied),
       actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary')),
     ]),
@@ -244,7 +236,7 @@ function listViews(
   { sent }: PaperStatus,
   hasRegister: boolean,
 ): Map<View, string> {
-  const hasOthers = pollingRecord(election)!.draft.registrars.length > 1
+  const hasOthers = pollingMember(election)!.registrars.length > 1
   const views = new Map<View, string>([['tick', t.tick]])
   if (hasOthers || !hasRegister) views.set('take-over', t.takeOver)
   if (hasOthers && sent > 0) views.set('handover', t.saveFile)
@@ -267,7 +259,7 @@ function drawOtherWays(
   const others = [...views].filter(([view]) => !swaps || view === 'tick')
   const canTakeBack = canRetract(election) && sent > 0 && step !== undefined && step !== 'lapsed'
   const dismissal = [
-    hidden('counters', countersOf(recordsOf(election))),
+    hidden('counters', countersOf(election.members)),
     button(t.dismiss, 'dismiss', 'secondary'),
   ]
 
@@ -277,7 +269,8 @@ function drawOtherWays(
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
       canTakeBack && linkToPage('retract-strike', uuid, translate(say.strike.retraction.title, texts.tag)),
-      recordsOf(election).some(takesUnstrikes) && linkToPage('unstrike', uuid, texts.unstrike.agreed),
+      offerOf(() => checkUnstrike({ selected: election.members }, election.snapshot)).ok &&
+        linkToPage('unstrike', uuid, texts.unstrike.agreed),
     ]),
     step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
   ]
@@ -286,9 +279,9 @@ function drawOtherWays(
 /** Reads the status. While strikes wait for signatures, also looks for lapses that the counters hide. */
 async function fetchStatus(request: DeskPageRequest, election: DeskElection): Promise<PaperStatus> {
   const { uuid, slowest, takenBack } = election
-  const status = await loadPaperStatus(request, uuid, recordsOf(election), slowest!.time, takenBack)
+  const status = await loadPaperStatus(request, uuid, election.members, slowest!.time, takenBack)
   const isWaiting = status.step === 'awaits-me' || status.step === 'awaits-others'
-  if (!isWaiting || !canRetract(election) || election.reading.problem) return status
+  if (!isWaiting || election.reading.problem) return status
   return (await fetchLapsed(request, election)).length > 0 ? { ...status, step: 'lapsed' } : status
 }
 
@@ -298,12 +291,12 @@ function warnOfRisk(
   { snapshot }: DeskElection,
   { step, atRisk, deadline, sent }: PaperStatus,
 ): ScreenNotice {
-  const { record } = snapshot.slowest!
+  const { registrars, registrarThreshold } = snapshot.slowest!
   const format = formatOf(texts)
-  const others = registrarsOf(record).filter((key) => !isOwnKey(snapshot, key))
+  const others = registrars.filter((key) => !isOwnKey(snapshot, key))
   const isFirst =
-    record.draft.registrarThreshold > 1 &&
-    !liveAmong(recordsOf(snapshot)).some((copy) => undecidedStrikes(copy) > 0)
+    registrarThreshold > 1 &&
+    !liveAmong(snapshot.members).some(({ undecidedStrikes }) => undecidedStrikes > 0)
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
   const names = format.names(others.map(snapshot.nameOf))
 
@@ -325,7 +318,7 @@ function warnOfRisk(
   ]
   return {
     rank: 'act',
-    when: step !== undefined && recordsOf(snapshot).some(canStrikeVotersOff),
+    when: step !== undefined && snapshot.members.some(canStrikeVotersOff),
     deadline,
     content: step === 'unclear' ? search : content,
   }
@@ -353,7 +346,7 @@ async function drawTickView(
   return [
     isFirst && paragraph(t.story),
     file.sent.length === 0 &&
-      snapshot.slowest!.record.draft.questions.some(isNumbers) &&
+      sheetOf(snapshot.slowest!).questions.some(isNumbers) &&
       drawMessage(texts, say.totals.published),
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await drawOtherRoll(request, election),
@@ -366,7 +359,7 @@ async function drawTickView(
     people && drawImportForm(request, uuid, errors),
     linkLine('paper-forms', uuid, texts.paperTotals.printBallot),
     offersCodes && linkLine('paper-codes', uuid, texts.paperCodes.title),
-    !provisionsOf(snapshot.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
+    !snapshot.slowest!.terms.reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
 }
 
@@ -409,7 +402,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
   const address = linkTo('paper', uuid)
   const isUntick = does.startsWith('untick')
   // The search for double votes waits until the clerk has said who voted on paper.
-  if (hasCountBegun(slowest.record) && (!snapshot.files.paper?.step || isUntick)) {
+  if (hasCountBegun(slowest) && (!snapshot.files.paper?.step || isUntick)) {
     if (does !== 'twice') return undefined
     // Reading the register asks for the passphrase, which work in the background cannot do.
     await loadPaperPeople(election)

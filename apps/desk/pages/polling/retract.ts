@@ -1,15 +1,11 @@
 /** The page on which a registrar takes back the signature under a strike that still lacks others. */
 
-import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import {
-  planStrikeRetraction,
-  STRIKE_RETRACTION,
-  type StrikePlan,
-} from '../../../office/acts/strike/strike.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
+import { checkStrikeRetraction } from '../../../office/acts/strike/standing.ts'
+import { planStrikeRetraction, STRIKE_RETRACTION } from '../../../office/acts/strike/strike.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { fetchUnfinished } from '../../model/paper/late.ts'
 import { paperVoterOf } from '../../model/paper/strike.ts'
@@ -21,7 +17,7 @@ import { type PageContent, paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { linkLine, messageScreen, submitRow } from '../frame/patterns.ts'
-import { type ActSigning, signAct } from '../frame/signing.ts'
+import { signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { buttonParagraph } from '../parts.ts'
 import { drawCheckedName } from './search.ts'
@@ -30,9 +26,9 @@ const PATH = 'retract-strike'
 
 export const retractStrikePage: DeskPage = actPage(PATH, showRetraction, ['paper'])
 
-/** Whether signatures under this election's strikes can lapse, and can be retracted. */
-export function canRetract(election: DeskElection): boolean {
-  return recordsOf(election).some(canStrikeVotersOff)
+/** Whether a strike lacks signatures, so that this desk's registrar may take one back. */
+export function canRetract({ members, snapshot }: DeskElection): boolean {
+  return offerOf(() => checkStrikeRetraction({ selected: members }, snapshot)).ok
 }
 
 /** Offers to sign lapsed strikes again, or to take one back. */
@@ -74,14 +70,11 @@ async function showRetraction(
     await loadRegisterElections(election),
     [paperVoterOf(voter)],
   )
-  const sign: ActSigning<StrikePlan>['act']['sign'] = async (approved, session) => {
-    await STRIKE_RETRACTION.sign(approved, session)
-    await changePaperFile(election, (before) => unsigned(before, [voter]))
-  }
+  const onSigned = () => changePaperFile(election, (before) => unsigned(before, [voter]))
   const fields = { election: uuid, voter: tickOf(voter) }
   return signAct(
     request,
-    { act: { ...STRIKE_RETRACTION, sign }, plan, path: PATH, fields, next, back: frame.back },
+    { act: STRIKE_RETRACTION, onSigned, plan, path: PATH, fields, next, back: frame.back },
     form,
   )
 }

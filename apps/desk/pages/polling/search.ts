@@ -4,7 +4,6 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import { looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
@@ -72,7 +71,7 @@ export function drawMatches<T>(
 
 /** Returns a function that says whether this desk has ticked a voter off for all current ballot papers. */
 export async function loadTicks(election: DeskElection): Promise<(voter: KnownVoter) => boolean> {
-  return tickedIn(await loadPaperFile(election), copiesAmong(recordsOf(election)))
+  return tickedIn(await loadPaperFile(election), copiesAmong(election.members))
 }
 
 export function drawName({ name, about }: Pick<KnownVoter, 'name' | 'about'>): Html {

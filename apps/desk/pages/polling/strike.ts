@@ -6,12 +6,7 @@
 import { listVoters, STRIKE } from '../../../office/acts/strike/strike.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import {
-  planWaitingStrikes,
-  removeUnchecked,
-  signWaitingStrikes,
-  type WaitingStrikes,
-} from '../../model/paper/strike.ts'
+import { planWaitingStrikes, removeUnchecked } from '../../model/paper/strike.ts'
 import { loadPaperFile } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -57,14 +52,10 @@ async function showStrikes(
   }
 
   const { unclear } = await loadPaperFile(election)
-  return signAct<WaitingStrikes, unknown>(
+  return signAct(
     request,
     {
-      act: {
-        view: STRIKE.view,
-        // Signs as `STRIKE.sign` does, and notes the outcome in the desk's list.
-        sign: (approved, session) => signWaitingStrikes(election, approved, session),
-      },
+      act: STRIKE,
       plan,
       path: 'strike',
       fields,

@@ -1,9 +1,10 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
 import { setOf } from '../../../../core/base/collections.ts'
-import { REQUEST_ACT } from '../../../office/acts/requests/act.ts'
+import { offerOf } from '../../../office/acts/offer.ts'
 import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
-import { planUnstrike, takesUnstrikes, unstrikePlan } from '../../../office/acts/strike/unstrike.ts'
+import { checkUnstrike } from '../../../office/acts/strike/standing.ts'
+import { planUnstrike, unstrikePlan } from '../../../office/acts/strike/unstrike.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { type AnyStatus, idOf } from '../../../office/network/queries/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -13,10 +14,9 @@ import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople } from '../../model/paper/search.ts'
 import { paperVoterOf } from '../../model/paper/strike.ts'
-import { tickOf } from '../../model/paper/ticks.ts'
-import { loadKnownVoters, signUnstrike, votersOfRequest } from '../../model/paper/unstrike.ts'
-import { isRegistrar } from '../../model/tasks/task.ts'
-import type { KnownVoter } from '../../store/paper.ts'
+import { tickOf, unsigned, unticked } from '../../model/paper/ticks.ts'
+import { loadKnownVoters, votersOfRequest } from '../../model/paper/unstrike.ts'
+import { changePaperFile, type KnownVoter } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
 import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -46,8 +46,8 @@ async function showUnstrike(
   const { texts, query, now } = request
   const { uuid, snapshot } = election
   const t = texts.unstrike
-  if (!isRegistrar(snapshot) || !recordsOf(election).some(takesUnstrikes))
-    return messageScreen(t.agreed, texts.plans.nothing)
+  const offer = offerOf(() => checkUnstrike({ selected: election.members }, snapshot))
+  if (!offer.ok) return messageScreen(t.agreed, errorText(texts, offer.error))
   const id = form?.text('request') ?? query.request
   if (id) return showCosigning(request, election, id, form)
 
@@ -106,7 +106,7 @@ async function findRequests(
   const requests = new Map<string, AnyStatus>()
   for (const status of listOpenRequests(election))
     if ((await votersOfRequest(election, status))?.every((voter) => ticks.has(tickOf(voter))))
-      requests.set(status.record.draft.uuid, status)
+      requests.set(status.member.uuid, status)
   return [...requests.values()]
 }
 
@@ -124,7 +124,9 @@ async function showCosigning(
       body: asked ? noRegisterHtml(request, election) : paragraph(request.texts.plans.gone),
     }
 
-  const others = (await findRequests(election, voters)).filter(({ record }) => record !== asked.record)
+  const others = (await findRequests(election, voters)).filter(
+    ({ member }) => member.uuid !== asked.member.uuid,
+  )
   return showSigning(
     request,
     election,
@@ -145,7 +147,9 @@ async function showSigning(
     request,
     {
       ...signingAt(PATH, election, { ...unstrikePlan(requests, named), problems }, fields),
-      act: { ...REQUEST_ACT, sign: (approved, session) => signUnstrike(election, voters, approved, session) },
+      // Without their ticks, this desk does not strike the voters off again.
+      onSigned: () =>
+        changePaperFile(election, (before) => unsigned(unticked(before, voters.map(tickOf)), voters)),
       next: linkTo('election', election.uuid),
     },
     form,

@@ -10,12 +10,12 @@ import { maxPaperPiles } from '../../../../core/ledger/record/piles.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
-import { type Html, listed, userText } from '../../../office/base/format/html.ts'
-import { PAPER_ERRORS_MAX } from '../../../office/base/limits.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../../office/base/format/html.ts'
+import { PAPER_DIFFERENCES_MAX, PAPER_ERRORS_MAX } from '../../../office/base/limits.ts'
 import {
   ballotParts,
+  type CountingSheet,
   countPiledBallots,
-  findImbalance,
   kindOf,
   labelParts,
   pileParts,
@@ -23,7 +23,6 @@ import {
   type TotalsRow,
 } from '../../../office/counting/paper/paper-figures.ts'
 import { describeFaulty } from '../../../office/counting/paper/paper-projects.ts'
-import { isRefused, totalsWarnings } from '../../../office/network/queries/totals-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type TotalsProgress, versionOfStep } from '../../model/paper/counting.ts'
 import {
@@ -64,13 +63,14 @@ import {
   verbatim,
   withDetailBelow,
 } from '../frame/components.ts'
+import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, field, fieldGroup, fileField, foldedFields, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
+import { numbersTable } from '../frame/view.ts'
 import { type DeskPageRequest, type FieldErrors, hasErrors } from '../page.ts'
 import { listBelow } from '../parts.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
-import { differencesTable, type LabelledNumbers, rowLabel } from './totals-tables.ts'
 
 /** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
 export function drawTypingForm(
@@ -191,9 +191,9 @@ function fileFields(
   papers: readonly TotalsProgress[],
   errors: FieldErrors,
 ): PageContent {
-  const fields = papers.flatMap(({ sheet, typed, prefix, record }) =>
+  const fields = papers.flatMap(({ sheet, typed, prefix, member }) =>
     (takesFiles(sheet, typed) ? rankedOf(sheet) : []).map((one) => {
-      const label = (prefix && `${record.draft.name}: `) + one.question.question
+      const label = (prefix && `${member.title}: `) + one.question.question
       return fileField(prefix + fileKey(one), label, errors)
     }),
   )
@@ -272,7 +272,7 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
 
 function findImpossible(
   { paperTotals: t, tag }: Texts,
-  { record, sheet, typed }: TotalsProgress,
+  { findFaults, sheet, typed }: TotalsProgress,
   fields: TotalsFields,
 ): FieldErrors {
   const totals = totalsOf(typedSheetOf(sheet), takeOnce(sheet, typed, fields))!
@@ -298,11 +298,32 @@ function findImpossible(
     return { [keyOf(index)]: joinSentences([spoiled, !isBalanced && t.otherSum(sums)]) }
   }
 
-  const imbalance = findImbalance(record, totals)
-  const refused = imbalance ? [imbalance] : totalsWarnings(record, totals).filter(isRefused)
-  const errors = refused.map(({ field: path, message }) => [
+  const errors = findFaults(totals).map(({ field: path, message }) => [
     keyOf(path && Number(path[1])),
     translate(message, tag),
   ])
   return Object.fromEntries(errors)
+}
+
+/** A row's label and its numbers. */
+export type LabelledNumbers = readonly [label: HtmlPart, ...numbers: readonly HtmlPart[]]
+
+/** Draws the first differences as a table, and says how many more there are. */
+export function differencesTable(
+  texts: Texts,
+  columns: LabelledNumbers,
+  rows: readonly LabelledNumbers[],
+): Html {
+  const count = rows.length - PAPER_DIFFERENCES_MAX
+  return stack([
+    numbersTable([columns, ...rows.slice(0, PAPER_DIFFERENCES_MAX)]),
+    count > 0 && drawMessage(texts, say.totals.moreDifferences({ count })),
+  ])
+}
+
+/** Returns the label of a row, preceded by the text of its question. */
+function rowLabel(texts: Texts, sheet: CountingSheet, row: TotalsRow): Html {
+  const question = sheet.questions[row.question ?? -1]
+  const label = listed(labelParts(sheet, row, ALL_TEXTS[texts.tag]))
+  return question === undefined ? label : html`${userText(question.question)} ${label}`
 }

@@ -1,18 +1,13 @@
 /** Draws the signed totals of the paper ballots, and the parts that the form and the signing page share. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { planTotals } from '../../../office/acts/paper/paper-count.ts'
-import { listAgreed, listRivals, listTotals } from '../../../office/acts/paper/view.ts'
+import { listAgreed, listRivals, listStated } from '../../../office/acts/paper/view.ts'
 import { type Part, wordParts } from '../../../office/acts/view.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../office/base/limits.ts'
 import { countPiledBallots } from '../../../office/counting/paper/paper-figures.ts'
 import { describeFaulty } from '../../../office/counting/paper/paper-projects.ts'
-import {
-  lastTotals,
-  type TotalsOutcome,
-  totalsOutcome,
-} from '../../../office/network/queries/totals-status.ts'
+import type { TotalsOutcome } from '../../../office/network/queries/totals-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf } from '../../model/paper/double-entry.ts'
@@ -36,11 +31,10 @@ import type { LocalTexts } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { drawParts, loadViewLocale } from '../frame/view.ts'
 import type { DeskPageRequest } from '../page.ts'
-import { recordName } from '../phrases.ts'
 
 /** Names a ballot paper, if the vote has several. */
-export function paperHeading({ record, prefix }: TotalsProgress): PageContent {
-  return prefix !== '' && heading(recordName(record))
+export function paperHeading({ member, prefix }: TotalsProgress): PageContent {
+  return prefix !== '' && heading(userText(member.title))
 }
 
 /** Says how each ballot file was read. */
@@ -76,9 +70,9 @@ function drawFaults([story, ...faults]: readonly string[]): PageContent {
 export function restartForm(
   { paperTotals: t }: Texts,
   { uuid }: DeskElection,
-  { record, prefix, isOnce }: TotalsProgress,
+  { member, prefix, isOnce }: TotalsProgress,
 ): Html {
-  const text = [isOnce ? t.correct : t.restart, prefix && html` (${recordName(record)})`]
+  const text = [isOnce ? t.correct : t.restart, prefix && html` (${userText(member.title)})`]
   return electionForm('totals', uuid, [hidden('paper', prefix), button(text, 'restart', 'plain')])
 }
 
@@ -95,10 +89,8 @@ export async function totalsStatusHtml(
   const t = texts.paperTotals
   const { snapshot } = election
   const parts = papers.map((one) => {
-    const own = lastTotals(one.record, one.registrar, snapshot.now)!
-    const fate = totalsOutcome(one.record, own)
-    const plan = planTotals(one.record, one.registrar, own.totals!, snapshot.now)
-    return { one, totals: own.totals!, fate, plan, isDisputed: fate !== 'agreed' && plan.rivals.length > 0 }
+    const plan = one.review()
+    return { one, fate: one.fate!, plan, isDisputed: one.fate !== 'agreed' && plan.rivals.length > 0 }
   })
 
   const isUniform = parts.every(({ fate }) => fate === parts[0]!.fate)
@@ -114,15 +106,13 @@ export async function totalsStatusHtml(
     task && awaitedHtml(request, election, task),
     parts
       .sort((a, b) => Number(b.isDisputed) - Number(a.isDisputed))
-      .map(({ one, totals, fate, plan, isDisputed }) => [
+      .map(({ one, fate, plan, isDisputed }) => [
         paperHeading(one),
         !isUniform && paragraph(verdictOf(fate)),
         isDisputed && drawMessage(texts, (all) => all.totals.differ),
-        fate === 'agreed'
-          ? details(texts.ending.figures, draw(listTotals(one.record, totals)))
-          : draw(listTotals(one.record, totals)),
+        fate === 'agreed' ? details(texts.ending.figures, draw(listStated(plan))) : draw(listStated(plan)),
         draw([listAgreed(plan), listRivals(plan, { genesis })]),
-        totals.details === undefined && one.sheet.hasDetails && paragraph(t.withoutRankings),
+        plan.content.totals.details === undefined && one.sheet.hasDetails && paragraph(t.withoutRankings),
         restartForm(texts, election, one),
       ]),
   ])

@@ -7,11 +7,7 @@
 
 import { hasFields } from '../../../../core/base/collections.ts'
 import { mapAsync, without } from '../../../../core/base/lists.ts'
-import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { statusOf } from '../../../../core/ledger/record/status.ts'
 import { inTurn } from '../../../office/base/files/change-file.ts'
-import { readPaperRankings } from '../../../office/counting/paper/paper-files.ts'
-import { lastTotals } from '../../../office/network/queries/totals-status.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import {
   loadCountings,
@@ -78,10 +74,9 @@ async function showTotals(
   if (papers.length === 0) {
     const task = findTask(election.snapshot, 'totals')
     const other = describeObstacle(texts, task) ?? t.ofOthers
-    const record = election.slowest?.record
-    const final = record && statusOf(record) === 'declared' && texts.ending.isDeclared
+    const final = election.slowest?.status === 'declared' && texts.ending.isDeclared
     const why =
-      record === undefined
+      election.slowest === undefined
         ? whyNoRecord(request, election)
         : hasNoPaper(election)
           ? texts.ending.noPaper
@@ -96,7 +91,7 @@ async function showTotals(
   if (open.length === 0 && papers.some(({ step }) => step === 'sign'))
     return answerSigning(request, election, papers)
   const stated = papers.filter(({ step }) => step === 'stated')
-  const areAgreed = open.length > 0 && open.every(({ record }) => agreedTotals(record) !== undefined)
+  const areAgreed = open.length > 0 && open.every(({ member }) => member.hasPaperTotals)
   return {
     title: open[0]?.step === 'second' ? t.secondTitle : texts.elections.tasks.totals,
     errors,
@@ -127,7 +122,7 @@ function restart(request: DeskPageRequest, { snapshot }: DeskElection, form: Sub
       ({ prefix }) => prefix === form.text('paper'),
     )
     if (counting === undefined) return undefined
-    const after = lastTotals(counting.record, counting.registrar, snapshot.now)?.number
+    const after = counting.stated?.number
     await counting.file.change((typed) => (counting.isOnce ? reopened : restarted)(typed, after))
     return undefined
   })
@@ -174,9 +169,9 @@ async function saveForm(
   const skipped = empty.length < parts.length || empty.some(({ typed }) => typed.isAgain) ? empty : []
   const errors: Record<string, string> = {}
   for (const part of without(parts, skipped)) {
-    const { prefix, record, fields, refused } = part
+    const { prefix, member, fields, refused } = part
     for (const [key, text] of Object.entries(isDone ? typingErrors(request.texts, part, fields) : refused))
-      errors[key && prefix + key] ??= prefix === '' ? text : `${record.draft.name}: ${text}`
+      errors[key && prefix + key] ??= prefix === '' ? text : `${member.title}: ${text}`
   }
 
   const endsTurn = isDone && !hasErrors(errors)
@@ -196,7 +191,7 @@ async function saveForm(
 /** Reads the ballot files of a form. */
 async function takeFiles(
   { texts }: DeskPageRequest,
-  { record, sheet, typed, prefix }: TotalsProgress,
+  { readRankings, sheet, typed, prefix }: TotalsProgress,
   form: SubmittedForm,
 ): Promise<{ piles: TotalsFields; files: Record<string, BroughtFile>; refused: FieldErrors }> {
   const refused: Record<string, string> = {}
@@ -206,7 +201,7 @@ async function takeFiles(
   for (const ranked of takesFiles(sheet, typed) ? rankedOf(sheet) : []) {
     const file = await form.file(prefix + fileKey(ranked))
     if (file === undefined) continue
-    const read = readPaperRankings(file.bytes, record, ranked.index)
+    const read = readRankings(file.bytes, ranked.index)
     if (read.ok) {
       const { spoiled, account, warnings, faults } = read.value
       piles[ranked.key] = linesOf(read.value.piles)

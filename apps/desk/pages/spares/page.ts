@@ -5,24 +5,26 @@
 
 import { toHex } from '../../../../core/base/bytes.ts'
 import { compact, countWhere } from '../../../../core/base/lists.ts'
-import { maxVoterRemovals } from '../../../../core/ledger/changes/allowed.ts'
-import { unseenProblems } from '../../../office/acts/code-change/code-change.ts'
+import { allowsVoterChanges, unseenProblems } from '../../../office/acts/code-change/code-change.ts'
 import { entryText } from '../../../office/acts/code-change/view.ts'
 import type { Html } from '../../../office/base/format/html.ts'
-import { givesCodes } from '../../../office/register/codes/validity.ts'
-import type { VoterChangeRow, VoterRegister } from '../../../office/register/codes/voter-register.ts'
+import type { VoterChangeRow } from '../../../office/register/codes/voter-register.ts'
+import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
+import { isStruckAnywhere } from '../../model/paper/late.ts'
+import type { RegisteredVoter } from '../../model/paper/search.ts'
+import { tickedIn } from '../../model/paper/ticks.ts'
 import { fetchVotersHome } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
+import { loadPaperFile } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { nextTaskOn, type OfferedTask } from '../elections/next-task.ts'
 import { formWith, type SubmittedForm } from '../forms.ts'
-import { details, lead, paragraph, withLink } from '../frame/components.ts'
-import { drawMessage } from '../frame/errors.ts'
-import { checkbox, electionForm, field, hidden } from '../frame/fields.ts'
+import { details, lead, type PageContent, paragraph, withLink } from '../frame/components.ts'
+import { drawMessage, errorText } from '../frame/errors.ts'
+import { checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
-import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
+import { buttonLine, goToPage, submitRow, toOptions } from '../frame/patterns.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -34,7 +36,13 @@ import {
 import { listIfAny } from '../parts.ts'
 import { redrawing } from '../refusals.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { loadSignersRegister, takeDecision } from './sign.ts'
+import {
+  listRolled,
+  loadSignersRegister,
+  offerVoterChange,
+  takeDecision,
+  type VoterChangeCause,
+} from './sign.ts'
 
 const submit = redrawing(takeDecision, drawChanges)
 
@@ -46,8 +54,8 @@ export const sparesPage: DeskPage = electionPage({
 })
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
-  const [record] = recordsOf(election)
-  const home = record && (await fetchVotersHome(request, record))
+  const [member] = election.members
+  const home = member && (await fetchVotersHome(request, member))
   if (home && home !== election.uuid) return goToPage('spares', home)
 
   // The parameter `request` leads straight to the signature. Only a new voter must be typed at each desk.
@@ -74,7 +82,7 @@ async function drawChanges(
 ): Promise<DeskScreen> {
   const { texts } = request
   const { title, ...t } = texts.spares
-  if (!recordsOf(election).some((record) => record.roll && maxVoterRemovals(record) > 0))
+  if (!election.members.some(allowsVoterChanges))
     return { title, body: drawMessage(texts, (all) => all.spares.fixed) }
   const register = await loadSignersRegister(election)
   if (register === undefined) return { title, body: noRegisterHtml(request, election) }
@@ -93,7 +101,7 @@ async function drawChanges(
   const current = countWhere(register.changes, ({ state }) => state === 'waiting') + 1
   const [latest, earlier] = [rows.slice(0, current), rows.slice(current)].map(compact)
 
-  const hasSpares = recordsOf(election).some(givesCodes)
+  const hasSpares = offerVoterChange('add', election).ok
   const isAdding =
     form?.text('cause') === 'add' ||
     register.changes.some(({ kind, state }) => kind === 'add' && state === 'waiting')
@@ -112,11 +120,7 @@ async function drawChanges(
       rows.length > 0 && hasDigits(election) && drawMessage(texts, (all) => all.returnCodes.handOut),
       buttonLine('all-voters', election.uuid, t.change, 'secondary'),
       hasSpares &&
-        details(
-          t.add,
-          [paragraph(t.addStory), additionForm(request, election, register, errors, form)],
-          isAdding,
-        ),
+        details(t.add, [paragraph(t.addStory), additionForm(request, election, errors, form)], isAdding),
       hasSpares && paragraph(t.unused({ count: register.lettersLeft })),
       listIfAny(earlier!, 'rows'),
     ],
@@ -125,11 +129,12 @@ async function drawChanges(
 
 function additionForm(
   { texts }: DeskPageRequest,
-  { uuid, papers }: DeskElection,
-  { elections }: VoterRegister,
+  election: DeskElection,
   errors: FieldErrors,
   form?: SubmittedForm,
 ): Html {
+  const { uuid, papers } = election
+  const members = listRolled(election)
   const typed = (name: 'person' | 'number' | 'weight'): Html =>
     field(
       { name, label: texts.spares[name], value: form?.text(name) ?? '', more: { autocomplete: 'off' } },
@@ -139,12 +144,38 @@ function additionForm(
     hidden('cause', 'add'),
     typed('person'),
     typed('number'),
-    elections.some(({ record }) => record.roll?.isWeighted) && typed('weight'),
+    members.some(({ roll }) => roll?.isWeighted) && typed('weight'),
     papers && paragraph(texts.spares.noPaper),
-    papers &&
-      elections.map(({ record: { draft } }) =>
-        checkbox(draft.uuid, draft.name, form?.text(draft.uuid) === 'yes'),
-      ),
+    papers && members.map(({ uuid, title }) => checkbox(uuid, title, form?.text(uuid) === 'yes')),
+    submitRow(texts.continue, 'check', 'secondary'),
+  ])
+}
+
+/** Draws the form that changes one voter's code, or says why this voter's code cannot change. */
+export async function drawCodeChange(
+  request: DeskPageRequest,
+  election: DeskElection,
+  person: RegisteredVoter,
+): Promise<PageContent> {
+  const { texts } = request
+  const t = texts.spares
+  const isTicked = tickedIn(await loadPaperFile(election))(person)
+  if (isTicked) return paragraph(texts.voting.onPaper)
+  if (!offerVoterChange('remove', election).ok || person.revoked === 'removed') return false
+
+  // The list of all strikes is public. A question about one voter would tell the network whom the clerk looks at.
+  const isStruckOff = await unlessFailed(isStruckAnywhere(request, election, person))
+  const voter = { name: person.name, isOnRoll: true, isStruckOff: isStruckOff === true }
+  const removal = offerVoterChange('remove', election, voter)
+  if (!removal.ok) return paragraph(errorText(texts, removal.error))
+
+  const causes: readonly VoterChangeCause[] = offerVoterChange('replace', election, voter).ok
+    ? ['lost', 'stolen', 'proxy', 'remove']
+    : ['stolen', 'remove']
+  const options = toOptions(causes, t.causes)
+  return electionForm('spares', election.uuid, [
+    hidden('voter', person.credential),
+    choices({ name: 'cause', legend: t.change, hint: t.reason, value: causes[0]!, options }),
     submitRow(texts.continue, 'check', 'secondary'),
   ])
 }

@@ -1,24 +1,28 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
-import { membershipOf } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { planVoterChange, type VoterDecision } from '../../../office/acts/code-change/code-change.ts'
+import {
+  planVoterChange,
+  VOTER_CHECKS,
+  type VoterDecision,
+  type VoterStanding,
+} from '../../../office/acts/code-change/code-change.ts'
+import { type Offer, offerOf } from '../../../office/acts/offer.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { cleanName, voterNameError } from '../../../office/importing/voters/names.ts'
 import { weightIn } from '../../../office/importing/voters/weights.ts'
 import { notePerson } from '../../../office/register/codes/changes/added.ts'
 import type { MotionRolls } from '../../../office/register/codes/motion-rolls.ts'
-import { givesCodes } from '../../../office/register/codes/validity.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadMotions } from '../../model/meeting.ts'
-import { recordsIn, uuidsOf } from '../../model/members.ts'
+import { liveAmong, uuidsOf } from '../../model/members.ts'
 import { loadPapersRegisters } from '../../model/paper/boxes.ts'
 import { findRegister } from '../../model/paper/people.ts'
 import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { paperFileOf, ticksIn } from '../../store/paper.ts'
+import { loadPaperFile, ticksIn } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/request.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { errorText } from '../frame/errors.ts'
@@ -33,6 +37,22 @@ import { refuseForm } from '../refusals.ts'
 const KINDS = { lost: 'replace', stolen: 'replace', proxy: 'proxy', add: 'add', remove: 'remove' } as const
 export type VoterChangeCause = keyof typeof KINDS
 
+/** Says whether this desk's registrar can make this kind of change now. */
+export function offerVoterChange(
+  kind: VoterDecision['kind'],
+  { members, group, snapshot }: DeskElection,
+  voter?: VoterStanding,
+): Offer {
+  return offerOf(() =>
+    VOTER_CHECKS[kind]({ selected: members, members: group?.members ?? [] }, snapshot, voter),
+  )
+}
+
+/** Returns the elections that a new voter can get. */
+export function listRolled({ members }: DeskElection): readonly Member[] {
+  return liveAmong(members).filter(({ roll }) => roll)
+}
+
 /** Loads the register for signing; undefined if this desk has none. Throws if it lacks that of a paper. */
 export async function loadSignersRegister(election: DeskElection): Promise<VoterRegister | undefined> {
   const all = await findRegister(election)
@@ -44,9 +64,9 @@ export async function loadSignersRegister(election: DeskElection): Promise<Voter
 
 async function loadMotionRolls(
   request: DeskPageRequest,
-  roster: ElectionRecord,
+  { membership }: Member,
 ): Promise<MotionRolls | undefined> {
-  const { value: meeting } = await request.network!.meeting(membershipOf(roster)!.id)
+  const { value: meeting } = await request.network!.meeting(membership!.id)
   return meeting && (await loadMotions(request, meeting))?.rolls
 }
 
@@ -97,7 +117,7 @@ export async function takeDecision(
 function takeAddition(
   { texts: { spares: t } }: DeskPageRequest,
   election: DeskElection,
-  { elections, weightScale }: VoterRegister,
+  { weightScale }: VoterRegister,
   form: SubmittedForm,
 ): VoterDecision {
   const name = cleanName(form.text('person'))
@@ -106,7 +126,7 @@ function takeAddition(
   if (id !== '' && voterNameError(id) !== undefined) refuseForm({ number: t.wrong })
   const weight = weightIn(form.text('weight') || '1', weightScale) || refuseForm({ weight: t.wrong })
 
-  const papers = uuidsOf(recordsIn(elections)).filter(
+  const papers = uuidsOf(listRolled(election)).filter(
     (uuid) => election.papers === undefined || form.isYes(uuid),
   )
   if (papers.length === 0) refuseForm({ '': t.noPaper })
@@ -115,8 +135,8 @@ function takeAddition(
 
 async function takeChoice(
   { texts }: DeskPageRequest,
-  { folder }: DeskElection,
-  { people, elections }: VoterRegister,
+  election: DeskElection,
+  { people }: VoterRegister,
   form: SubmittedForm,
   cause: VoterChangeCause,
 ): Promise<VoterDecision> {
@@ -124,10 +144,10 @@ async function takeChoice(
   const person =
     people.find((one) => toHex(one.credentialOf()) === chosen) ?? refuseForm({ '': texts.voting.nobody })
 
-  const file = await paperFileOf(folder).read()
+  const file = await loadPaperFile(election)
   const isTicked = ticksIn(file).some(({ credential }) => credential === chosen)
   // If no new code could vote, a stolen one can still be revoked.
-  const isRevoked = cause === 'stolen' && !elections.some(({ record }) => givesCodes(record))
+  const isRevoked = cause === 'stolen' && !offerVoterChange('add', election).ok
   if (isTicked) refuseForm({ '': texts.voting.onPaper })
   return { kind: isRevoked ? 'remove' : KINDS[cause], person }
 }

@@ -9,12 +9,11 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { votesText } from '../../../../client/format/votes.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { collect, includesAll, unique } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { maxVoterRemovals } from '../../../../core/ledger/changes/allowed.ts'
-import { canElectionBeCopied } from '../../../../core/ledger/changes/copy.ts'
+import { isVoterChange, maxVoterRemovals, openRequests } from '../../../../core/ledger/changes/allowed.ts'
 import { isSameChange } from '../../../../core/ledger/record/changes-ssz.ts'
 import { madeChanges } from '../../../../core/ledger/record/course.ts'
 import { awaitsCount, isBeforeClosing, statusOf } from '../../../../core/ledger/record/status.ts'
@@ -27,20 +26,39 @@ import { includesBytes } from '../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchPapersAround, findMember, type PaperGroup } from '../../network/queries/papers.ts'
 import { draftNames, recordsIn, recordsRead } from '../../network/queries/records.ts'
-import { type AnyRequested, hasSigned, waitingRequests } from '../../network/queries/request-status.ts'
+import {
+  type AnyRequested,
+  hasSigned,
+  requestId,
+  waitingRequests,
+} from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
 import { buildChange, chooseLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
 import { labelOf } from '../../register/codes/compare.ts'
-import { givesCodes } from '../../register/codes/validity.ts'
-import { type ElectionCodes, isLive, type VoterRegister } from '../../register/codes/voter-register.ts'
+import { givesCodes, isFromSpareLetter } from '../../register/codes/validity.ts'
+import {
+  currentCodeIn,
+  type ElectionCodes,
+  isLive,
+  type RegisterElection,
+  type VoterRegister,
+} from '../../register/codes/voter-register.ts'
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
+import type { Asker, Scope } from '../offer.ts'
 import { toProblems } from '../plan.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
-import { fetchAffectedMotions, fetchMotionRemovals, type LoadMotionRolls } from './motion-removals.ts'
+import { type NamedMembers, requireSeat } from '../strike/standing.ts'
+import {
+  fetchMotionRemovals,
+  fetchOpenMotions,
+  type LoadMotionRolls,
+  requireNoOpenMotion,
+} from './motions.ts'
 import { viewVoterChange } from './view.ts'
+import { endedPaperWarnings } from './voter-group.ts'
 
 export interface VoterDecision {
   readonly kind: VoterChange['kind']
@@ -72,8 +90,14 @@ export async function planVoterChange(
 ): Promise<VoterPlan> {
   requireCurrent(recordsIn(register.elections))
   const { kind, person, weight = 1n, newReason } = decision
-  const motions = await fetchAffectedMotions(client, register.elections[0]!.record, kind)
-  const { elections, spare, problems, removed } = await chooseCodes(client, register, decision, signer)
+  const motions = kind === 'add' ? [] : await fetchOpenMotions(client, register.elections[0]!.record)
+  const { elections, spare, problems, removed } = await chooseCodes(
+    client,
+    register,
+    decision,
+    signer,
+    motions,
+  )
   const wishes: ProposedChange<VoterChange>[] = elections.map((codes) => ({
     record: codes.record,
     change: buildChange(register, codes, decision, spare ?? 0),
@@ -111,6 +135,7 @@ async function chooseCodes(
   register: VoterRegister,
   decision: VoterDecision,
   signer: RequestSigner,
+  motions: VoterScope['members'],
 ): Promise<{
   elections: readonly ElectionCodes[]
   spare?: number | undefined
@@ -124,8 +149,10 @@ async function chooseCodes(
   const isNoted = register.added.some((added) => personKey(added) === personKey(person))
   const live = register.elections.filter((codes) => isLive(codes, kind))
   if (kind === 'add' && isNoted && live.length === 0) return { elections: [], problems }
-  if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
-    throw new Refusal('change-invalid', say.spares.fixed)
+  const check = VOTER_CHECKS[kind]
+  const scope = { selected: register.elections.map(({ record }) => memberFor(record)), members: motions }
+  const asker = { registrar: signer.publicKey }
+  check(scope, asker)
 
   const group = await fetchPapersAround(client, register.elections[0]!.record)
   if (group) requireAllPapers(group, register)
@@ -154,9 +181,8 @@ async function chooseCodes(
   let { weight = 1n } = decision
   for (const codes of kind === 'add' ? [] : elections) {
     const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
-    if (!standing.isOnRoll) throw new Refusal('change-invalid', say.spares.noCode({ name }))
-    if (standing.isStruckOff) throw new Refusal('change-invalid', say.spares.onPaper({ name }))
-    weight = standing.weight
+    check(scope, asker, { name, ...standing })
+    if (standing.isOnRoll) weight = standing.weight
   }
 
   problems.push(...toProblems('missed-paper', missed))
@@ -178,11 +204,62 @@ async function chooseCodes(
   return { elections, spare, problems }
 }
 
+/** The elections whose voters change, and all members of their group. A `GroupModel` has both. */
+interface VoterScope extends NamedMembers {
+  readonly members: readonly Pick<Member, 'record'>[]
+}
+
+/** What a check must know about the voter whose code is to change. */
+export interface VoterStanding {
+  readonly name: string
+  readonly isOnRoll: boolean
+  readonly isStruckOff?: boolean
+}
+
+type VoterCheck = (group: VoterScope, asker: Pick<Asker, 'registrar'>, voter?: VoterStanding) => Scope
+
+/** Returns the elections from which a voter can be removed now. */
+export const checkVoterRemoval: VoterCheck = ({ selected }, asker, voter) => {
+  requireCurrent(recordsIn(selected))
+  const members = selected.filter(({ record }) => takesVoterChanges(record))
+  if (members.length === 0) throw new Refusal('change-invalid', say.spares.fixed)
+  requireSeat(selected, asker)
+
+  if (voter?.isOnRoll === false) throw new Refusal('change-invalid', say.spares.noCode({ name: voter.name }))
+  if (voter?.isStruckOff) throw new Refusal('change-invalid', say.spares.onPaper({ name: voter.name }))
+  return { members }
+}
+
+/** Returns the elections that can give a spare code to a further voter now. */
+export const checkVoterAddition: VoterCheck = (group, asker, voter) => {
+  const members = checkVoterRemoval(group, asker, voter).members.filter(({ record }) => givesCodes(record))
+  if (members.length === 0) throw new Refusal('change-invalid', say.spares.fixed)
+  return { members }
+}
+
+/** Returns the elections in which a voter, or a proxy, can get a new code now. */
+export const checkNewCode: VoterCheck = (group, asker, voter) => {
+  requireNoOpenMotion(group.members)
+  return checkVoterAddition(group, asker, voter)
+}
+
+/** The check of each change of a voter. */
+export const VOTER_CHECKS: Readonly<Record<VoterChange['kind'], VoterCheck>> = {
+  replace: checkNewCode,
+  proxy: checkNewCode,
+  add: checkVoterAddition,
+  remove: checkVoterRemoval,
+}
+
+/** Whether an election has a roll whose voters its terms allow to change, at some time. */
+export function allowsVoterChanges({ record }: Pick<Member, 'record'>): boolean {
+  return record.roll !== undefined && maxVoterRemovals(record) > 0
+}
+
 /** Whether the registrars can at least remove a voter. */
 export function takesVoterChanges(record: ElectionRecord): boolean {
   return (
-    record.roll !== undefined &&
-    maxVoterRemovals(record) > 0 &&
+    allowsVoterChanges({ record }) &&
     exchangeIn(record.draft.questions) === undefined &&
     (isBeforeClosing(record) || statusOf(record) === 'closed')
   )
@@ -190,15 +267,6 @@ export function takesVoterChanges(record: ElectionRecord): boolean {
 
 export function unseenProblems({ unseenAdditions: count }: VoterRegister): readonly Problem[] {
   return count > 0 ? [{ code: 'unseen-additions', message: say.spares.unseen({ count }) }] : []
-}
-
-/**
- * Returns a warning for each ballot paper that has ended and can still get a corrected copy. That copy takes
- * over the replacements and removals that are made before its codes, but no added voters.
- */
-export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableMessage[] {
-  const ended = group.kind === 'papers' ? currentRecords(group).filter(canElectionBeCopied) : []
-  return ended.map(({ draft }) => say.spares.missed({ paper: draft.name }))
 }
 
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
@@ -263,4 +331,24 @@ function addsPerson(
 ): (asked: Pick<AnyRequested, 'request'>) => boolean {
   const tag = tagOf(person)
   return ({ request: { change } }) => change.kind === 'add' && equalBytes(change.person, tag)
+}
+
+/** Returns a value that changes with each request about these elections' voters; undefined if no voter has changed. */
+export function describeVoterChanges(members: readonly Member[], now: number): unknown[] | undefined {
+  if (!members.some(({ changes }) => changes.some(({ request }) => isVoterChange(request.change))))
+    return undefined
+  return members.map(({ record, status, changes }) => [
+    status,
+    [...changes, ...openRequests(record, now)].map(({ request }) => requestId(request)),
+    changes.length,
+  ])
+}
+
+/** Returns the valid credential of a register's voter, and whether it is a spare's; undefined if the voter is removed. */
+export function findValidCode(
+  election: RegisterElection,
+  registered: Uint8Array,
+): { readonly credential: Uint8Array; readonly isSpare: boolean } | undefined {
+  const credential = currentCodeIn(election, registered)
+  return credential && { credential, isSpare: isFromSpareLetter(election.read.record, credential) }
 }

@@ -1,29 +1,22 @@
 /** Plans a change for one voter. The command gives the voter's name and the files of the registers. */
 
 import { dirname, join } from 'node:path'
-import type { Client } from '../../../../client/connection/client.ts'
-import type { ElectionGroup } from '../../../../client/queries/group.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { pathExists } from '../../../../node/home/home.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { OfficeError, usageError } from '../../base/error.ts'
+import { usageError } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'
-import { oneLine } from '../../base/format/text.ts'
 import { MOTIONS_BYTES_MAX } from '../../base/limits.ts'
-import { type ListedPerson, PersonDirectory } from '../../importing/voters/directory.ts'
+import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { cleanName, nameKey, voterNameError } from '../../importing/voters/names.ts'
 import { weightIn } from '../../importing/voters/weights.ts'
-import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import { draftNames, recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { notePerson } from '../../register/codes/changes/added.ts'
 import { MOTIONS_FILE, type MotionRolls, motionRollsIn } from '../../register/codes/motion-rolls.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
-import { type PapersRegisters, withGroupRegisters } from '../../register/rolls/series/people.ts'
 import { checkOwnRegisters } from '../release/noted-registers.ts'
 import { planVoterChange, type VoterDecision, type VoterPlan } from './code-change.ts'
+import { fetchVoterGroup, findVoter, withRegistersOf } from './voter-group.ts'
 
 export interface NamedVoterChange {
   readonly register: readonly string[]
@@ -72,44 +65,12 @@ export async function planNamedVoterChange(
 }
 
 async function loadMotions(
-  roster: ElectionRecord,
+  { record: roster }: Member,
   { register, motions }: NamedVoterChange,
 ): Promise<MotionRolls | undefined> {
   const path = motions ?? join(dirname(register[0]!), MOTIONS_FILE)
   if (motions === undefined && !(await pathExists(path))) return undefined
   return motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), roster, path)
-}
-
-/** Reads the elections whose voters change together. Fails if further elections have the same codes. */
-export async function fetchVoterGroup(client: Client, id: string): Promise<ElectionGroup> {
-  const group = await fetchCodeGroup(client, id)
-  const record = group.selected[0]?.record
-  if (
-    group.kind !== 'election' ||
-    record === undefined ||
-    isRoster(record) ||
-    isCorrectedElectionCopy(record)
-  )
-    return group
-
-  const whole = await client.wholeGroup(id)
-  if (whole.series === undefined) return group
-  throw new Refusal('usage', 'Other elections have the same codes.', 'give-group', { id: whole.id })
-}
-
-/** Runs `use` with the registers of a plain election, of a meeting's roster, or of all ballot papers. */
-export async function withRegistersOf<T>(
-  client: Client,
-  group: ElectionGroup,
-  files: readonly string[],
-  use: (registers: PapersRegisters) => Promise<T>,
-): Promise<T> {
-  if (isPaperGroup(group)) return withGroupRegisters(client, group, files, use)
-
-  const [register, ...others] = files
-  if (register === undefined || others.length > 0)
-    throw usageError('give only the register that was made with the codes')
-  return use({ all: register, papers: group.selected.map((read) => ({ read, register })) })
 }
 
 function checkNewVoter(typed: string, { number = '' }: NamedVoterChange): ListedPerson {
@@ -118,17 +79,6 @@ function checkNewVoter(typed: string, { number = '' }: NamedVoterChange): Listed
   const fault = voterNameError(name) ?? (id === '' ? undefined : voterNameError(id))
   if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${fault}`)
   return { name, id }
-}
-
-/** Finds a voter by name, number or e-mail address. Fails unless exactly one fits. */
-export function findVoter<T extends ListedPerson>(people: readonly T[], name: string): T {
-  const match = new PersonDirectory(people).find({ name })
-  if (typeof match === 'object') return match
-  const who = match === undefined ? 'no voter in the register is' : 'several voters are'
-  throw new OfficeError(
-    'voters-unknown',
-    `${who} "${oneLine(name)}"; give the voter's number or e-mail address`,
-  )
 }
 
 /** Fails if a public reason has all parts of a voter's name. */
@@ -147,7 +97,7 @@ function choosePapers({ elections }: VoterRegister, { paper = [] }: NamedVoterCh
   if (records.length === 1 && paper.length === 0) return uuidsOf(records)
   const chosen = records.filter(({ draft }) => paper.includes(draft.name))
   if (chosen.length > 0 && chosen.length === paper.length) return uuidsOf(chosen)
-  throw new Refusal('usage', "Name the voter's ballot papers.", 'choose-papers', {
+  throw usageError("Name the voter's ballot papers.").withRemedy('choose-papers', {
     names: draftNames(records),
   })
 }

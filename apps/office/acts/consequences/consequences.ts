@@ -12,7 +12,7 @@ import { groupBy, sumOf } from '../../../../core/base/collections.ts'
 import { collect, unique } from '../../../../core/base/lists.ts'
 import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
-import { openingOf, provisionsOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
+import { votersOnPaper } from '../../../../core/ledger/record/course.ts'
 import { findBallotShortage, findFatalBallotShortage } from '../../../../core/ledger/record/preconditions.ts'
 import { isSameRegistrarAct } from '../../../../core/ledger/record/requests-ssz.ts'
 import {
@@ -21,8 +21,7 @@ import {
   isDisclosureReason,
   leastToDecrypt,
 } from '../../../../core/ledger/record/secrecy.ts'
-import { isMeetingMotion, membershipOf, memberUuid } from '../../../../core/ledger/record/series.ts'
-import { awaitsCount, hasResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
+import { awaitsCount, hasResult } from '../../../../core/ledger/record/status.ts'
 import { isCountHeld, mayHoldCount, revealsVotes } from '../../../../core/ledger/trustee/held-count.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
@@ -33,8 +32,8 @@ import { isHiddenTotals } from '../../network/queries/hidden-totals.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
 import { hasOpenedPaper } from '../../network/queries/sealed-totals.ts'
-import { revocationsSince } from '../../register/codes/changes/later-changes.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
+import { canMoveClosing, hasMissedRevocation, needsRelease } from '../code-change/motions.ts'
 import type { ActPlan, Disclosure, PlannedAct } from '../plan.ts'
 import { fetchOnlineWeights, fetchPaperHistory } from './public-figures.ts'
 import { findPaperDisclosure } from './secrecy.ts'
@@ -138,11 +137,6 @@ function toProblem(code: Consequence['code'], consequences: readonly Consequence
   }
 }
 
-function canMoveClosing(record: ElectionRecord): boolean {
-  const hasRange = provisionsOf(record).closing !== undefined && !isMeetingMotion(record)
-  return hasRange && isBeforeCount(record) && record.ending?.totals === undefined
-}
-
 /** Whether an act ends the voting or the wait for the count, so that the present ballots are the counted ones. */
 function leadsToCount({ act }: PlannedAct): boolean {
   return act.kind === 'release' || act.kind === 'close' || (act.kind === 'move' && act.to < act.from)
@@ -214,15 +208,8 @@ function causesShortage(planned: PlannedAct, voted: number): boolean {
 /** Fetches the running votes in which a revoked code stays valid. */
 async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Promise<readonly Consequence[]> {
   const { record, missedPapers = [] } = planned
-  const meeting = isMeetingMotion(record) && leadsToCount(planned) && membershipOf(record)
-  if (meeting) {
-    // A revocation misses a motion that opens between its signatures, or if an earlier release has signed it.
-    const roster = await client.election(memberUuid(meeting.id, 0))
-    const countRevocations = (election: ElectionRecord): number =>
-      revocationsSince(election, openingOf(record)).length
-    const isRevoked = countRevocations(roster.record) > countRevocations(record)
-    return isRevoked ? [{ code: 'code-stays-valid', record }] : []
-  }
+  if (leadsToCount(planned) && (await hasMissedRevocation(client, record)))
+    return [{ code: 'code-stays-valid', record }]
 
   return missedPapers.map((paper) => ({ code: 'held-paper', record: paper }))
 }
@@ -251,8 +238,7 @@ function countSealedBallots({ reconciliation, secrecy }: ElectionRecord): number
 
 /** Whether the count of the present ballots needs no further signature after the act. */
 function isLastBeforeCount({ record, act }: PlannedAct): boolean {
-  const { release, reconcile } = provisionsOf(record)
-  return act.kind === 'release' || (act.kind === 'close' && !(isMeetingMotion(record) ? reconcile : release))
+  return act.kind === 'release' || (act.kind === 'close' && !needsRelease(record))
 }
 
 async function fetchSmallCount(

@@ -13,7 +13,8 @@ import { applies } from '../../../../core/ledger/protocol-version.ts'
 import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import type { WeightFacts } from '../../../../core/ledger/trustee/held-count.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
-import { OfficeError } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
 import type { PaperStatement, PublicStatement } from './secrecy.ts'
@@ -55,7 +56,7 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
     if (act.kind !== 'paperTotals' || requests.has(id)) continue
     requests.add(id)
 
-    const { sealed: _, ...totals } = extractTotals(await fetchTransaction(client, act), uuid)
+    const { sealed: _, ...totals } = await fetchTotals(client, act, uuid)
     // From protocol version 7 on, only agreed totals are public.
     const isAgreed =
       applies('secrecy', read.record) || (agreed !== undefined && areSameTotals(agreed, totals))
@@ -64,14 +65,15 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
   return { earlier, ...listStrikes(acts.length) }
 }
 
-function extractTotals(transaction: Transaction, uuid: string): PaperTotals {
+async function fetchTotals(client: Client, listed: HistoryAct, uuid: string): Promise<PaperTotals> {
+  const transaction = await fetchTransaction(client, listed)
   const isSignature = transaction.kind === 'request' || transaction.kind === 'paperTotals'
   const act = isSignature ? signatureIn(transaction, uuid).act : undefined
-  if (act?.kind === 'totals' && act.totals) return act.totals
-  throw new OfficeError(
-    'untrusted-answer',
-    `the peers show other paper totals of ${uuid} than its blocks have`,
-  )
+  return (act?.kind === 'totals' && act.totals) || refuseAnswer(listed)
+}
+
+function refuseAnswer({ height }: HistoryAct): never {
+  throw new Refusal('untrusted-answer', say.striking.unshown({ height: `${height}` }))
 }
 
 /** Fetches what a trustee knows about the weights of a tally. */
@@ -128,10 +130,5 @@ async function fetchUnequalRoll(
 
 async function fetchTransaction(client: Client, act: HistoryAct): Promise<Transaction> {
   const id = fromHex(act.transaction ?? '', 32)
-  const found = id && (await client.transaction(id))
-  if (found !== undefined) return found
-  throw new OfficeError(
-    'untrusted-answer',
-    `no peer shows a transaction of block ${act.height}; name other peers`,
-  )
+  return (id && (await client.transaction(id))) ?? refuseAnswer(act)
 }

@@ -1,22 +1,22 @@
 /** The act `TOTALS`: a registrar states the totals of the paper ballots, after the election has closed. */
 
-import { currentRecords } from '../../../../client/queries/group.ts'
+import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
 import { faultOfTotals } from '../../../../core/ledger/paper/budget-totals.ts'
 import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { ENVELOPE_KEY_BYTES, hideTotals } from '../../../../core/ledger/paper/totals-envelope.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { registrarSeatOf, registrarsOf, successionsOf } from '../../../../core/ledger/record/registrars.ts'
 import { isDisclosureReason } from '../../../../core/ledger/record/secrecy.ts'
+import { awaitsCount, hasEndedWithoutResult, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
 import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import type { HiddenTotalsAct } from '../../../../core/ledger/types/requests.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { OfficeError, ofFile } from '../../base/error.ts'
-import { oneLine } from '../../base/format/text.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { FOR_PERSON } from '../../base/format/wording.ts'
 import { sheetOf } from '../../counting/paper/paper-figures.ts'
-import { loadTotalsDetails, readPaperCount } from '../../counting/paper/paper-files.ts'
 import {
   decryptTotals,
   decryptTotalsKeys,
@@ -24,7 +24,7 @@ import {
   isHiddenTotals,
   withReadTotals,
 } from '../../network/queries/hidden-totals.ts'
-import { draftNames, recordsIn } from '../../network/queries/records.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { type AnyRequested, idOf, pendingOf, waitingActs } from '../../network/queries/request-status.ts'
 import { standsFor, subtractTotals } from '../../network/queries/sealed-totals.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
@@ -37,11 +37,12 @@ import {
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningKey, SigningSession } from '../../network/session.ts'
 import { joinProblems } from '../draft/plan.ts'
+import type { Asker, Scope } from '../offer.ts'
 import type { Disclosure } from '../plan.ts'
 import { reopeningProblems } from '../requests/changes.ts'
 import { newRequest, planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
-import { readGroupForActs } from '../requests/subjects.ts'
+import { type NamedMembers, requireSeat } from '../strike/standing.ts'
 import type { Act } from '../view.ts'
 import { paperText, paperView } from './paper-text.ts'
 import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
@@ -52,6 +53,26 @@ const WITHOUT_RANKINGS: Problem = {
   code: 'rankings-missing',
   message: say.totals.withoutRankings,
   remedy: 'add-rankings',
+}
+
+/** Returns the elections whose paper totals this registrar can state now. */
+export function checkTotals({ selected }: NamedMembers, asker: Asker): Scope {
+  requireCurrent(recordsIn(selected))
+  requireSeat(selected, asker)
+
+  // The ledger checks only the time of totals that it cannot read.
+  const hidden = { kind: 'totals' } as HiddenTotalsAct
+  const members = selected.filter(
+    ({ record }) => findRegistrarActError(record, hidden, asker.now) === undefined,
+  )
+  if (members.length > 0) return { members }
+
+  const member = selected.find((one) => !hasEndedWithoutResult(one)) ?? selected[0]!
+  const name = member.title
+  if (member.terms.paper === false) throw new Refusal('totals-invalid', say.striking.noPaper({ name }))
+  if (member.waitsFor === 'voting' && awaitsCount(member))
+    throw new Refusal('totals-invalid', say.striking.othersVote)
+  throw new Refusal('totals-invalid', say.striking.noTotals({ name, isEarly: isBeforeClosing(member) }))
 }
 
 /**
@@ -67,7 +88,7 @@ export function planTotals(
 ): TotalsPlan {
   requireCurrent([record])
   const fault = totals.details && faultOfTotals(record, totals)
-  if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
+  if (fault !== undefined) throw new Refusal('totals-invalid', say.striking.badTotals({ fault }))
 
   const last = lastTotals(record, registrar, time)
   const standing = statedTotals(record, time).flatMap(({ totals, ...rest }) =>
@@ -88,7 +109,7 @@ export function planTotals(
   if (rivals.some((stated) => last?.totals === undefined || !areSameTotals(stated.totals, last.totals)))
     problems.push({ code: 'totals-differ', message: say.totals.differ, isAdvisory: true })
   const warnings = [...reopeningProblems(group, time)]
-  if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
+  if (sheetOf({ record }).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
 
   const signers = same.map((stated) => stated.registrar)
   const signatures = signaturesOf(record, signers)
@@ -106,7 +127,7 @@ export function planTotals(
     problems,
     warnings,
     acts: [{ record, act: { kind: 'totals', totals }, reason }],
-    record,
+    member: memberFor(record),
     isStated: next === undefined,
     replaced: ifOther(last?.totals),
     agreed: ifOther(agreedTotals(record)),
@@ -142,24 +163,6 @@ function findNextSignature(
   return signed && idOf(signed) === idOf(asked) ? undefined : { asked, isRetraction: false }
 }
 
-/** Plans the totals in the count file `name`. `account` says how the files of rankings that it names were read. */
-export async function planCountedTotals(
-  { client, key, reporter }: SigningSession,
-  uuid: string,
-  name: string,
-  bytes: Uint8Array,
-): Promise<JointTotalsPlan & { readonly account: readonly string[] }> {
-  const { record, time } = await client.election(uuid)
-  requireCurrent([record])
-  const warn = (line: string): void => reporter.warn(`${name}: ${oneLine(line)}`)
-  const stated = ofFile(name, readPaperCount(bytes, warn, sheetOf(record).weightScale))
-  const { totals, account } = await loadTotalsDetails(name, stated, record, reporter)
-
-  const group = currentRecords(await readGroupForActs(client, uuid))
-  const plan = planTotals(withReadTotals(record, key), key.publicKey, totals, timeAfter(time), group)
-  return { ...joinTotals([plan]), account }
-}
-
 /** Joins the plans of ballot papers. A warning that all of them share appears once. */
 export function joinTotals(parts: readonly TotalsPlan[]): JointTotalsPlan {
   return {
@@ -168,7 +171,7 @@ export function joinTotals(parts: readonly TotalsPlan[]): JointTotalsPlan {
     elections: parts.flatMap(({ elections }) => elections),
     content: parts.map(({ content }) => content),
     problems: joinProblems(
-      draftNames(recordsIn(parts)),
+      parts.map(({ member }) => member.title),
       parts.map(({ problems }) => problems),
     ),
     warnings: parts[0]?.warnings ?? [],
@@ -178,32 +181,31 @@ export function joinTotals(parts: readonly TotalsPlan[]): JointTotalsPlan {
 }
 
 /** Returns the plan's totals, or those that keep a subtotal sealed if its disclosure is not accepted. */
-function totalsToSign({ record, content }: TotalsPlan, disclosure: Disclosure | undefined): PaperTotals {
-  return (disclosure?.reason === undefined && disclosure?.sealing?.[record.draft.uuid]) || content.totals
+function totalsToSign({ member, content }: TotalsPlan, disclosure: Disclosure | undefined): PaperTotals {
+  return (disclosure?.reason === undefined && disclosure?.sealing?.[member.uuid]) || content.totals
 }
 
-export const TOTALS: Act<JointTotalsPlan, readonly ElectionRecord[]> = {
+export const TOTALS: Act<JointTotalsPlan, readonly Member[]> = {
   view: viewTotals,
 
   // Each paper has a request of its own, so that a dispute about one ballot box holds up no other.
   async sign({ parts, disclosure }, session) {
-    const records: ElectionRecord[] = []
+    const members: Member[] = []
     for (const part of parts) {
       const content = { ...part.content, totals: totalsToSign(part, disclosure) }
-      records.push(await publishTotals({ ...part, content, disclosure }, session))
+      members.push(memberFor(await publishTotals({ ...part, content, disclosure }, session)))
     }
-    return records
+    return members
   },
 
   // Commands and programs state the totals of one paper at a time.
-  report(records, { parts, disclosure }, { genesis, publicKey }) {
-    const record = records[0]!
-    const { uuid, registrarThreshold } = record.draft
+  report(members, { parts, disclosure }, { genesis, publicKey }) {
+    const { record, uuid, registrarThreshold, hasPaperTotals: agreed } = members[0]!
     const fate = totalsOutcome(record, {
       registrar: registrarSeatOf(record, publicKey!),
       totals: totalsToSign(parts[0]!, disclosure),
     })
-    const agreed = agreedTotals(record) !== undefined
+
     const lines = [paperText(record, FOR_PERSON) ?? '']
     if (fate !== 'agreed' && agreed)
       lines.push(
@@ -229,7 +231,10 @@ async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise
 
   const next = findNextSignature(record, key.publicKey, plan.content.totals, timeAfter(read.time), reason)
   if (next === undefined) return withReadTotals(read.record, key)
-  if ('fault' in next) throw new OfficeError('totals-invalid', next.fault)
+  if ('fault' in next) {
+    checkTotals({ selected: [memberOf(read)] }, { registrar: key.publicKey, now: timeAfter(read.time) })
+    throw new Refusal('totals-invalid', say.striking.badTotals({ fault: next.fault }))
+  }
 
   const isNew = applies('secrecy', record) && pendingOf(next.asked) === undefined
   const asked = isNew ? await hideRequest(next.asked, plan.content.totals, session) : next.asked

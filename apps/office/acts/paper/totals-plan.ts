@@ -1,12 +1,14 @@
 /** The plans of paper totals, which `paper-count.ts` makes and `view.ts` shows. */
-import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
+
+import type { Member } from '../../../../client/group/member.ts'
+import type { PaperTotals } from '../../../../core/ledger/types.ts'
 import type { SignatureProgress } from '../../network/queries/signatures.ts'
 import type { StatedTotals } from '../../network/queries/totals-status.ts'
 import type { ActPlan } from '../plan.ts'
 
 /** `number` counts this registrar's statements. */
 export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; readonly number: number }> {
-  readonly record: ElectionRecord
+  readonly member: Member
   /** Whether there is nothing to sign, because another signature of this registrar would change nothing. */
   readonly isStated: boolean
   /** This registrar's earlier totals, if they differ. */

@@ -5,7 +5,6 @@ import { sortDescending } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
 import { budgetsOf } from '../../../../core/ledger/paper/budget-totals.ts'
 import { areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../base/limits.ts'
@@ -21,34 +20,31 @@ import {
 } from '../../counting/paper/paper-figures.ts'
 import { numberProjects, sumPiles } from '../../counting/paper/paper-projects.ts'
 import { nameOf } from '../../network/party-names.ts'
-import { recordsIn } from '../../network/queries/records.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
 import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
 
 export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers = parts.length > 1): View {
-  const headed = ({ record }: TotalsPlan, part: Part): Part => [
-    hasPapers && { heading: record.draft.name },
-    part,
-  ]
+  const headed = ({ member }: TotalsPlan, part: Part): Part => [hasPapers && { heading: member.title }, part]
+  const records = parts.map(({ member }) => member.record)
   const { ballots } = parts[0]!.content.totals
   return {
     title: say.totals.title,
     action: parts.length > 1 ? say.totals.signAll : say.totals.sign({ ballots }),
-    subject: recordsIn(parts),
+    subject: parts.map(({ member }) => member),
     parts: [
       parts.map((plan) =>
         headed(plan, [
-          listTotals(plan.record, plan.content.totals),
+          listStated(plan),
           listRivals(plan, viewer),
           // The details have the earlier totals, if they are the agreed ones.
           plan.replaced &&
             (plan.agreed && areSameTotals(plan.agreed, plan.replaced)
               ? say.totals.replaces
-              : { folded: say.totals.replaces, parts: [listTotals(plan.record, plan.replaced)] }),
+              : { folded: say.totals.replaces, parts: [listStated(plan, plan.replaced)] }),
         ]),
       ),
-      parts.some(({ record }) => record.draft.questions.some(isNumbers)) &&
-        (parts.some(({ record }) => budgetsOf(record).some((budget) => budget && isNumbers(budget.question)))
+      records.some(({ draft }) => draft.questions.some(isNumbers)) &&
+        (records.some((record) => budgetsOf(record).some((budget) => budget && isNumbers(budget.question)))
           ? say.paperBudgets.published
           : say.totals.published),
     ],
@@ -67,7 +63,7 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
 
 /** Lists every figure of the totals, in the order in which clerks type them in. */
 export function listTotals(record: ElectionRecord, totals: PaperTotals): Part {
-  const sheet = sheetOf(record)
+  const sheet = sheetOf({ record })
   const figures = putBlankLast(sheet, listPaperFigures(sheet, totals))
   const rowsOf = (question?: number, kind?: TotalsRow['kind']): (readonly [Text, Text])[] =>
     figures
@@ -95,18 +91,23 @@ export function listTotals(record: ElectionRecord, totals: PaperTotals): Part {
   return [rowsOf().map((row) => joinTexts(row, ': ')), tables]
 }
 
+/** Lists the totals of a plan, or other ones of its election. */
+export function listStated({ member, content }: TotalsPlan, totals: PaperTotals = content.totals): Part {
+  return listTotals(member.record, totals)
+}
+
 /** Lists the agreed totals, if they differ from this registrar's. */
-export function listAgreed({ record, agreed }: TotalsPlan): Part {
-  return agreed && [say.totals.othersAgreed, listTotals(record, agreed)]
+export function listAgreed(plan: TotalsPlan): Part {
+  return plan.agreed && [say.totals.othersAgreed, listStated(plan, plan.agreed)]
 }
 
 /** Lists the first figures in which the totals of other registrars differ from this registrar's, and the unread totals. */
 export function listRivals(
-  { record, content, rivals, unread }: TotalsPlan,
+  { member, content, rivals, unread }: TotalsPlan,
   { genesis }: Pick<Viewer, 'genesis'>,
 ): Part {
-  const sheet = sheetOf(record)
-  const nameOfSeat = (seat: number): string => nameOf(genesis, 'registrar', registrarsOf(record)[seat]!)
+  const sheet = sheetOf(member)
+  const nameOfSeat = (seat: number): string => nameOf(genesis, 'registrar', member.registrars[seat]!)
   const tables = rivals.map(({ registrar, totals }): Part => {
     const name = nameOfSeat(registrar)
     const rows = comparePaperTotals(sheet, content.totals, totals).map((row) => [

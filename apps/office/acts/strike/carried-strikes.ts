@@ -2,25 +2,25 @@
 
 import { dirname, join } from 'node:path'
 import type { Client } from '../../../../client/connection/client.ts'
+import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { allRecords, readOriginals } from '../../../../client/queries/group.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { indexBy } from '../../../../core/base/collections.ts'
 import { unique } from '../../../../core/base/lists.ts'
 import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { ignoring, OfficeError } from '../../base/error.ts'
-import { oneLine } from '../../base/format/text.ts'
+import { ignoring } from '../../base/error.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { fetchPapersAround } from '../../network/queries/papers.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
-import { labelOf, quotedNames } from '../../register/codes/compare.ts'
+import { labelOf } from '../../register/codes/compare.ts'
 import { registersIn } from '../../register/codes/forget.ts'
 import type { TracedPerson } from '../../register/codes/history.ts'
 import { type RegisterEntry, readRegisterFile } from '../../register/codes/register.ts'
@@ -85,7 +85,7 @@ async function loadAnyOriginalRegister(
   }
 
   const originals = recordsIn(await readOriginals(client, copy))
-  for (const earlier of originals.filter(isCorrectedElectionCopy).reverse()) {
+  for (const earlier of originals.slice(1).reverse()) {
     const register = await load(earlier).catch(ignoring('register-unfit'))
     if (register) return register
   }
@@ -119,16 +119,15 @@ async function fetchRestoredPeople(
     const struck = await struckKeys(client, uuid)
     const takenBack = await takenBackKeys(client, record, later)
     for (const key of [...takenBack.credentials, ...takenBack.tickets]) {
-      const first = firstKey(record, key)
+      const first = firstKey({ record }, key)
       if (struck.credentials.has(first) || struck.tickets.has(first)) continue
       // A code from an exchange has no owner, so its strike is never carried over.
       if (register?.kind === 'tickets' && !takenBack.tickets.has(key)) continue
       const person = register?.owners.get(first)
       if (person === undefined)
-        throw new OfficeError(
+        throw new Refusal(
           'register-unfit',
-          `a strike was taken back in ${electionName(record)}, and must not return. ` +
-            `To show whose it was, put your register of that election into the folder ${folder}`,
+          say.carrying.takenBack({ election: electionName(record), folder }),
         )
       people.add(former.find(person))
     }
@@ -148,7 +147,7 @@ export async function fetchCarriedStrikes(
   const present = await loadStrikeKeys(client, copy, files.register, files.otherRegisters, files.rollSize)
 
   const struck = await struckKeys(client, uuid)
-  const firsts = unique([...struck[kind]].map((key) => firstKey(record, key)))
+  const firsts = unique([...struck[kind]].map((key) => firstKey({ record }, key)))
 
   const { paperList } = files
   const paths = present.registers.map(({ register }) => register)
@@ -163,9 +162,9 @@ export async function fetchCarriedStrikes(
   for (const first of firsts) {
     const person = owners.get(first)
     if (person === undefined)
-      throw new OfficeError(
+      throw new Refusal(
         'register-unfit',
-        `${files.oldRegister} lacks a voter who was struck off in ${uuid}`,
+        say.carrying.lacksVoter({ file: files.oldRegister, election: uuid }),
       )
     if (takenBack.has(former.find(person) ?? person)) continue
 
@@ -237,23 +236,14 @@ export async function fetchAllCarried(
 ): Promise<CarriedStrikes> {
   const carried = await fetchCarriedStrikes(client, copy, files)
   if (carried.nameless > 0)
-    throw new Refusal(
-      'usage',
-      `nothing was signed. Paper voters who showed a code instead of a name: ${carried.nameless}. They could vote again in the copy.`,
-      'name-paper-voters',
-    )
+    throw new Refusal('usage', say.carrying.nameless({ count: carried.nameless }), 'name-paper-voters')
   const halfSigned = undecidedStrikes(carried.original)
   if (halfSigned > 0 && files.paperList === undefined)
-    throw new Refusal(
-      'usage',
-      `nothing was signed. Strikes that lacked signatures in the original: ${halfSigned}. Their voters may have voted on paper.`,
-      'give-paper-list',
-    )
+    throw new Refusal('usage', say.carrying.halfSigned({ count: halfSigned }), 'give-paper-list')
   if (carried.newcomers.length === 0 || !(await hadPaperVoting(client, copy))) return carried
   throw new Refusal(
     'usage',
-    `nothing was signed. These voters have enrolled only for the copy: ${quotedNames(carried.newcomers.map(labelOf))}. ` +
-      'They may have voted on paper before the correction.',
+    say.carrying.newcomers({ names: carried.newcomers.map(labelOf) }),
     'give-paper-list',
   )
 }
@@ -277,7 +267,7 @@ export async function planCarry(
 export function listAbsent({ absent }: CarriedStrikes): readonly Problem[] {
   return absent.map((name) => ({
     code: 'not-on-copy',
-    message: () => `"${oneLine(name)}" voted on paper, but is not on the roll of the copy.`,
+    message: say.carrying.absent({ name }),
     remedy: 'strike-by-name',
   }))
 }
@@ -287,13 +277,15 @@ export const CARRY: Act<CarryPlan, readonly StrikeOutcome[]> = {
   ...STRIKE,
   view: (plan, viewer) => ({
     ...STRIKE.view(plan, viewer),
-    parts: [
-      `They voted on paper in ${electionName(plan.carried.original)}. Sign only if those ballots stay valid. They can then not vote again.`,
-      listVoters(plan.voters),
-    ],
+    parts: [say.carrying.story({ election: electionName(plan.carried.original) }), listVoters(plan.voters)],
   }),
   sign: async (plan, session) => {
     await noteCarried(session, plan.elections[0]!, plan.carried)
     return signStrikes(plan, session)
   },
+}
+
+/** Fetches the election that a copy corrects, then the one which that corrects, and so on. */
+export async function fetchOriginals(client: Client, { record }: Member): Promise<readonly Member[]> {
+  return (await readOriginals(client, record)).map(memberOf).reverse()
 }

@@ -7,7 +7,7 @@ import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, setOf } from '../../../../core/base/collections.ts'
 import { countWhere, mapAsync, unique } from '../../../../core/base/lists.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
@@ -40,6 +40,7 @@ import { readPeople } from '../../register/turnout/registered-list.ts'
 import type { ActPlan } from '../plan.ts'
 import { type MarkedList, requireNoLostBallots } from './marked-list.ts'
 import { checkRegisters } from './registers.ts'
+import { requireSeat } from './standing.ts'
 import { isPaperBallotFor, planStrikes, type StrikePlan } from './strike.ts'
 
 /** A polling station's file. */
@@ -185,7 +186,7 @@ async function markEarlier(
   for (const election of originals) {
     const { read, acts } = await client.records(election.read.record.draft.uuid)
     const keys = acts.flatMap(({ struck = [] }) => struck)
-    const named = setOf(keys, (key) => firstKey(read.record, key))
+    const named = setOf(keys, (key) => firstKey(read, key))
     const isEarlier = ({ credential }: PaperVoter) =>
       named.has(toHex(credentialIn(election, credential) ?? credential))
     voters = voters.map((voter) => (isEarlier(voter) ? { copies: {}, ...voter } : voter))
@@ -197,14 +198,14 @@ async function markEarlier(
 export async function planListStrikes(session: SigningSession, listed: ListedVoters): Promise<StrikePlan> {
   const { list, elections, voters, namesakes = [] } = listed
   if (namesakes.length > 0)
-    throw new Refusal(
+    throw new OfficeError(
       'voters-unknown',
       `nobody was struck off, because ${joinErrors(namesakes)}. For one person, write a line for each address. ` +
         'For two people, give a list of voters that has both',
-      'give-own-list',
-    )
+    ).withRemedy('give-own-list')
 
   const plan = await planStrikes(session.client, elections, voters, session.reporter)
+  requireSeat(plan.members, { registrar: session.key.publicKey })
   if (list) await requireNoLostBallots(session, list, plan)
   const warnings = [...findListWarnings(listed), ...(await fetchCodeWarnings(session.client, plan))]
   return withDoubts({ ...plan, warnings }, listed.doubts)
@@ -223,10 +224,10 @@ function toProblem(code: string, text: string): Problem {
 /** Describes scanned codes, because a voter could show a code that has fewer votes, or that was replaced. */
 async function fetchCodeWarnings(
   client: Client,
-  { records, content }: StrikePlan,
+  { members, content }: StrikePlan,
 ): Promise<readonly Problem[]> {
   const warnings: Problem[] = []
-  for (const [i, record] of records.entries())
+  for (const [i, { record }] of members.entries())
     for (const { voter, key } of content[i]!.credentials.filter((strike) => strike.voter.isCode)) {
       const standing = record.roll?.isWeighted ? await client.voter(record.draft.uuid, key) : undefined
       if (standing?.isOnRoll) {

@@ -5,9 +5,8 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import type { OfficeError } from '../../base/error.ts'
+import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { VoterListLayout } from '../../importing/voters/layout.ts'
 import { openColumns, openColumnWarning, type ValueColumn } from '../../importing/voters/open-columns.ts'
@@ -34,12 +33,12 @@ export function requireNoOpenMarks(list: MarkedList): void {
 export async function requireNoLostBallots(
   { client, reporter }: { readonly client: Client; readonly reporter: Reporter },
   list: MarkedList,
-  { records, content }: StrikePlan,
+  { members, content }: StrikePlan,
 ): Promise<void> {
   const [first] = openColumns(list.layout)
   if (first === undefined) return
 
-  for (const [i, record] of records.entries()) {
+  for (const [i, { record }] of members.entries()) {
     if (record.voted === 0) continue
 
     const { credentials, tickets } = content[i]!
@@ -63,10 +62,6 @@ export function unclearRowsError(
   outcome: string,
 ): OfficeError {
   const { message, remedy, values } = openColumnWarning(column, layout)
-  return new Refusal(
-    'voters-invalid',
-    `${path}: ${oneLine(`${outcome}. ${textOf(message)}`)}`,
-    remedy,
-    values,
-  )
+  const text = oneLine(`${outcome}. ${textOf(message)}`)
+  return new OfficeError('voters-invalid', `${path}: ${text}`).withRemedy(remedy, values)
 }

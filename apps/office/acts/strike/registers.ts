@@ -1,6 +1,7 @@
 /** Checks that a registrar finds voters in the registers of the signed roll. A desk keeps its own. */
 
 import type { CertifiedElection } from '../../../../client/types.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import type { SigningKey } from '../../network/session.ts'
@@ -50,10 +51,6 @@ export async function checkRegisters(
 
   for (const file of files)
     if (!fixed.has(fingerprintOf(linesIn(await readRegister(record.draft.uuid, file)), registrar)))
-      throw new Refusal(
-        'register-differs',
-        `${file} is not the register that you compared when you signed the roll, so nothing was done. Give that one.`,
-        remedy,
-      )
+      throw new Refusal('register-differs', say.striking.otherRegister({ file }), remedy)
   return []
 }

@@ -1,6 +1,7 @@
 /** Packs strikes into signed lists of voters, sends them, and waits until they are final. */
 
 import { asResult } from '../../../../client/error.ts'
+import { type Member, memberOf } from '../../../../client/group/member.ts'
 import type { CertifiedElection } from '../../../../client/types.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
@@ -12,7 +13,9 @@ import { hasResult } from '../../../../core/ledger/record/status.ts'
 import { buildStrikeActs } from '../../../../core/ledger/requests/strikes.ts'
 import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
 import type { ElectionRecord, Strike } from '../../../../core/ledger/types.ts'
-import { isFailure, OfficeError, orFail } from '../../base/error.ts'
+import { say } from '../../base/diagnostics/message.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { isFailure, orFail } from '../../base/error.ts'
 import { PROPAGATION_MS } from '../../base/limits.ts'
 import { uniqueBytes } from '../../base/lists.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
@@ -40,7 +43,7 @@ export type Strikes = Readonly<Record<'credentials' | 'tickets', readonly Struck
 export interface StrikeOutcome {
   /** Number of sent lists that named at least one new voter. */
   readonly lists: number
-  readonly record: ElectionRecord
+  readonly member: Member
   /** The voters who are on no roll. All other voters are struck off. */
   readonly leftOut: readonly LeftOut[]
 }
@@ -122,7 +125,7 @@ async function strikeOff(
   }
 
   if (doubt) throw doubt
-  return { record: election.record, lists: sent, leftOut }
+  return { member: memberOf(election), lists: sent, leftOut }
 }
 
 const UNKNOWN_VOTER_CODES: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
@@ -203,10 +206,7 @@ async function waitForLists(
     if (final.ok || final.error.code !== 'not-final-in-time') return orFail(final)
     if (await areNeedless({ client }, lists)) return client.election(uuid)
     if (performance.now() >= until)
-      throw new OfficeError(
-        final.error.code,
-        `the lists of voters are not final after ${timeoutS} seconds; sign them again`,
-      )
+      throw new Refusal(final.error.code, say.striking.notFinal({ seconds: timeoutS }))
   }
 }
 

@@ -11,6 +11,7 @@ import { indexBy } from '../../../../core/base/collections.ts'
 import { flatMapAsync, unique } from '../../../../core/base/lists.ts'
 import { hasResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchExchanges, recordsRead } from '../../network/queries/records.ts'
@@ -84,15 +85,20 @@ export async function loadStrikeKeys(
     if (lines.size !== roll!.voters)
       throw new Refusal(
         'register-unfit',
-        `${uuid} needs the register of the ${roll!.voters} tickets of its exchange ${draft.uuid}, ` +
-          `but ${path} and the folders beside it have ${lines.size}.`,
+        say.striking.ticketsMissing({
+          election: uuid,
+          count: roll!.voters,
+          exchange: draft.uuid,
+          path,
+          found: lines.size,
+        }),
         'give-other-register',
         { election: draft.uuid },
       )
     people = [...people, ...lines.values()]
   }
   if (!registers.some(({ register }) => register === path))
-    throw new Refusal('register-unfit', `${path} is not the register of an exchange of ${uuid}; give one`)
+    throw new Refusal('register-unfit', say.striking.noTickets({ path, election: uuid }))
 
   const find = tracerOf(people)
   const owners = indexBy(people, (person) => toHex(person.credentialOf()))

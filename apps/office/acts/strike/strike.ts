@@ -19,29 +19,19 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
-import { mapAsync, unique } from '../../../../core/base/lists.ts'
+import { compact, mapAsync, unique } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import {
-  canStrikeVotersOff,
-  hasResult,
-  isBeforeCount,
-  isDraft,
-} from '../../../../core/ledger/record/status.ts'
-import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import { hasResult, isDraft } from '../../../../core/ledger/record/status.ts'
+import { say, textOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { table } from '../../base/format/text.ts'
-import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
+import { recordsIn, recordsRead } from '../../network/queries/records.ts'
 import { requestDeadline } from '../../network/queries/requests.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import { withdrawnOnPaper } from '../../network/queries/totals-status.ts'
@@ -49,8 +39,10 @@ import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { canBeExchanged, heldExchanges } from '../../register/codes/fixed-registers.ts'
 import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
+import type { CopyDecisions } from '../../register/turnout/copy-decisions.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
-import type { CopyDecisions, PaperVoter } from '../../register/turnout/paper-voters.ts'
+import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
+import type { Scope } from '../offer.ts'
 import { ticketsView } from '../paper/paper-text.ts'
 import type { ActPlan, ApprovedPlan, PlannedAct } from '../plan.ts'
 import {
@@ -63,15 +55,18 @@ import {
   zoneOfElection,
 } from '../view.ts'
 import { type StrikeOutcome, type Strikes, type StruckVoter, sendStrikes } from './send.ts'
+import { checkStrike, checkStrikeRetraction, type NamedMembers, strikesOf } from './standing.ts'
 
-/** `content` and `records` are in the order of `elections`. */
+/** `content` and `members` are in the order of `elections`. */
 export interface StrikePlan extends ActPlan<readonly Strikes[]> {
   readonly act: 'strike' | 'strike-retraction'
-  readonly records: readonly ElectionRecord[]
+  readonly members: readonly Member[]
   readonly voters: readonly PaperVoter[]
   readonly hasPapers: boolean
   /** Whether no other registrar is known to have signed. The network does not say who has named whom. */
   readonly isFirst: boolean
+  /** Gets the outcomes once the strikes are final, also if the act then fails because a voter is on no roll. */
+  readonly onSent?: (outcomes: readonly StrikeOutcome[]) => Promise<unknown>
 }
 
 /** Plans to strike voters off in each election that has them and is still open. */
@@ -81,13 +76,12 @@ export async function planStrikes(
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<StrikePlan> {
-  // A strike and its retraction name the same keys, so both begin with this plan.
-  const plan = await planStrikeRetraction(client, elections, voters, reporter)
+  const plan = await planKeys(client, elections, voters, checkStrike, reporter)
   // Only here, because an earlier release may have signed such a strike, which must stay retractable.
-  if (!plan.records.every(takesPaperCodes) && voters.some((voter) => voter.isCode || voter.citesCode))
+  if (!plan.members.every(takesPaperCodes) && voters.some((voter) => voter.isCode || voter.citesCode))
     throw new Refusal('paper-code-invalid', say.strike.onlyNames)
 
-  const acts = plan.records.map((record, i): PlannedAct => {
+  const acts = plan.members.map(({ record }, i): PlannedAct => {
     const named = plan.content[i]!.credentials.map(({ voter, key }) => ({
       name: voter.label ?? voter.name,
       key,
@@ -97,7 +91,7 @@ export async function planStrikes(
   const problems = [...plan.problems]
   if (voters.some((voter) => voter.isUnconfirmed))
     problems.push({ code: 'names-unchecked', message: say.uncheckedNames, remedy: 'give-own-list' })
-  return { ...plan, act: 'strike', acts, problems }
+  return { ...plan, acts, problems }
 }
 
 /** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
@@ -105,6 +99,20 @@ export async function planStrikeRetraction(
   client: Client,
   elections: readonly RegisterElection[],
   voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  return {
+    ...(await planKeys(client, elections, voters, checkStrikeRetraction, reporter)),
+    act: 'strike-retraction',
+  }
+}
+
+/** Finds the voters' keys in each election that has them and passes `check`. A strike and its undoing name the same. */
+export async function planKeys(
+  client: Client,
+  elections: readonly RegisterElection[],
+  voters: readonly PaperVoter[],
+  check: (group: NamedMembers) => Scope,
   reporter?: Reporter,
 ): Promise<StrikePlan> {
   requireCurrent(recordsRead(elections))
@@ -118,56 +126,37 @@ export async function planStrikeRetraction(
   const concerned = elections.filter(
     (one) => !one.credentials || voters.some(({ credential }) => credentialIn(one, credential)),
   )
-  const open = concerned.filter((one) => isBeforeCount(recordOf(one)) && !isDraftOfCopy(recordOf(one)))
-  for (const election of open.length > 0 ? open : concerned) requireOpen(recordOf(election))
+  const { members } = check({ selected: concerned.map(memberIn) })
+  const open = concerned.filter((one) => members.some(({ uuid }) => uuid === memberIn(one).uuid))
 
   const problems: Problem[] = []
   for (const election of elections) {
-    const paper = recordOf(election).draft.name
+    const paper = memberIn(election).title
     const names = election.unmatched?.join(', ')
     if (names) problems.push({ code: 'people-unmatched', message: say.papers.unmatched({ paper, names }) })
     if (!concerned.includes(election) || open.includes(election)) continue
     problems.push(
-      isDraft(recordOf(election))
+      isDraft(memberIn(election))
         ? { code: 'paper-not-ready', message: say.papers.notReady({ paper }) }
         : { code: 'paper-closed', message: say.papers.closed({ paper }) },
     )
   }
 
-  const records = open.map(recordOf)
   return {
-    act: 'strike-retraction',
+    act: 'strike',
     office: 'registrar',
-    elections: uuidsOf(records),
+    elections: members.map(({ uuid }) => uuid),
     content: await mapAsync(open, (election) => lookUpKeys(client, election, voters, reporter)),
     problems,
-    records,
+    members,
     voters,
     hasPapers: elections.some(({ credentials }) => credentials !== undefined),
-    isFirst: records.every((record) => undecidedStrikes(record) === 0),
+    isFirst: members.every((member) => member.undecidedStrikes === 0),
   }
 }
 
-function recordOf(election: RegisterElection): ElectionRecord {
-  return election.read.record
-}
-
-export function isDraftOfCopy(record: ElectionRecord): boolean {
-  return isDraft(record) && isCorrectedElectionCopy(record)
-}
-
-/** Fails unless voters can be struck off now. */
-function requireOpen(record: ElectionRecord): void {
-  const { name } = record.draft
-  if (isRoster(record))
-    throw new Refusal(
-      'refused',
-      'A meeting has no votes on paper: a struck-off member could still vote.',
-      'remove-voter',
-    )
-  if (provisionsOf(record).paper === false) throw new Refusal('refused', `"${name}" has no paper ballots.`)
-  if (!canStrikeVotersOff(record))
-    throw new Refusal('wrong-phase', say.strike.notNow({ name, isEarly: isDraft(record) }))
+function memberIn({ read }: RegisterElection): Member {
+  return memberOf(read)
 }
 
 /**
@@ -180,7 +169,7 @@ async function lookUpKeys(
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<Strikes> {
-  const { draft, roll } = recordOf(election)
+  const { draft, roll } = election.read.record
   const exchanges = await client.exchanges(election.read)
   const held = heldExchanges(exchanges).filter(hasResult)
   const isExchanged = canBeExchanged(heldExchanges(exchanges), roll?.voters ?? 0)
@@ -225,8 +214,9 @@ export function isPaperBallotFor(
   election: RegisterElection,
   copies?: CopyDecisions,
 ): CopyDecisions[string] | undefined {
-  if (!copies || !isCorrectedElectionCopy(recordOf(election))) return 'yes'
-  return copies[recordOf(election).draft.uuid] ?? (election.credentials ? undefined : 'yes')
+  const { uuid, corrects } = memberIn(election)
+  if (!copies || !corrects) return 'yes'
+  return copies[uuid] ?? (election.credentials ? undefined : 'yes')
 }
 
 export const STRIKE: Act<StrikePlan, readonly StrikeOutcome[]> = {
@@ -241,7 +231,8 @@ export function countTickets({ content }: StrikePlan): number {
 }
 
 function viewStrikes(plan: StrikePlan, viewer: Viewer): View {
-  const { records, content, voters, isFirst } = plan
+  const { members, content, voters, isFirst } = plan
+  const records = recordsIn(members)
   const first = records[0]!
   const tickets = countTickets(plan)
   const deadline = requestDeadline('strikes', records)
@@ -252,7 +243,7 @@ function viewStrikes(plan: StrikePlan, viewer: Viewer): View {
   return {
     title: say.strike.title,
     action: say.strike.action({ count: voters.length }),
-    subject: records,
+    subject: members,
     parts: [
       say.strike.story({ isFinal: tickets > 0 }),
       listVoters(voters),
@@ -288,14 +279,13 @@ export function listVoters(voters: readonly PaperVoter[]): Part {
   return { list, isNumbered: true }
 }
 
-/** Signs the strikes, and waits until they are final. After `note`, fails with the names of voters on no roll. */
+/** Signs the strikes, and waits until they are final. Then fails with the names of voters on no roll. */
 export async function signStrikes(
   plan: ApprovedPlan<StrikePlan>,
   session: SigningSession,
-  note?: (outcomes: readonly StrikeOutcome[]) => Promise<unknown>,
 ): Promise<readonly StrikeOutcome[]> {
   const outcomes = await sendStrikes(plan, session)
-  await note?.(outcomes)
+  await plan.onSent?.(outcomes)
 
   const leftOut = outcomes.flatMap((outcome) => outcome.leftOut)
   if (leftOut.length === 0) return outcomes
@@ -308,84 +298,65 @@ function reportStrikes(
   outcomes: readonly StrikeOutcome[],
   { voters, hasPapers }: StrikePlan,
 ): ReturnType<typeof STRIKE.report> {
+  const t = say.striking.report
   if (hasPapers) {
-    const papers = outcomes.map(({ record }) => ({
-      election: record.draft.uuid,
-      name: record.draft.name,
-      struck: record.paper?.struck ?? 0,
-      undecided: undecidedStrikes(record),
+    const papers = outcomes.map(({ member }) => ({
+      election: member.uuid,
+      name: member.title,
+      struck: member.record.paper?.struck ?? 0,
+      undecided: member.undecidedStrikes,
     }))
     const rows = papers.map(({ name, struck, undecided }) => [name, struck, undecided])
-    const lines = [
-      'You have signed.',
-      table([['ballot paper', 'struck off', 'awaiting other registrars'], ...rows]),
-    ]
+    const lines = [textOf(t.signed), table([[t.paper, t.struck, t.awaiting].map(textOf), ...rows])]
     return { lines, json: { voters: voters.length, papers } }
   }
 
-  const { lists, record } = outcomes[0]!
-  const { registrarThreshold } = record.draft
+  const { lists, member } = outcomes[0]!
+  const { record, registrarThreshold, undecidedStrikes: undecided } = member
   const { named = 0, struck = 0 } = record.paper ?? {}
-  const { tickets } = record
-  const [withdrawn, undecided] = [withdrawnOnPaper(record), undecidedStrikes(record)]
-  const done = undecided > 0 ? 'You have signed.' : 'Done, and final.'
-  const lines = [
-    `${lists === 0 ? 'You had already struck off all of them.' : done} ` +
-      `Struck off in all: ${struck}; ${withdrawn} of them had cast a ballot.`,
-  ]
-  if (tickets?.waiting)
-    lines.push(
-      `${tickets.waiting} more will be once the trustees have opened their tickets. The count waits for that.`,
-    )
-  if (tickets?.absent)
-    lines.push(`${tickets.absent} never handed in a credential, and could not vote electronically.`)
-  if (undecided > 0)
-    lines.push(
-      `${undecided} more will be once ${registrarThreshold} registrars have named them, each from a checked list.`,
-    )
+  const { waiting = 0, absent = 0 } = record.tickets ?? {}
+  const withdrawn = withdrawnOnPaper(record)
+  const state = lists === 0 ? t.repeated : undecided > 0 ? t.signed : t.final
+  const lines = compact([
+    t.inAll({ state, struck, withdrawn }),
+    waiting > 0 && t.tickets({ count: waiting }),
+    absent > 0 && t.absent({ count: absent }),
+    undecided > 0 && t.undecided({ count: undecided, registrars: registrarThreshold }),
+  ]).map(textOf)
 
   // The record counts only the made strikes as named.
-  const counts = {
-    lists,
-    named: named + (tickets ? 0 : undecided),
-    struck,
-    withdrawn,
-    undecided,
-    registrarThreshold,
+  const counts = { named: named + (record.tickets ? 0 : undecided), struck, withdrawn, undecided }
+  return {
+    lines,
+    json: { voters: voters.length, lists, ...counts, registrarThreshold, ...ticketsView(record) },
   }
-  return { lines, json: { voters: voters.length, ...counts, ...ticketsView(record) } }
 }
 
 export const STRIKE_RETRACTION: Act<StrikePlan, readonly StrikeOutcome[]> = {
-  view: ({ records, voters }) => ({
+  view: ({ members, voters }) => ({
     title: say.strike.retraction.title,
     action: say.strike.retraction.action,
-    subject: records,
+    subject: members,
     parts: [listVoters(voters), say.strike.retraction.story],
     canBeUndone: true,
   }),
 
   async sign(plan, session) {
     const outcomes = await sendStrikes(plan, session)
-    const struckIn = (record: ElectionRecord): number => reconciliationOf(record).struckOff
-    if (outcomes.some(({ lists, record }, i) => lists === 0 && struckIn(record) > struckIn(plan.records[i]!)))
-      throw new Refusal('change-made', say.signing.tooLate, 'unstrike')
+    const isMade = ({ lists, member }: StrikeOutcome, i: number): boolean =>
+      lists === 0 && strikesOf(member).made > strikesOf(plan.members[i]!).made
+    if (outcomes.some(isMade)) throw new Refusal('change-made', say.signing.tooLate, 'unstrike')
     return outcomes
   },
 
   report(outcomes, { voters }) {
     const lists = sumOf(outcomes, (outcome) => outcome.lists)
-    if (lists === 0)
-      throw new Refusal(
-        'nothing-to-retract',
-        'No strike of these voters waits with your signature.',
-        'unstrike',
-      )
+    if (lists === 0) throw new Refusal('nothing-to-retract', say.striking.nothingWaits, 'unstrike')
 
-    const undecided = sumOf(outcomes, ({ record }) => undecidedStrikes(record))
-    const { named = 0, struck = 0, withdrawn = 0 } = outcomes[0]!.record.paper ?? {}
+    const undecided = sumOf(outcomes, ({ member }) => member.undecidedStrikes)
+    const { named = 0, struck = 0, withdrawn = 0 } = outcomes[0]!.member.record.paper ?? {}
     return {
-      lines: [`Your signatures no longer count. Strikes that still lack signatures: ${undecided}.`],
+      lines: [textOf(say.striking.report.retracted({ count: undecided }))],
       json: { retracted: true, voters: voters.length, lists, named, struck, withdrawn, undecided },
     }
   },

@@ -1,7 +1,7 @@
 /** Plans to take back strikes that enough registrars have signed. */
 
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
-import { toHex } from '../../../../core/base/bytes.ts'
+import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { firstCredential } from '../../../../core/ledger/record/course.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
@@ -10,15 +10,16 @@ import type { ElectionRecord, Unstrike, WholeAct } from '../../../../core/ledger
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
-import type { RequestedChange } from '../../network/queries/request-status.ts'
-import type { RegisterElection } from '../../register/codes/voter-register.ts'
+import type { AnyRequested, RequestedChange } from '../../network/queries/request-status.ts'
+import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { listSubjects } from '../requests/act.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { distinctKeys } from './send.ts'
-import { listVoters, planStrikeRetraction } from './strike.ts'
+import { checkUnstrike } from './standing.ts'
+import { listVoters, planKeys } from './strike.ts'
 
 export type UnstrikePlan = ChangePlan<Unstrike>
 
@@ -38,11 +39,14 @@ export async function planUnstrike(
   signer: RequestSigner,
   { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): Promise<UnstrikePlan> {
-  const { records, content, problems } = await planStrikeRetraction(connection.client, elections, voters)
+  const listed = voters.map(({ name }) => name)
+  const { members, content, problems } = await planKeys(connection.client, elections, voters, (group) =>
+    checkUnstrike(group, { registrar: signer.publicKey }, listed),
+  )
 
   const struckVoters = new Set<PaperVoter>()
   const wishes = []
-  for (const [i, record] of records.entries()) {
+  for (const [i, { record }] of members.entries()) {
     const struck = await struckKeys(connection.client, record.draft.uuid)
     const listStruckKeys = (kind: 'credentials' | 'tickets'): readonly Uint8Array[] => {
       const strikes = content[i]![kind].map(({ voter, key }) => ({
@@ -76,4 +80,30 @@ export function unstrikePlan<A extends WholeAct>(
       canBeUndone: true,
     }),
   }
+}
+
+/** Finds the voters whom a request for an unstrike names; undefined if one of them is not among `known`. */
+export function findRequestVoters<
+  V extends { readonly credential: string; readonly isTicket?: boolean | undefined },
+>(
+  { record, request }: AnyRequested,
+  elections: readonly RegisterElection[],
+  known: readonly V[],
+): readonly V[] | undefined {
+  const { voters, tickets } = request.change as Unstrike
+  const election = elections.find(({ read }) => read.record.draft.uuid === record.draft.uuid)
+
+  const byTicket = new Map<string, V>()
+  const byCredential = new Map<string, V>()
+  for (const voter of known) {
+    const key = election && credentialIn(election, fromHex(voter.credential)!)
+    if (key && voter.isTicket) byTicket.set(toHex(key), voter)
+    else if (key) byCredential.set(toHex(firstCredential(record, key)), voter)
+  }
+
+  const matched = [
+    ...voters.map((key) => byCredential.get(toHex(firstCredential(record, key)))),
+    ...tickets.map((key) => byTicket.get(toHex(key))),
+  ]
+  return matched.every((voter) => voter !== undefined) ? matched : undefined
 }

@@ -5,12 +5,11 @@
  * from a sentence that it knows word for word.
  */
 
-import { intersect, unique, without } from '../../../../core/base/lists.ts'
+import { compact, intersect, unique, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { shell } from '../../../../core/base/shell.ts'
 import { findFundingConflict } from '../../../../core/election/rules/parse-budget.ts'
 import type { BudgetRule } from '../../../../core/election/rules/types.ts'
-import { usageError } from '../../base/error.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import {
   FUNDINGS,
@@ -63,7 +62,7 @@ const BIELSKO =
 const AMSTERDAM =
   /^The rule is marked greedy-custom because Amsterdam follows the official outcome, while the standard greedy check would keep filling leftover budget /
 
-/** Throws an `OfficeError` if the options do not fit the file or each other. */
+/** If the options do not fit the file or each other, the rule is `unclear`. */
 export function findStatedRule(budget: PabulibBudget, options: RuleOptions = {}): StatedRule {
   const all = splitComments(budget.meta)
   const applied = new Set<string>()
@@ -83,13 +82,13 @@ export function findStatedRule(budget: PabulibBudget, options: RuleOptions = {})
   }
 
   const stated = options.funding === undefined ? readFunding(budget, options, comments) : {}
-  const chosen: Additions = { ...(typeof stated === 'object' && stated), ...options }
-  const { funding = 'greedy', exclusive } = chosen
-  const withdrawn = unique([
-    ...findProjects(budget, takeIds('withdrawn') ?? [], 'comment'),
-    ...findProjects(budget, options.withdraw ?? [], '--withdraw'),
-  ])
+  const chosen: Additions & RuleOptions = { ...(typeof stated === 'object' && stated), ...options }
+  const { funding = 'greedy' } = chosen
   const tieOrder = options.tieOrder ?? takeIds('tieOrder')
+  const { withdrawn, fault, ...named } = findProjects(budget.ids, takeIds('withdrawn'), {
+    ...chosen,
+    ...present({ tieOrder }),
+  })
   const minimumVotes = options.minimumVotes ?? budget.minimumVotes
   const categories = budget.categories.map(({ amount, ...category }) =>
     present({ ...category, amount: options.funding === undefined ? amount : undefined }),
@@ -102,9 +101,9 @@ export function findStatedRule(budget: PabulibBudget, options: RuleOptions = {})
     costs: budget.costs.map((cost) => cost / CENTS),
     tooCostly: funding === 'greedy-no-skip' ? ('stop' as const) : ('skip' as const),
     minimumVotes: minimumVotes > 1 ? minimumVotes : undefined,
-    tieOrder: tieOrder && parseTieOrder(budget, tieOrder, withdrawn),
+    tieOrder: named.tieOrder,
     categories: categories.length > 0 ? categories : undefined,
-    exclusive: exclusive?.map((ids) => parseGroup(budget, ids)),
+    exclusive: named.exclusive,
     ...Object.fromEntries(PERCENT_FIELDS.map((field) => [field, chosen[field]])),
     poolLeftover: chosen.poolLeftover,
     equalShares: parseShares(funding),
@@ -113,7 +112,7 @@ export function findStatedRule(budget: PabulibBudget, options: RuleOptions = {})
     .filter((comment) => !applied.has(stripNumber(comment)))
     .join('')
     .trim()
-  const unclear = typeof stated === 'string' ? stated : describeConflict(rule)
+  const unclear = fault ?? (typeof stated === 'string' ? stated : describeConflict(rule))
   return present({ funding, rule, withdrawn, unappliedComments, unclear })
 }
 
@@ -195,26 +194,32 @@ function describeConflict(rule: BudgetRule): string | undefined {
   )
 }
 
-function findProjects({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {
-  const [unknown] = without(named, ids)
-  if (unknown !== undefined)
-    throw usageError(`${option}: there is no project_id "${unknown}"; the file has ${ids.join(', ')}`)
-  if (hasRepeats(named)) throw usageError(`${option}: name each project only once`)
-  return named.map((id) => ids.indexOf(id))
-}
+/** Converts the ids that a rule names into indexes. A list with a fault is left out, and the first fault is returned. */
+function findProjects(ids: readonly string[], commented: readonly string[] = [], options: RuleOptions) {
+  const faults: string[] = []
+  const refuse = (text: string): undefined => void faults.push(text)
+  const find = (named: readonly string[], option: string): number[] | undefined => {
+    const [unknown] = without(named, ids)
+    if (unknown !== undefined)
+      return refuse(`${option}: there is no project_id "${unknown}"; the file has ${ids.join(', ')}`)
+    return hasRepeats(named)
+      ? refuse(`${option}: name each project only once`)
+      : named.map((id) => ids.indexOf(id))
+  }
 
-function parseGroup(budget: PabulibBudget, named: readonly string[]): readonly number[] {
-  if (named.length < 2) throw usageError('--exclusive: name at least two projects, such as "4, 17"')
-  return findProjects(budget, named, '--exclusive').toSorted((a, b) => a - b)
-}
+  const withdrawn = unique(
+    compact([find(commented, 'comment'), find(options.withdraw ?? [], '--withdraw')]).flat(),
+  )
+  const ordered = options.tieOrder && find(options.tieOrder, '--tie-order')
+  const order = ordered && unique([...ordered, ...withdrawn])
+  const missing = ids.filter((_, project) => order && !order.includes(project))
+  const tieOrder =
+    missing.length > 0 ? refuse(shell`--tie-order: name every project, also ${missing.join(', ')}`) : order
 
-function parseTieOrder(
-  budget: PabulibBudget,
-  named: readonly string[],
-  withdrawn: readonly number[],
-): readonly number[] {
-  const order = unique([...findProjects(budget, named, '--tie-order'), ...withdrawn])
-  const missing = budget.ids.filter((_, project) => !order.includes(project))
-  if (missing.length > 0) throw usageError(shell`--tie-order: name every project, also ${missing.join(', ')}`)
-  return order
+  const groups = options.exclusive?.map((named) =>
+    named.length < 2
+      ? refuse('--exclusive: name at least two projects, such as "4, 17"')
+      : find(named, '--exclusive')?.sort((a, b) => a - b),
+  )
+  return { withdrawn, tieOrder, exclusive: groups && compact(groups), fault: faults[0] }
 }

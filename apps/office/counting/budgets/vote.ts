@@ -23,7 +23,7 @@ export interface PabulibVote extends StatedRule {
   readonly unsupported: readonly string[]
 }
 
-/** Throws an `OfficeError` only for options that do not fit. Check `unclear` before you rely on the funding rule. */
+/** Check `unclear` before you rely on the funding rule. */
 export function deriveVote(budget: PabulibBudget, options: RuleOptions = {}): PabulibVote {
   const { meta, type, ids, ballots = [] } = budget
   const stated = findStatedRule(budget, options)

@@ -1,6 +1,7 @@
 /** Lists the single figures of paper totals, so that commands and desk show and compare the same ones. */
 
 import { votesText } from '../../../../client/format/votes.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
 import { collect, sortDescending } from '../../../../core/base/lists.ts'
 import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
@@ -39,7 +40,7 @@ export interface CountingSheet {
 }
 
 /** Returns the figures that registrars are asked for. */
-export function sheetOf(record: ElectionRecord): CountingSheet {
+export function sheetOf({ record }: Pick<Member, 'record'>): CountingSheet {
   const budgets = budgetsOf(record)
   return {
     questions: record.draft.questions.map((question, i) => {

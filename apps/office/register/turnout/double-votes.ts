@@ -4,6 +4,7 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { madeStrikes } from '../../../../client/records/strikes.ts'
 import type { RecordedAct } from '../../../../client/records/types.ts'
 import type { CertifiedVoter } from '../../../../client/types.ts'
@@ -16,7 +17,7 @@ import type { ElectionRecord, MadeUnstrike } from '../../../../core/ledger/types
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
-import { interrupted, OfficeError } from '../../base/error.ts'
+import { interrupted } from '../../base/error.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
 export interface StruckKeys {
@@ -29,7 +30,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
   const struck = { credentials: new Set(await client.struckOff(uuid)), tickets: new Set<string>() }
   const { record } = await client.election(uuid)
   // A register has the first credential of a voter whose code was replaced.
-  for (const key of [...struck.credentials]) struck.credentials.add(firstKey(record, key))
+  for (const key of [...struck.credentials]) struck.credentials.add(firstKey({ record }, key))
   if (record.tickets === undefined) return struck
 
   const history = await client.records(uuid)
@@ -38,7 +39,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
     if (act.by?.office !== 'registrar' || act.tickets === undefined) continue
     const list = await client.transaction(fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
     if (list?.kind !== 'ticketStrike' && list?.kind !== 'request')
-      throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${act.height}`)
+      throw new Refusal('untrusted-answer', say.striking.unshown({ height: `${act.height}` }))
     // A retraction names its tickets as a strike does.
     const strike = list.kind === 'request' ? { ...list, isRetraction: false } : list
     named.set(act, listStruckTickets(strike, uuid)?.map(toHex))
@@ -59,7 +60,7 @@ export async function takenBackKeys(
     acts.flatMap(({ request }) =>
       request && ids.has(request.id) ? ((request[field] ?? []) as string[]) : [],
     )
-  const credentials = keysIn('voters').flatMap((key) => [key, firstKey(record, key)])
+  const credentials = keysIn('voters').flatMap((key) => [key, firstKey({ record }, key)])
   return { credentials: new Set(credentials), tickets: new Set(keysIn('tickets')) }
 }
 
@@ -102,6 +103,19 @@ export async function lookUpVoters(
 }
 
 /** Returns the first credential of the voter who has this one. Both are in hexadecimal. */
-export function firstKey(record: ElectionRecord, key: string): string {
+export function firstKey({ record }: Pick<Member, 'record'>, key: string): string {
   return toHex(firstCredential(record, fromHex(key)!))
+}
+
+/** Like {@link takenBackKeys}, but leaves out the acts with these ids in hexadecimal. */
+export function fetchUnseenUnstrikes(
+  client: Client,
+  { record }: Member,
+  seen: readonly string[],
+): Promise<StruckKeys> {
+  return takenBackKeys(
+    client,
+    record,
+    record.unstrikes?.filter(({ id }) => !seen.includes(toHex(id))),
+  )
 }

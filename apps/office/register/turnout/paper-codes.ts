@@ -11,14 +11,18 @@
  * - Only a single clerk's desk can check these codes safely, because a voter can make one for each station.
  * - One registrar can disable all these codes by striking off a ticket.
  */
+
+import { votesText } from '../../../../client/format/votes.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import type { CertifiedVoter } from '../../../../client/types.ts'
 import {
   isPaperCode,
   parsePaperCode,
   plainStation,
   verifyPaperCode,
 } from '../../../../core/election/voters/paper-code.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { statedScale } from '../../importing/voters/scale.ts'
+import { isValidCode } from '../codes/validity.ts'
 
 /** The election and the polling station that a code must name in order to be valid. */
 export interface PaperCodeScope {
@@ -35,8 +39,8 @@ export type ReadCode = { readonly credential: Uint8Array } | { readonly fault: s
  * Whether registrars may strike off a voter for a paper code. With return codes they may not: a cheating page
  * knows the voting code, so it could make a paper code and have a ballot struck off after its numbers matched.
  */
-export function takesPaperCodes(record: ElectionRecord): boolean {
-  return !provisionsOf(record).returnCodes
+export function takesPaperCodes({ terms }: Member): boolean {
+  return !terms.returnCodes
 }
 
 /** Reads and verifies a paper code. Returns undefined if the text does not look like one. */
@@ -58,4 +62,24 @@ export function readPaperCode(text: string, { uuid, station = '' }: PaperCodeSco
           `the code was not made for polling station "${station}": ` +
           'compare the name, or let the voter make a new code',
       }
+}
+
+/** What a polling station must know about the credential in a scanned code. */
+export interface ScannedVoter {
+  /** False if the credential is on no roll, is revoked, or is an unused spare. Anybody can make a code for such a one. */
+  readonly isValid: boolean
+  /** The weight that the paper ballot must get; undefined if voters have no weights. */
+  readonly weight: string | undefined
+}
+
+export function describeScan(
+  { record }: Member,
+  credential: Uint8Array,
+  voter: CertifiedVoter,
+): ScannedVoter {
+  if (!voter.isOnRoll) return { isValid: false, weight: undefined }
+  return {
+    isValid: isValidCode(record, credential, voter.place),
+    weight: record.roll?.isWeighted ? votesText(voter.weight, statedScale(record)) : undefined,
+  }
 }

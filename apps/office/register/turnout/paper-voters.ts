@@ -17,7 +17,7 @@ import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, indexBy } from '../../../../core/base/collections.ts'
 import { includesAll, includesAny } from '../../../../core/base/lists.ts'
 import { isPaperCode } from '../../../../core/election/voters/paper-code.ts'
-import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
+import type { Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import { optionValue } from '../../importing/tables/mapping.ts'
@@ -33,6 +33,7 @@ import {
   type RegisterReader,
   readRegisterFile,
 } from '../codes/register.ts'
+import { COPIES_MARK, type CopyDecisions, copiesIn } from './copy-decisions.ts'
 import type { ColumnOptions } from './matched-columns.ts'
 import { loadEnrolledVoters, loadMissingVoters } from './missing.ts'
 import { readPaperCode } from './paper-codes.ts'
@@ -86,20 +87,6 @@ export interface PaperVoter {
   /** Undefined for a line of a plain list, which is for all current ballot papers. */
   readonly copies?: CopyDecisions | undefined
 }
-
-/**
- * Whether a paper ballot is for each corrected ballot paper, by uuid. Only `yes` strikes the voter off. The clerk
- * must decide on a missing uuid. `unsure` is the answer "No" for a tick that may be newer than the copy.
- */
-export type CopyDecisions = Readonly<Record<string, 'no' | 'unsure' | 'yes'>>
-
-/** Reads a cell of the column `copies` in a desk's file. */
-export function copiesIn(cell = ''): CopyDecisions {
-  return Object.fromEntries([...cell.matchAll(/\b(\w+)=(no|unsure|yes)\b/g)].map((match) => match.slice(1)))
-}
-
-/** Ends a desk's file that leaves out a copy, so that a reader that ignores `copies` refuses the file. */
-export const COPIES_MARK = '[needs a newer psephos]'
 
 /** Options for reading a list of the voters who voted on paper. */
 export interface PaperOptions {
@@ -213,26 +200,22 @@ export function findPaperVoters(
   }
 
   if (codeFaults.length > 0)
-    throw new Refusal(
+    throw new OfficeError(
       'paper-code-invalid',
       `${file}: ${joinErrors(codeFaults)}; nobody was struck off`,
-      'name-station',
-    )
+    ).withRemedy('name-station')
   if (faults.length === 0) return mergeRepeats(voters)
   if (known.registers.length === 0)
-    throw new Refusal(
+    throw new OfficeError(
       'voters-unknown',
       `${file} has names, and only a register says who has which credential.`,
-      'give-register',
-    )
+    ).withRemedy('give-register')
   const needsList = faults.some((fault) => fault.endsWith(REASONS.differs) || fault.endsWith(REASONS.absent))
   const [remedy = needsList ? 'give-own-list' : undefined, values] = findColumnRemedy(rows, list)
-  throw new Refusal(
+  throw new OfficeError(
     'voters-unknown',
     `${file}: no register has a credential for ${joinErrors(faults)}; nobody was struck off`,
-    remedy,
-    values,
-  )
+  ).withRemedy(remedy, values)
 }
 
 /** Asks what the numbers or addresses in a list mean, if a doubt depends on that. */

@@ -13,14 +13,15 @@
 import { dirname, join } from 'node:path'
 import { archivedBallots } from '../../../../client/archive/ballots.ts'
 import type { Client } from '../../../../client/connection/client.ts'
+import { memberOf } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { revocationOf } from '../../../../core/ledger/record/course.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { fetchArchive, withTemporaryFile } from '../../audit/fetch-archive.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
-import { OfficeError, ofFile } from '../../base/error.ts'
+import { ofFile } from '../../base/error.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import { singleRegister } from '../codes/changes/added.ts'
@@ -121,11 +122,7 @@ function listParticipants(
   })
 
   if (strangers.size === 0) return voters
-  throw new OfficeError(
-    'register-differs',
-    `${strangers.size} people have voted who are not in ${register}: ` +
-      'it belongs to another roll than the one that the registrars have accepted',
-  )
+  throw new Refusal('register-differs', say.striking.strangers({ count: strangers.size, file: register }))
 }
 
 async function fetchVotes(client: Client, uuid: string, reporter: Reporter): Promise<FilledBox> {
@@ -134,8 +131,7 @@ async function fetchVotes(client: Client, uuid: string, reporter: Reporter): Pro
   // is listed as a paper voter.
   const paper = await client.struckOff(uuid)
   const read = await client.election(uuid)
-  if (isRoster(read.record))
-    throw new Refusal('refused', "a meeting's roster does not show who has voted", 'show-turnout')
+  if (!memberOf(read).isVotedOn) throw new Refusal('refused', say.striking.roster, 'show-turnout')
 
   const ways = new Map<string, VotingChannel>()
   for (const key of electronic) if (!revocationOf(read.record, fromHex(key)!)) ways.set(key, 'electronic')

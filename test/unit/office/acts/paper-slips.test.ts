@@ -1,9 +1,9 @@
 /** Slips of the hand in paper totals. */
 import { strict as assert } from 'node:assert'
 import { planTotals } from '../../../../apps/office/acts/paper/paper-count.ts'
+import { loadTotalsDetails, type PaperCountFile } from '../../../../apps/office/acts/paper/totals-file.ts'
 import type { TotalsPlan } from '../../../../apps/office/acts/paper/totals-plan.ts'
 import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
-import { loadTotalsDetails, type PaperCountFile } from '../../../../apps/office/counting/paper/paper-files.ts'
 import { ONE_SEAT } from '../../../support/desk/ending.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { numberIn } from '../../../../apps/desk/model/paper/double-entry.ts'
-import { readPaperCount } from '../../../../apps/office/counting/paper/paper-files.ts'
+import { readPaperCount } from '../../../../apps/office/acts/paper/totals-file.ts'
 import { weightIn } from '../../../../apps/office/importing/voters/weights.ts'
 import { createFormat } from '../../../../client/format/format.ts'
 import { votesText } from '../../../../client/format/votes.ts'

@@ -1,8 +1,8 @@
 /** Everyday spellings in drafts, lists and returned e-mails that are easy to misread. */
 import { strict as assert } from 'node:assert'
+import { readPaperCount } from '../../../../apps/office/acts/paper/totals-file.ts'
 import { orFail } from '../../../../apps/office/base/error.ts'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
-import { readPaperCount } from '../../../../apps/office/counting/paper/paper-files.ts'
 import { readRuled } from '../../../../apps/office/importing/drafts/rules.ts'
 import { readTime } from '../../../../apps/office/importing/tables/times.ts'
 import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'

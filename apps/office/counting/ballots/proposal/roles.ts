@@ -229,13 +229,13 @@ function classifyColumn(column: BallotColumn, table: BallotTable): ReturnType<ty
   const others = without(table.columns, [column])
   if (/^no$/i.test(column.heading) && others.some(({ heading }) => isMark(heading))) return undefined
   const series = column.texts.length > 0 ? splitHeadingNumber(column.heading)?.rest : undefined
-  const isSeries =
+  const isRun =
     series !== undefined && others.some((other) => splitHeadingNumber(other.heading)?.rest === series)
 
   // Beside a column of names, "Ward 1" and "Ward 2" can have the totals of these names.
   const isAside = (other: BallotColumn): boolean =>
     (isLabel(other.heading) || other.texts.every(isStamp)) && !hasNames(other, table)
-  return isSeries && others.every(isAside) ? undefined : subject
+  return isRun && others.every(isAside) ? undefined : subject
 }
 
 /** Minimum number of rows from which 1, 2, 3 and so on in a column is no coincidence. */

@@ -9,7 +9,7 @@ import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { provisionsOf } from '../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { describeVoterChanges } from '../../office/acts/code-change/code-change.ts'
-import { toMember } from '../../office/acts/strike/standing.ts'
+import { asMember } from '../../office/acts/requests/faults.ts'
 import { say } from '../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../office/base/diagnostics/refusal.ts'
 import { createReadCache } from '../../office/base/files/read-cache.ts'
@@ -46,7 +46,7 @@ export function codesHomeOf(
   { voteId }: Pick<PublishedElection, 'voteId'>,
   one: Member | ElectionRecord,
 ): string {
-  const member = toMember(one)
+  const member = asMember(one)
   return sharesCodes(member) ? voteId : member.uuid
 }
 
@@ -121,7 +121,7 @@ export async function findOldFiles(
   const hasCodes = !original.terms.returnCodes && !copy.terms.returnCodes && hasCodesIn(oldCodes)
   return {
     oldRegister,
-    registerOf: (paper) => registerFor(election, toMember(paper)),
+    registerOf: (paper) => registerFor(election(paper)),
     ...(hasCodes && { oldCodes }),
   }
 }
@@ -206,7 +206,7 @@ export async function fetchVotersHome(
   { network }: Pick<Desk, 'network'>,
   one: Member | ElectionRecord,
 ): Promise<string> {
-  const member = toMember(one)
+  const member = asMember(one)
   const position =
     member.corrects || sharesCodes(member) ? (await readPlace(network!, member.uuid)).value : undefined
   return position && areSeriesCodes(position, position.voteId) ? position.voteId : member.uuid

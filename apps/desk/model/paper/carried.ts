@@ -8,8 +8,8 @@ import {
   fetchUncarried,
 } from '../../../office/acts/release/carried-notes.ts'
 import type { Registers } from '../../../office/acts/release/release.ts'
+import { asMember } from '../../../office/acts/requests/faults.ts'
 import { fetchCarriedStrikes } from '../../../office/acts/strike/carried-strikes.ts'
-import { toMember } from '../../../office/acts/strike/standing.ts'
 import {
   fetchMissedRevocations,
   type MissedRevocation,
@@ -51,7 +51,7 @@ async function compareWithOriginal(
       register,
       oldRegister,
       otherRegisters: [...others, ...oldOthers],
-      registerOf: (other) => registerFor(home, toMember(other)),
+      registerOf: (other) => registerFor(home(other)),
     }),
     'register-unfit',
   )
@@ -84,15 +84,13 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
       return home && loadChangedRegister(home)
     },
     findUncarried: async (record) => {
-      const home = homes.find(({ members }) => members.some(({ uuid }) => uuid === toMember(record).uuid))
+      const home = homes.find(({ members }) => members.some(({ uuid }) => uuid === asMember(record).uuid))
       if (home === undefined) return undefined
       const client = await desk.network!.client()
       return checkCarried(client, record, async (copy, original) => {
-        const { uuid } = toMember(copy)
+        const { uuid } = asMember(copy)
         const file = await paperFileOf(home.papers ? home.folder : folderOf(desk, uuid)).read()
-        return new Map(refusedIn(file)).has(uuid)
-          ? 'void'
-          : compareWithOriginal(desk, home, toMember(copy), toMember(original))
+        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home(copy)(original))
       })
     },
   }

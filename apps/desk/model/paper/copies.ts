@@ -4,7 +4,8 @@ import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { strikesOf, toMember } from '../../../office/acts/strike/standing.ts'
+import { asMember } from '../../../office/acts/requests/faults.ts'
+import { strikesOf } from '../../../office/acts/strike/standing.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
 import { type PublishedElection, readPlace, uuidsOf } from '../members.ts'
@@ -23,7 +24,7 @@ export interface UncopiedVoters {
 
 /** Counts the voters whose strike has at least one signature. */
 export function namedIn(member: Member | ElectionRecord): number {
-  return strikesOf(toMember(member)).named
+  return strikesOf(asMember(member)).named
 }
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */

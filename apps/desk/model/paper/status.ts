@@ -8,12 +8,8 @@ import { maxOf, sumOf } from '../../../../core/base/collections.ts'
 import { countDistinct, countWhere } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import {
-  findStrikeDeadline,
-  type StrikeStanding,
-  strikesOf,
-  toMember,
-} from '../../../office/acts/strike/standing.ts'
+import { asMember } from '../../../office/acts/requests/faults.ts'
+import { findStrikeDeadline, type StrikeStanding, strikesOf } from '../../../office/acts/strike/standing.ts'
 import { loadAfterwards } from '../../store/afterwards.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
@@ -60,7 +56,7 @@ export async function loadPaperStatus(
   time = 0,
   takenBack: readonly KnownVoter[] = [],
 ): Promise<PaperStatus> {
-  const members = given.map(toMember)
+  const members = given.map(asMember)
   const folder = folderOf(desk, id)
   const file = unsigned(await paperFileOf(folder).read(), takenBack)
   const open = members.filter(canStrikeVotersOff)
@@ -146,7 +142,7 @@ export function countersOf(members: readonly Member[]): string {
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
 export function mayLackStrikes(given: readonly (Member | ElectionRecord)[], sent: number): boolean {
-  const members = given.map(toMember)
+  const members = given.map(asMember)
   const live = liveAmong(members)
   return (
     live.some((member) => member.undecidedStrikes > 0 || strikesOf(member).mayHideLapses) ||

@@ -47,10 +47,11 @@ import {
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import type { Asker, Scope } from '../offer.ts'
 import { toProblems } from '../plan.ts'
+import { requireSeat } from '../requests/faults.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
-import { type NamedMembers, requireSeat } from '../strike/standing.ts'
+import type { NamedMembers } from '../strike/standing.ts'
 import {
   fetchMotionRemovals,
   fetchOpenMotions,
@@ -220,10 +221,10 @@ type VoterCheck = (group: VoterScope, asker: Pick<Asker, 'registrar'>, voter?: V
 
 /** Returns the elections from which a voter can be removed now. */
 export const checkVoterRemoval: VoterCheck = ({ selected }, asker, voter) => {
-  requireCurrent(recordsIn(selected))
+  requireCurrent(selected)
   const members = selected.filter(({ record }) => takesVoterChanges(record))
   if (members.length === 0) throw new Refusal('change-invalid', say.spares.fixed)
-  requireSeat(selected, asker)
+  requireSeat(selected, asker.registrar)
 
   if (voter?.isOnRoll === false) throw new Refusal('change-invalid', say.spares.noCode({ name: voter.name }))
   if (voter?.isStruckOff) throw new Refusal('change-invalid', say.spares.onPaper({ name: voter.name }))

@@ -1,6 +1,6 @@
 /** The act `TOTALS`: a registrar states the totals of the paper ballots, after the election has closed. */
 
-import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { faultOfTotals } from '../../../../core/ledger/paper/budget-totals.ts'
 import { agreedTotals, areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { ENVELOPE_KEY_BYTES, hideTotals } from '../../../../core/ledger/paper/totals-envelope.ts'
@@ -8,7 +8,7 @@ import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { registrarSeatOf, registrarsOf, successionsOf } from '../../../../core/ledger/record/registrars.ts'
 import { isDisclosureReason } from '../../../../core/ledger/record/secrecy.ts'
 import { awaitsCount, hasEndedWithoutResult, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
-import { findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { findActFault, findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
 import type { HiddenTotalsAct } from '../../../../core/ledger/types/requests.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
@@ -24,7 +24,6 @@ import {
   isHiddenTotals,
   withReadTotals,
 } from '../../network/queries/hidden-totals.ts'
-import { recordsIn } from '../../network/queries/records.ts'
 import { type AnyRequested, idOf, pendingOf, waitingActs } from '../../network/queries/request-status.ts'
 import { standsFor, subtractTotals } from '../../network/queries/sealed-totals.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
@@ -40,9 +39,10 @@ import { joinProblems } from '../draft/plan.ts'
 import type { Asker, Scope } from '../offer.ts'
 import type { Disclosure } from '../plan.ts'
 import { reopeningProblems } from '../requests/changes.ts'
+import { type Fault, requireSeat, sayFault } from '../requests/faults.ts'
 import { newRequest, planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
-import { type NamedMembers, requireSeat } from '../strike/standing.ts'
+import type { NamedMembers } from '../strike/standing.ts'
 import type { Act } from '../view.ts'
 import { paperText, paperView } from './paper-text.ts'
 import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
@@ -57,8 +57,8 @@ const WITHOUT_RANKINGS: Problem = {
 
 /** Returns the elections whose paper totals this registrar can state now. */
 export function checkTotals({ selected }: NamedMembers, asker: Asker): Scope {
-  requireCurrent(recordsIn(selected))
-  requireSeat(selected, asker)
+  requireCurrent(selected)
+  requireSeat(selected, asker.registrar)
 
   // The ledger checks only the time of totals that it cannot read.
   const hidden = { kind: 'totals' } as HiddenTotalsAct
@@ -148,7 +148,7 @@ function findNextSignature(
   totals: PaperTotals,
   time: number,
   reason?: string,
-): { readonly asked: AnyRequested; readonly isRetraction: boolean } | { readonly fault: string } | undefined {
+): { readonly asked: AnyRequested; readonly isRetraction: boolean } | { readonly fault: Fault } | undefined {
   const seat = registrarSeatOf(record, publicKey)
   const signed = waitingActs([record], time).find(
     ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
@@ -157,7 +157,7 @@ function findNextSignature(
     return signed && { asked: signed, isRetraction: true }
 
   const change = { kind: 'totals', totals } as const
-  const fault = findRegistrarActError(record, change, time)
+  const fault = findActFault(record, change, time)
   if (fault !== undefined) return { fault }
   const asked = planRequests([{ record, change }], reason, { publicKey }, time)[0]!
   return signed && idOf(signed) === idOf(asked) ? undefined : { asked, isRetraction: false }
@@ -231,10 +231,7 @@ async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise
 
   const next = findNextSignature(record, key.publicKey, plan.content.totals, timeAfter(read.time), reason)
   if (next === undefined) return withReadTotals(read.record, key)
-  if ('fault' in next) {
-    checkTotals({ selected: [memberOf(read)] }, { registrar: key.publicKey, now: timeAfter(read.time) })
-    throw new Refusal('totals-invalid', say.striking.badTotals({ fault: next.fault }))
-  }
+  if ('fault' in next) throw new Refusal('totals-invalid', sayFault(next.fault))
 
   const isNew = applies('secrecy', record) && pendingOf(next.asked) === undefined
   const asked = isNew ? await hideRequest(next.asked, plan.content.totals, session) : next.asked

@@ -38,9 +38,9 @@ import { firstKey } from '../../register/turnout/double-votes.ts'
 import { joinErrors, type PaperOptions, type PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { readPeople } from '../../register/turnout/registered-list.ts'
 import type { ActPlan } from '../plan.ts'
+import { requireSeat } from '../requests/faults.ts'
 import { type MarkedList, requireNoLostBallots } from './marked-list.ts'
 import { checkRegisters } from './registers.ts'
-import { requireSeat } from './standing.ts'
 import { isPaperBallotFor, planStrikes, type StrikePlan } from './strike.ts'
 
 /** A polling station's file. */
@@ -205,7 +205,7 @@ export async function planListStrikes(session: SigningSession, listed: ListedVot
     ).withRemedy('give-own-list')
 
   const plan = await planStrikes(session.client, elections, voters, session.reporter)
-  requireSeat(plan.members, { registrar: session.key.publicKey })
+  requireSeat(plan.members, session.key.publicKey)
   if (list) await requireNoLostBallots(session, list, plan)
   const warnings = [...findListWarnings(listed), ...(await fetchCodeWarnings(session.client, plan))]
   return withDoubts({ ...plan, warnings }, listed.doubts)

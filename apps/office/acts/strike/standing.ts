@@ -1,16 +1,15 @@
 /** Says how far the strikes of an election are, and checks which acts about them a registrar can sign now. */
 
-import { isRegistrarOf, type Member, memberFor } from '../../../../client/group/member.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { canStrikeVotersOff, isBeforeCount, isDraft } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { recordsIn } from '../../network/queries/records.ts'
 import { requestDeadline, requestsOf } from '../../network/queries/requests.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { Asker, Scope } from '../offer.ts'
+import { requireSeat } from '../requests/faults.ts'
 /** What the network certifies about strikes. It has counters, and does not say who has named whom. */
 export interface StrikeStanding {
   /** The number of made strikes, and of those that have at least one signature. */
@@ -49,9 +48,8 @@ export function strikesOf({
 
 /** Returns the time by which the next strikes must be signed in these elections. */
 export function findStrikeDeadline(members: readonly Member[]): number | undefined {
-  const records = recordsIn(members)
-  const waiting = requestsOf(records, 0).find(({ kind }) => kind === 'strikes')
-  return waiting?.deadline ?? requestDeadline('strikes', records)
+  const waiting = requestsOf(members, 0).find(({ kind }) => kind === 'strikes')
+  return waiting?.deadline ?? requestDeadline('strikes', members)
 }
 
 /** The elections that a check is about. A `GroupModel` has those that its id names. */
@@ -59,21 +57,15 @@ export interface NamedMembers {
   readonly selected: readonly Member[]
 }
 
-/** Fails if there is an asker who is a registrar of none of these elections. */
-export function requireSeat(members: readonly Member[], asker?: Pick<Asker, 'registrar'>): void {
-  if (asker && !members.some((member) => isRegistrarOf(member, asker.registrar)))
-    throw new Refusal('unknown-registrar', say.request.notYours)
-}
-
 /** Whether an election holds up strikes until it is ready, or takes them. The draft of a copy holds up none. */
-export function awaitsStrikes(member: Member): boolean {
+function awaitsStrikes(member: Member): boolean {
   return isBeforeCount(member) && !(isDraft(member) && member.corrects)
 }
 
 /** Returns the elections in which voters can be struck off now. */
 export function checkStrike({ selected }: NamedMembers, asker?: Pick<Asker, 'registrar'>): Scope {
-  requireCurrent(recordsIn(selected))
-  requireSeat(selected, asker)
+  requireCurrent(selected)
+  if (asker) requireSeat(selected, asker.registrar)
 
   const members = selected.filter(awaitsStrikes)
   for (const member of members.length > 0 ? members : selected) {
@@ -102,9 +94,4 @@ export function checkUnstrike(
   const scope = checkStrike(group, asker)
   if (scope.members.some((member) => strikesOf(member).made > 0)) return scope
   throw new Refusal('change-invalid', names ? say.ending.notStruck({ names }) : say.striking.noneStruck)
-}
-
-/** Takes the callers that still have a record. */
-export function toMember(one: Member | ElectionRecord): Member {
-  return 'draft' in one ? memberFor(one) : one
 }

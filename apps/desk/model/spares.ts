@@ -5,9 +5,6 @@ import { basename, dirname, join } from 'node:path'
 import { type CertifiedMember, type Member, memberOf } from '../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../core/base/bytes.ts'
 import { flatMapAsync } from '../../../core/base/lists.ts'
-import { companionOf } from '../../../core/ledger/record/companion.ts'
-import { provisionsOf } from '../../../core/ledger/record/course.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { describeVoterChanges } from '../../office/acts/code-change/code-change.ts'
 import { asMember } from '../../office/acts/requests/faults.ts'
 import { say } from '../../office/base/diagnostics/message.ts'
@@ -42,17 +39,13 @@ function sharesCodes({ codesId, membership }: Member): boolean {
 }
 
 /** Returns the id of the folder that has the codes of a member of this election's vote. */
-export function codesHomeOf(
-  { voteId }: Pick<PublishedElection, 'voteId'>,
-  one: Member | ElectionRecord,
-): string {
-  const member = asMember(one)
+export function codesHomeOf({ voteId }: Pick<PublishedElection, 'voteId'>, member: Member): string {
   return sharesCodes(member) ? voteId : member.uuid
 }
 
 /** Whether the codes that were first made for `id` are those of this election's ballot papers. */
 export function areSeriesCodes({ group }: Pick<PublishedElection, 'group'>, id: string | undefined): boolean {
-  return group?.kind === 'papers' && group.id === id
+  return id !== undefined && group?.sharedId === id
 }
 
 /** Returns the path of the register of a member's accepted roll, if this desk has it. */
@@ -107,21 +100,22 @@ export async function knownRegisters(election: PublishedElection, all: string): 
 export async function findOldFiles(
   { network, folder: desk }: Pick<Desk, 'network' | 'folder'>,
   election: PublishedElection,
-  copy: Pick<Member, 'corrects' | 'terms'> | undefined = election.single,
+  corrects: string | undefined = election.single?.corrects,
+  copy: Member | Parameters<typeof keepsCodes>[1] | undefined = election.single,
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes' | 'registerOf'> | undefined> {
-  if (copy?.corrects === undefined) return undefined
+  if (corrects === undefined) return undefined
 
-  const { value: position } = await readPlace(network!, copy.corrects)
+  const { value: position } = await readPlace(network!, corrects)
   const original = position?.read
-  if (!position || !original) throw new Refusal('no-peer', say.striking.unread({ election: copy.corrects }))
+  if (!position || !original) throw new Refusal('no-peer', say.striking.unread({ election: corrects }))
   const oldRegister = await registerFor({ ...election, voteId: position.voteId }, original)
   if (oldRegister === undefined) return undefined
 
   const oldCodes = await codesFor(desk, position, original, oldRegister)
-  const hasCodes = !original.terms.returnCodes && !copy.terms.returnCodes && hasCodesIn(oldCodes)
+  const hasCodes = keepsCodes(original, copy!) && hasCodesIn(oldCodes)
   return {
     oldRegister,
-    registerOf: (paper) => registerFor(election(paper)),
+    registerOf: (paper) => registerFor(election, asMember(paper)),
     ...(hasCodes && { oldCodes }),
   }
 }
@@ -145,15 +139,12 @@ export async function mayKeepLetters(
   desk: Desk,
   election: PublishedElection,
   registrar: Uint8Array | undefined,
-  original: ElectionRecord,
+  original: Member,
   copy: Parameters<typeof keepsCodes>[1],
 ): Promise<boolean> {
-  if (original.roll === undefined || changesMaker(original, copy)) return false
+  if (original.roll === undefined || changesMaker(original.record, copy)) return false
   if (!isSameKey(registrar, original.roll.registrar)) return keepsCodes(original, copy)
-  return (
-    (await findOldFiles(desk, election, { corrects: companionOf(copy).corrects, terms: provisionsOf(copy) }))
-      ?.oldCodes !== undefined
-  )
+  return (await findOldFiles(desk, election, original.uuid, copy))?.oldCodes !== undefined
 }
 
 /** A long register takes seconds to read, and a mailing's page asks for it every second. */
@@ -202,12 +193,8 @@ export async function loadSpareLetters(
 }
 
 /** Returns the id under which an election's voters change. Ballot papers and their copies share one. */
-export async function fetchVotersHome(
-  { network }: Pick<Desk, 'network'>,
-  one: Member | ElectionRecord,
-): Promise<string> {
-  const member = asMember(one)
+export async function fetchVotersHome({ network }: Pick<Desk, 'network'>, member: Member): Promise<string> {
   const position =
     member.corrects || sharesCodes(member) ? (await readPlace(network!, member.uuid)).value : undefined
-  return position && areSeriesCodes(position, position.voteId) ? position.voteId : member.uuid
+  return position?.group.sharedId ?? member.uuid
 }

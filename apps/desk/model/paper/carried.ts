@@ -47,18 +47,18 @@ async function compareWithOriginal(
   const client = await desk.network!.client()
   // A voter who showed a code from a telephone can be in no register.
   const carried = await unlessFailed(
-    fetchCarriedStrikes(client, copy.record, {
+    fetchCarriedStrikes(client, copy, {
       register,
       oldRegister,
       otherRegisters: [...others, ...oldOthers],
-      registerOf: (other) => registerFor(home(other)),
+      registerOf: (other) => registerFor(home, asMember(other)),
     }),
     'register-unfit',
   )
   if (carried === undefined) return undefined
 
   const find = tracerOf((await loadPaperPeople(home)) ?? [])
-  const lacking = await fetchUncarried(client, copy.record, carried.voters)
+  const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = collect(lacking, ({ person }) => find(person))
   return {
     found: carried.voters.length + carried.settled - lacking.length + people.length,
@@ -83,14 +83,14 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
       const home = homes.find(({ uuid }) => uuid === series)
       return home && loadChangedRegister(home)
     },
-    findUncarried: async (record) => {
-      const home = homes.find(({ members }) => members.some(({ uuid }) => uuid === asMember(record).uuid))
+    findUncarried: async (member) => {
+      const home = homes.find(({ members }) => members.some(({ uuid }) => uuid === member.uuid))
       if (home === undefined) return undefined
       const client = await desk.network!.client()
-      return checkCarried(client, record, async (copy, original) => {
-        const { uuid } = asMember(copy)
+      return checkCarried(client, member, async (copy, original) => {
+        const { uuid } = copy
         const file = await paperFileOf(home.papers ? home.folder : folderOf(desk, uuid)).read()
-        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home(copy)(original))
+        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy, original)
       })
     },
   }

@@ -3,9 +3,7 @@
 import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { asMember } from '../../../office/acts/requests/faults.ts'
-import { strikesOf } from '../../../office/acts/strike/standing.ts'
+import { namedIn } from '../../../office/acts/strike/standing.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
 import { type PublishedElection, readPlace, uuidsOf } from '../members.ts'
@@ -20,11 +18,6 @@ export interface UncopiedVoters {
   readonly named: Readonly<Record<string, number>>
   /** Whether an earlier copy had paper voters to decide on. A list of its own paper voters may then still come. */
   readonly isRepeated: boolean
-}
-
-/** Counts the voters whose strike has at least one signature. */
-export function namedIn(member: Member | ElectionRecord): number {
-  return strikesOf(asMember(member)).named
 }
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */
@@ -111,7 +104,7 @@ export async function findUncopiedVoters(
     const { uuid } = copy
     const { value: position } = await readPlace(desk.network!, uuid)
     // The voters of a corrected ballot paper are ticked off for its series.
-    if (position === undefined || (position.group.kind === 'papers') !== isSeries) continue
+    if (position === undefined || (position.group.sharedId !== undefined) !== isSeries) continue
     for (const original of originalsOf(copy, position.versions)) {
       const file = isSeries ? ownFile : await read(original.uuid)
       named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.uuid] ?? 0)

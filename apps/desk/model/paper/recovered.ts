@@ -2,7 +2,7 @@
 
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
-import { strikesOf } from '../../../office/acts/strike/standing.ts'
+import { namedIn } from '../../../office/acts/strike/standing.ts'
 import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
 import { changePaperFile, type KnownVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -21,8 +21,7 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
   const { value: position } = await readPlace(desk.network!, voteId)
   const election = await loadElection(desk, position?.holderId ?? voteId, true)
   const members = election?.members ?? []
-  if (!election || !members.some((member) => canStrikeVotersOff(member) && strikesOf(member).named > 0))
-    return
+  if (!election || !members.some((member) => canStrikeVotersOff(member) && namedIn(member) > 0)) return
   for (const member of election.papers ? members : [])
     if (member.roll && !(await registerFor(election, member))) return
 

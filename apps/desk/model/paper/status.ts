@@ -7,14 +7,17 @@ import type { Member } from '../../../../client/group/member.ts'
 import { maxOf, sumOf } from '../../../../core/base/collections.ts'
 import { countDistinct, countWhere } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { asMember } from '../../../office/acts/requests/faults.ts'
-import { findStrikeDeadline, type StrikeStanding, strikesOf } from '../../../office/acts/strike/standing.ts'
+import {
+  findStrikeDeadline,
+  namedIn,
+  type StrikeStanding,
+  strikesOf,
+} from '../../../office/acts/strike/standing.ts'
 import { loadAfterwards } from '../../store/afterwards.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
 import { liveAmong } from '../members.ts'
-import { copiesAmong, findUncopiedVoters, namedIn } from './copies.ts'
+import { copiesAmong, findUncopiedVoters } from './copies.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
 
 /**
@@ -52,11 +55,10 @@ export interface PaperStatus {
 export async function loadPaperStatus(
   desk: Pick<Desk, 'folder' | 'network'>,
   id: string,
-  given: readonly (Member | ElectionRecord)[],
+  members: readonly Member[],
   time = 0,
   takenBack: readonly KnownVoter[] = [],
 ): Promise<PaperStatus> {
-  const members = given.map(asMember)
   const folder = folderOf(desk, id)
   const file = unsigned(await paperFileOf(folder).read(), takenBack)
   const open = members.filter(canStrikeVotersOff)
@@ -141,8 +143,7 @@ export function countersOf(members: readonly Member[]): string {
  * Whether a ballot may still count although this registrar has struck off its voter. A strike needs other
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
-export function mayLackStrikes(given: readonly (Member | ElectionRecord)[], sent: number): boolean {
-  const members = given.map(asMember)
+export function mayLackStrikes(members: readonly Member[], sent: number): boolean {
   const live = liveAmong(members)
   return (
     live.some((member) => member.undecidedStrikes > 0 || strikesOf(member).mayHideLapses) ||

@@ -3,7 +3,6 @@
  * other if the election requires several registrars to strike off each such voter.
  */
 
-import { memberOf } from '../../../../client/group/member.ts'
 import { fromHex, utf8 } from '../../../../core/base/bytes.ts'
 import { csvLine } from '../../../../core/base/csv.ts'
 import { hasResult } from '../../../../core/ledger/record/status.ts'
@@ -193,7 +192,7 @@ async function fetchKind(
   // For several ballot papers, only a register knows the voters.
   if (papers) return 'unknown'
 
-  const held = heldExchanges(snapshot).map(memberOf).filter(hasResult)
+  const held = heldExchanges(snapshot).filter(hasResult)
   for (const id of [...uuidsOf(held), uuid]) {
     const { value } = await network.voter(id, credential)
     if (value === undefined) return undefined

@@ -1,8 +1,6 @@
 /** The ballot papers to print, and with `sheet=yes` their counting sheets, which have the rows of the totals' form. */
 
-import { withdrawalLines } from '../../../../client/changes/lines.ts'
 import { joinSentences } from '../../../../client/format/format.ts'
-import type { Member } from '../../../../client/group/member.ts'
 import { limitLines } from '../../../../client/rules/budget.ts'
 import { costText } from '../../../../client/rules/money.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
@@ -12,11 +10,11 @@ import { isNumbers } from '../../../../core/election/question-types.ts'
 import { shownAnswers, shownQuestion } from '../../../../core/election/rules/budget-question.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
-import { wordQuestions } from '../../../office/acts/draft/ballot.ts'
-import type { WordedQuestion } from '../../../office/acts/draft/worded-ballot.ts'
+import type { WordedBallot, WordedQuestion } from '../../../office/acts/draft/worded-ballot.ts'
+import { wordBallotPaper } from '../../../office/acts/paper/view.ts'
 import type { ViewLocale } from '../../../office/acts/view.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
-import { labelParts, sheetOf } from '../../../office/counting/paper/paper-figures.ts'
+import { type CountingSheet, labelParts, sheetOf } from '../../../office/counting/paper/paper-figures.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { languageOf, votersTexts } from '../../languages.ts'
 import { liveAmong } from '../../model/members.ts'
@@ -49,8 +47,12 @@ export const paperFormsPage: DeskPage = electionPage({
   show: async (request, election) => {
     const isSheet = request.query.sheet === 'yes'
     const texts = isSheet ? request.texts : await votersTexts(request, election.progress.letters)
+    const locale = await loadViewLocale(texts)
     const forms = liveAmong(election.members).map(async (member) => {
-      const form = await (isSheet ? drawSheet : drawPaperBallot)(texts, member)
+      const worded = wordBallotPaper(member, locale, await loadChangeLocale(texts, member))
+      const form = isSheet
+        ? drawSheet(texts, sheetOf(member), worded, locale)
+        : drawPaperBallot(sheetOf(member), worded, locale)
       const content = stack([heading(userText(member.title)), form])
       return html`<div class="sheet printout"${languageOf(texts)}>${content}</div>`
     })
@@ -67,11 +69,12 @@ export function showPrintout(title: string, content: PageContent): DeskScreen {
 }
 
 /** Draws the questions as the review shows them. The style sheet puts a box before each answer. */
-async function drawPaperBallot(texts: Texts, member: Member): Promise<PageContent> {
-  const withdrawn = withdrawalLines(member.record, await loadChangeLocale(texts, member.record))
-  const locale = await loadViewLocale(texts)
-  const { questions = [], ...rest } = wordQuestions({ election: member.record }, locale, {})
-  const drawn = sheetOf(member).questions.map(({ budget }, i) =>
+function drawPaperBallot(
+  sheet: CountingSheet,
+  { withdrawn, questions = [], ...rest }: ReturnType<typeof wordBallotPaper>,
+  locale: ViewLocale,
+): PageContent {
+  const drawn = sheet.questions.map(({ budget }, i) =>
     budget
       ? drawBudgetBallot(budget, questions[i]!, locale)
       : drawBallot({ questions: questions.slice(i, i + 1) }),
@@ -79,11 +82,12 @@ async function drawPaperBallot(texts: Texts, member: Member): Promise<PageConten
   return [isolatedParagraphs(withdrawn), drawn, drawBallot(rest)]
 }
 
-async function drawSheet(texts: Texts, member: Member): Promise<PageContent> {
-  const { paperTotals: t, tag } = texts
-  const locale = await loadViewLocale(texts)
-  const { questions = [] } = wordQuestions({ election: member.record }, locale, {})
-  const sheet = sheetOf(member)
+function drawSheet(
+  { paperTotals: t, tag }: Texts,
+  sheet: CountingSheet,
+  { questions = [] }: WordedBallot,
+  locale: ViewLocale,
+): PageContent {
   // A budget has a table for its projects.
   const rows = rowsLeft(sheet, { settled: {} }).filter((row) => {
     const question = sheet.questions[row.question ?? -1]

@@ -8,7 +8,6 @@ import { planUnstrike, unstrikePlan } from '../../../office/acts/strike/unstrike
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { type AnyStatus, idOf } from '../../../office/network/queries/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
@@ -94,7 +93,7 @@ async function showUnstrike(
 }
 
 function listOpenRequests(election: DeskElection): readonly AnyStatus[] {
-  return pendingRequestsFor('unstrike', recordsOf(election), election).open.flat()
+  return pendingRequestsFor('unstrike', election.members, election).open.flat()
 }
 
 /** Returns for each ballot paper a request that awaits this clerk, and names no other voters than these. */

@@ -6,7 +6,6 @@ import {
   type PaperActsPlan,
   planPaperActs,
 } from '../../../office/acts/paper/joined.ts'
-import { asMember } from '../../../office/acts/requests/faults.ts'
 import { html, listed } from '../../../office/base/format/html.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { saveTotalsKeys, type TotalsProgress } from '../../model/paper/counting.ts'
@@ -86,7 +85,7 @@ async function planSigning(
   const planRelease: PaperActsPlan['planRelease'] = async (expect) => {
     if (expect)
       return planPlainRelease(request, election, {
-        expect: (one) => expect(asMember(one)).record,
+        expect,
         strikesIn: strikes && election.uuid,
       })
     request.network!.forgetAll()

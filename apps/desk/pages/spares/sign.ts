@@ -8,6 +8,7 @@ import {
   type VoterDecision,
   type VoterStanding,
 } from '../../../office/acts/code-change/code-change.ts'
+import { meetingOf } from '../../../office/acts/meeting/acts.ts'
 import { type Offer, offerOf } from '../../../office/acts/offer.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { cleanName, voterNameError } from '../../../office/importing/voters/names.ts'
@@ -67,7 +68,7 @@ async function loadMotionRolls(
   { membership }: Member,
 ): Promise<MotionRolls | undefined> {
   const { value: meeting } = await request.network!.meeting(membership!.id)
-  return meeting && (await loadMotions(request, meeting))?.rolls
+  return meeting && (await loadMotions(request, meetingOf(meeting)))?.rolls
 }
 
 /** Handles the form of a change. Refuses it if it has mistakes. */

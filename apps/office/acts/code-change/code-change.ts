@@ -47,7 +47,7 @@ import {
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import type { Asker, Scope } from '../offer.ts'
 import { toProblems } from '../plan.ts'
-import { requireSeat } from '../requests/faults.ts'
+import { asMember, requireSeat } from '../requests/faults.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
@@ -222,7 +222,7 @@ type VoterCheck = (group: VoterScope, asker: Pick<Asker, 'registrar'>, voter?: V
 /** Returns the elections from which a voter can be removed now. */
 export const checkVoterRemoval: VoterCheck = ({ selected }, asker, voter) => {
   requireCurrent(selected)
-  const members = selected.filter(({ record }) => takesVoterChanges(record))
+  const members = selected.filter(takesVoterChanges)
   if (members.length === 0) throw new Refusal('change-invalid', say.spares.fixed)
   requireSeat(selected, asker.registrar)
 
@@ -233,7 +233,7 @@ export const checkVoterRemoval: VoterCheck = ({ selected }, asker, voter) => {
 
 /** Returns the elections that can give a spare code to a further voter now. */
 export const checkVoterAddition: VoterCheck = (group, asker, voter) => {
-  const members = checkVoterRemoval(group, asker, voter).members.filter(({ record }) => givesCodes(record))
+  const members = checkVoterRemoval(group, asker, voter).members.filter(givesCodes)
   if (members.length === 0) throw new Refusal('change-invalid', say.spares.fixed)
   return { members }
 }
@@ -258,7 +258,8 @@ export function allowsVoterChanges({ record }: Pick<Member, 'record'>): boolean 
 }
 
 /** Whether the registrars can at least remove a voter. */
-export function takesVoterChanges(record: ElectionRecord): boolean {
+export function takesVoterChanges(election: Member | ElectionRecord): boolean {
+  const { record } = asMember(election)
   return (
     allowsVoterChanges({ record }) &&
     exchangeIn(record.draft.questions) === undefined &&

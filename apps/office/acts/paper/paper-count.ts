@@ -7,8 +7,7 @@ import { ENVELOPE_KEY_BYTES, hideTotals } from '../../../../core/ledger/paper/to
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { registrarSeatOf, registrarsOf, successionsOf } from '../../../../core/ledger/record/registrars.ts'
 import { isDisclosureReason } from '../../../../core/ledger/record/secrecy.ts'
-import { awaitsCount, hasEndedWithoutResult, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
-import { findActFault, findRegistrarActError } from '../../../../core/ledger/requests/acts.ts'
+import { findActFault } from '../../../../core/ledger/requests/acts.ts'
 import type { HiddenTotalsAct } from '../../../../core/ledger/types/requests.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
@@ -24,6 +23,7 @@ import {
   isHiddenTotals,
   withReadTotals,
 } from '../../network/queries/hidden-totals.ts'
+import { canHaveResult } from '../../network/queries/records.ts'
 import { type AnyRequested, idOf, pendingOf, waitingActs } from '../../network/queries/request-status.ts'
 import { standsFor, subtractTotals } from '../../network/queries/sealed-totals.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
@@ -62,17 +62,10 @@ export function checkTotals({ selected }: NamedMembers, asker: Asker): Scope {
 
   // The ledger checks only the time of totals that it cannot read.
   const hidden = { kind: 'totals' } as HiddenTotalsAct
-  const members = selected.filter(
-    ({ record }) => findRegistrarActError(record, hidden, asker.now) === undefined,
-  )
+  const faultOf = ({ record }: Member) => findActFault(record, hidden, asker.now)
+  const members = selected.filter((member) => !faultOf(member))
   if (members.length > 0) return { members }
-
-  const member = selected.find((one) => !hasEndedWithoutResult(one)) ?? selected[0]!
-  const name = member.title
-  if (member.terms.paper === false) throw new Refusal('totals-invalid', say.striking.noPaper({ name }))
-  if (member.waitsFor === 'voting' && awaitsCount(member))
-    throw new Refusal('totals-invalid', say.striking.othersVote)
-  throw new Refusal('totals-invalid', say.striking.noTotals({ name, isEarly: isBeforeClosing(member) }))
+  throw new Refusal('totals-invalid', sayFault(faultOf(selected.find(canHaveResult) ?? selected[0]!)!))
 }
 
 /**
@@ -88,7 +81,7 @@ export function planTotals(
 ): TotalsPlan {
   requireCurrent([record])
   const fault = totals.details && faultOfTotals(record, totals)
-  if (fault !== undefined) throw new Refusal('totals-invalid', say.striking.badTotals({ fault }))
+  if (fault !== undefined) throw new Refusal('totals-invalid', say.fault.wrongTotals({ detail: fault }))
 
   const last = lastTotals(record, registrar, time)
   const standing = statedTotals(record, time).flatMap(({ totals, ...rest }) =>

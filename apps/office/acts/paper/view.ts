@@ -1,6 +1,9 @@
 /** Shows totals of the paper ballots: before their signature, in a request, and afterwards. */
 
+import { withdrawalLines } from '../../../../client/changes/lines.ts'
+import type { ChangeLocale } from '../../../../client/changes/texts.ts'
 import { votesText } from '../../../../client/format/votes.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { sortDescending } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
 import { budgetsOf } from '../../../../core/ledger/paper/budget-totals.ts'
@@ -20,7 +23,9 @@ import {
 } from '../../counting/paper/paper-figures.ts'
 import { numberProjects, sumPiles } from '../../counting/paper/paper-projects.ts'
 import { nameOf } from '../../network/party-names.ts'
-import { joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
+import { wordQuestions } from '../draft/ballot.ts'
+import type { WordedBallot } from '../draft/worded-ballot.ts'
+import { joinTexts, type Part, type Text, type View, type Viewer, type ViewLocale } from '../view.ts'
 import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
 
 export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers = parts.length > 1): View {
@@ -133,4 +138,13 @@ function sayFigure(sheet: CountingSheet, row: TotalsRow, value: bigint | undefin
   return value === undefined
     ? say.totals.notStated
     : (_, { format }) => votesText(value, rowScale(sheet, row), format)
+}
+
+/** Words the questions of a ballot paper that is to be printed, and says which answers are withdrawn. */
+export function wordBallotPaper(
+  { record }: Member,
+  locale: ViewLocale,
+  changes: ChangeLocale,
+): WordedBallot & { readonly withdrawn: readonly string[] } {
+  return { ...wordQuestions({ election: record }, locale, {}), withdrawn: withdrawalLines(record, changes) }
 }

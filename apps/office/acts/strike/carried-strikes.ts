@@ -29,7 +29,7 @@ import { firstKey, struckKeys, takenBackKeys } from '../../register/turnout/doub
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { mayHaveRejoined, noteCarried } from '../release/carried-notes.ts'
 import { checkOwnRegisters } from '../release/noted-registers.ts'
-import { electionName } from '../requests/faults.ts'
+import { asMember, electionName } from '../requests/faults.ts'
 import type { Act } from '../view.ts'
 import type { PaperFile } from './list-strikes.ts'
 import type { StrikeOutcome } from './send.ts'
@@ -138,9 +138,10 @@ async function fetchRestoredPeople(
 /** Matches the people by the registers of both elections, and adds those of the list of paper voters. */
 export async function fetchCarriedStrikes(
   client: Client,
-  copy: ElectionRecord,
+  election: ElectionRecord | Member,
   files: CarryFiles,
 ): Promise<CarriedStrikes> {
+  const copy = asMember(election).record
   const former = await loadAnyOriginalRegister(client, copy, files)
   const { record, owners, kind } = former
   const { uuid } = record.draft

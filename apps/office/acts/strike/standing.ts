@@ -4,17 +4,18 @@ import type { Member } from '../../../../client/group/member.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { canStrikeVotersOff, isBeforeCount, isDraft } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { requestDeadline, requestsOf } from '../../network/queries/requests.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { Asker, Scope } from '../offer.ts'
-import { requireSeat } from '../requests/faults.ts'
+import { asMember, requireSeat } from '../requests/faults.ts'
 /** What the network certifies about strikes. It has counters, and does not say who has named whom. */
 export interface StrikeStanding {
-  /** The number of made strikes, and of those that have at least one signature. */
+  /** The number of strikes that enough registrars have signed. */
   readonly made: number
-  readonly named: number
+
   /** The groups of half-signed strikes that have not lapsed. */
   readonly unlapsed: readonly { readonly lapsesAt: number; readonly voters: number }[]
   /** Whether strikes that others made without one registrar can hide a lapsed one. A release has checked that. */
@@ -26,24 +27,24 @@ export interface StrikeStanding {
   readonly unstrikes: readonly string[]
 }
 
-export function strikesOf({
-  record,
-  registrars,
-  registrarThreshold,
-  undecidedStrikes,
-}: Member): StrikeStanding {
+export function strikesOf({ record, registrars, registrarThreshold }: Member): StrikeStanding {
   const { paper, tickets, ending, requests, unstrikes = [] } = record
-  const made = reconciliationOf(record).struckOff
+
   const hasOthers = registrarThreshold > 1 && registrarThreshold < registrars.length
   return {
-    made,
-    named: made + undecidedStrikes,
+    made: reconciliationOf(record).struckOff,
     unlapsed: requests?.strikes.filter(({ lapsesAt }) => lapsesAt > 0) ?? [],
     mayHideLapses: hasOthers && ending !== undefined && ending.release === undefined,
     isUsed: (paper ?? tickets) !== undefined,
     hasTickets: tickets !== undefined,
     unstrikes: unstrikes.map(({ id }) => toHex(id)),
   }
+}
+
+/** Counts the voters whose strike has at least one signature. */
+export function namedIn(election: Member | ElectionRecord): number {
+  const member = asMember(election)
+  return strikesOf(member).made + member.undecidedStrikes
 }
 
 /** Returns the time by which the next strikes must be signed in these elections. */

@@ -1,12 +1,11 @@
 /** Plans to take back strikes that enough registrars have signed. */
 
-import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { firstCredential } from '../../../../core/ledger/record/course.ts'
-import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import { resolveUnstrikeAct } from '../../../../core/ledger/requests/unstrike.ts'
-import type { ElectionRecord, Unstrike, WholeAct } from '../../../../core/ledger/types.ts'
+import type { Unstrike, WholeAct } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
@@ -14,6 +13,7 @@ import type { AnyRequested, RequestedChange } from '../../network/queries/reques
 import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { offerOf } from '../offer.ts'
 import { listSubjects } from '../requests/act.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
@@ -24,8 +24,8 @@ import { listVoters, planKeys } from './strike.ts'
 export type UnstrikePlan = ChangePlan<Unstrike>
 
 /** Whether an election has strikes that its registrars can take back now. */
-export function takesUnstrikes(record: ElectionRecord): boolean {
-  return canStrikeVotersOff(record) && reconciliationOf(record).struckOff > 0
+export function takesUnstrikes(member: Member): boolean {
+  return offerOf(() => checkUnstrike({ selected: [member] })).ok
 }
 
 /**

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
+import { namedIn } from '../../../apps/office/acts/strike/standing.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'

@@ -1,6 +1,6 @@
 /** Corrects elections and ballot papers that have voters on paper. The second registrar works with commands. */
 import { strict as assert } from 'node:assert'
-import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
+import { namedIn } from '../../../apps/office/acts/strike/standing.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { hasCountBegun } from '../../../core/ledger/record/status.ts'
 import { agreeOn, RELEASE } from '../ledger/endings.ts'

@@ -1,9 +1,10 @@
 /** What the desk keeps track of when elections are corrected, or ballot papers and registrars get out of step. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { namedIn, withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
+import { withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
+import { namedIn } from '../../../../apps/office/acts/strike/standing.ts'
 import { paperVotingCountersOf } from '../../../../core/ledger/paper/paper.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { PapersScene } from '../../../support/desk/ballot-papers.ts'

@@ -1,8 +1,8 @@
 /** How the desk carries voters on paper into a corrected copy. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { paperFileOf } from '../../../../apps/desk/store/paper.ts'
+import { namedIn } from '../../../../apps/office/acts/strike/standing.ts'
 import { type PapersScene, succeeded, WARD_LIST } from '../../../support/desk/ballot-papers.ts'
 import {
   answer,

@@ -1,8 +1,8 @@
 /** Lists of polling stations that reach the desk after a correction. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { paperFileOf } from '../../../../apps/desk/store/paper.ts'
+import { namedIn } from '../../../../apps/office/acts/strike/standing.ts'
 import { draftedAt } from '../../../../core/ledger/protocol-version.ts'
 import { type PapersScene, WARD_LIST } from '../../../support/desk/ballot-papers.ts'
 import {

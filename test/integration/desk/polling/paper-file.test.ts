@@ -1,7 +1,6 @@
 /** The ticks that a desk keeps, and passes on to other registrars. */
 
 import { strict as assert } from 'node:assert'
-import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { isAmong } from '../../../../apps/desk/model/paper/late.ts'
 import {
   sourcesIn,
@@ -12,6 +11,7 @@ import {
   withStrikesSent,
 } from '../../../../apps/desk/model/paper/ticks.ts'
 import type { KnownVoter, PaperFile } from '../../../../apps/desk/store/paper.ts'
+import { namedIn } from '../../../../apps/office/acts/strike/standing.ts'
 import { utf8 } from '../../../../core/base/bytes.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { unwrap } from '../../../../core/base/result.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
-import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
+import { namedIn } from '../../../../apps/office/acts/strike/standing.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { isCancelledAfterCount } from '../../../../core/ledger/record/status.ts'
 import {

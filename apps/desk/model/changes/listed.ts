@@ -6,10 +6,11 @@ import { memoize } from '../../../../core/base/memoize.ts'
 import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { hasEnded, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { placeIdOf } from '../../../office/acts/requests/subjects.ts'
+import type { ListedElection } from '../../../office/network/queries/members.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
-import type { ElectionListEntry, NetworkCache } from '../network-cache.ts'
+import type { NetworkCache } from '../network-cache.ts'
 
-type FirstDraft = Pick<ElectionListEntry, 'uuid' | 'name'>
+type FirstDraft = Pick<ListedElection, 'uuid' | 'name'>
 
 /** The first original of each election that was read. Published drafts never change. */
 const originsIn = memoize((_: NetworkCache) => new Map<string, FirstDraft>())
@@ -17,8 +18,8 @@ const originsIn = memoize((_: NetworkCache) => new Map<string, FirstDraft>())
 /** Returns the list with each election's latest copy under the election's first uuid. */
 export async function withLatestCopies(
   network: NetworkCache,
-  entries: readonly ElectionListEntry[],
-): Promise<readonly ElectionListEntry[]> {
+  entries: readonly ListedElection[],
+): Promise<readonly ListedElection[]> {
   const known = originsIn(network)
 
   // Only its draft shows that an election without a place, or with an unlisted original, is a copy.
@@ -26,7 +27,7 @@ export async function withLatestCopies(
     entries.filter(({ uuid }) => !known.has(uuid) && !placeIdOf(uuid)),
     (entry) => Number(hasEnded(entry)),
   )
-  const read = async ({ uuid }: ElectionListEntry): Promise<void> => {
+  const read = async ({ uuid }: ListedElection): Promise<void> => {
     let origin = await network.member(uuid)
     while (origin?.corrects !== undefined) origin = await network.member(origin.corrects)
     if (origin) known.set(uuid, { uuid: origin.uuid, name: origin.title })
@@ -34,9 +35,9 @@ export async function withLatestCopies(
   await mapAsync(unread.slice(-REQUESTS_READ_MAX), read)
 
   const originals = indexBy(entries, (entry) => entry.course?.successor)
-  const originOf = (entry: ElectionListEntry): FirstDraft =>
+  const originOf = (entry: ListedElection): FirstDraft =>
     known.get(entry.uuid) ?? (originals.has(entry.uuid) ? originOf(originals.get(entry.uuid)!) : entry)
-  const rank = (entry: ElectionListEntry): number =>
+  const rank = (entry: ListedElection): number =>
     entry.course?.successor
       ? 0
       : 1 + 2 * Number(!hasEndedWithoutResult(entry)) + Number(entry.roll !== undefined)

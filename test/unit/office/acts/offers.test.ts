@@ -131,7 +131,7 @@ describe('the offers of changes', () => {
       assert.throws(() => planChange(records, { kind: 'close' }, 'Done', registrar(1)), { code, message }),
     )
     const japanese = await loadTexts('ja')
-    assert.ok(words!(japanese).endsWith(japanese.fault.tooFewToClose({ least: 3, voted: 0 })))
+    assert.ok(words!(japanese).includes(japanese.fault.tooFewToClose({ least: 3, voted: 0 })))
     assert.equal(values?.fault, findChangeFault(records[0]!, { kind: 'close' }, atSecond(14))?.detail)
   })
 

@@ -5,21 +5,31 @@
 
 import type { GroupModel } from '../../../client/group/model.ts'
 import { objectFrom } from '../../../core/base/collections.ts'
+import { checkNewCode, checkVoterAddition, checkVoterRemoval } from './code-change/code-change.ts'
 import { checkDeclaration, type DeclarationScope } from './declaration/declaration.ts'
 import { disposalGroupOf } from './disposal/group.ts'
 import { checkDisposal } from './disposal/plan.ts'
 import { checkMotion, checkWording, type MotionAct, type MotionScope, meetingIn } from './meeting/acts.ts'
 import { type Asker, type Offer, offerOf, type Scope } from './offer.ts'
+import { checkTotals } from './paper/paper-count.ts'
 import { checkRelease } from './release/release.ts'
 import { checkCountOfOthers, type HeldUpPapers } from './release/short-papers.ts'
 import { CHANGE_ACTS, type ChangeAct, type ChangeScope, checkChange } from './requests/changes.ts'
 import { checkReturnKey, checkRollPublication, checkRollSignature } from './roll/checks.ts'
+import { checkStrike, checkStrikeRetraction, checkUnstrike } from './strike/standing.ts'
 import { checkSuccession, type SuccessionScope } from './succession.ts'
 /** What the check of each act returns. */
 export interface Scopes extends Record<ChangeAct, ChangeScope>, Record<`${MotionAct}-motion`, MotionScope> {
   readonly 'publish-roll': Scope
   readonly 'sign-roll': Scope
   readonly 'return-key': Scope
+  readonly strike: Scope
+  readonly 'retract-strike': Scope
+  readonly unstrike: Scope
+  readonly totals: Scope
+  readonly 'new-code': Scope
+  readonly 'add-voter': Scope
+  readonly 'remove-voter': Scope
   readonly 'word-motion': Scope
   readonly release: Scope
   readonly 'count-others': Scope & HeldUpPapers
@@ -48,6 +58,13 @@ const CHECKS: { readonly [A in OfferedAct]: Check<Scopes[A]> } = {
   'sign-roll': checkRollSignature,
   'return-key': checkReturnKey,
   ...(objectFrom(CHANGE_ACTS, onPlans) as Record<ChangeAct, Check<ChangeScope>>),
+  'new-code': checkNewCode,
+  'add-voter': checkVoterAddition,
+  'remove-voter': checkVoterRemoval,
+  strike: checkStrike,
+  'retract-strike': checkStrikeRetraction,
+  unstrike: checkUnstrike,
+  totals: checkTotals,
   'word-motion': (group, asker) => checkWording(meetingIn(group), asker),
   'sign-motion': onMotion('sign'),
   'open-motion': onMotion('open'),

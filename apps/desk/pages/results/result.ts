@@ -70,7 +70,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const notices = members.map((paper, i) => {
     if (figures[i]) return noticeText(voterTexts, figures[i], timeText(voterTexts, paper.closesAt), page[0])
     const why = hasEndedWithoutResult(paper)
-      ? statusText(voterTexts, paper.record)
+      ? statusText(voterTexts, paper)
       : voterTexts.afterwards.result.notYet
     return oneLine(`${paper.title}: ${why}`)
   })
@@ -105,7 +105,7 @@ function drawPaperGap(
       ballots !== struck && panel(translate((all) => all.totals.otherNumber({ ballots, struck }), texts.tag))
     )
 
-  const why = areTotalsDue(member.record, snapshot) ? t.paperMissing : t.paperNotAgreed
+  const why = areTotalsDue(member, snapshot) ? t.paperMissing : t.paperNotAgreed
   return findTask(snapshot, 'totals') && panel(html`${why} ${taskLink(texts, 'totals', uuid)}`)
 }
 

@@ -23,7 +23,6 @@ import { couldSealedBallotsDecide } from '../../network/queries/uncertain-verdic
 import { requireCurrent } from '../../network/require-version.ts'
 import type { Asker, Scope } from '../offer.ts'
 import {
-  asMember,
   electionName,
   listObstacles,
   type Obstacle,
@@ -145,8 +144,8 @@ function buildDeclaration(
 }
 
 /** Whether an election needs a declaration, or has one. */
-export function isDeclarable(election: ElectionRecord | Member): boolean {
-  return asMember(election).isVotedOn && !hasEndedWithoutResult(election)
+export function isDeclarable(member: Member): boolean {
+  return member.isVotedOn && !hasEndedWithoutResult(member)
 }
 
 /** Whether the registrars can void a contest instead of accepting its difference. */

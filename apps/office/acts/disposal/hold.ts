@@ -1,6 +1,6 @@
 /** Plans and signs a hold, which stops and forbids the disposal of a vote, or the lifting of one's own hold. */
 
-import { isRegistrarOf, type Member } from '../../../../client/group/member.ts'
+import { isRegistrarOf, type Member, memberFor } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import {
   countHoldsOf,
@@ -59,7 +59,7 @@ export function planHold(
   const t = say.disposal.refused
   const kept = recordsIn(vote.map(asMember)).filter((record) => !isDisposed(record))
   if (kept.length === 0) throw new Refusal('disposed', t.disposed)
-  const own = kept.filter((record) => mayHold(record, office, publicKey))
+  const own = kept.filter((record) => mayHold(memberFor(record), office, publicKey))
   if (own.length === 0) throw new Refusal(`unknown-${office}`, t.notYours)
 
   const held = own.find((record) => findStandingHold(record, publicKey))
@@ -83,8 +83,7 @@ export function planHold(
 }
 
 /** Whether a key that holds this office in the network can hold this election. */
-export function mayHold(election: ElectionRecord | Member, office: HolderOffice, key: Uint8Array): boolean {
-  const member = asMember(election)
+export function mayHold(member: Member, office: HolderOffice, key: Uint8Array): boolean {
   if (office === 'registrar') return isRegistrarOf(member, key)
   return office === 'validator' || equalBytes(member.administrator, key)
 }

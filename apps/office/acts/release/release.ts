@@ -1,13 +1,12 @@
 /** Plans the release of a count, with all its checks. */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import { type Member, memberFor } from '../../../../client/group/member.ts'
-import type { GroupModel } from '../../../../client/group/model.ts'
-import { currentRecords, type ElectionGroup, readOriginals } from '../../../../client/queries/group.ts'
-import { shortageOf } from '../../../../client/queries/short-members.ts'
+import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
+import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
+import { type ElectionGroup, readOriginals } from '../../../../client/queries/group.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
-import { compact } from '../../../../core/base/lists.ts'
+import { compact, includesAll } from '../../../../core/base/lists.ts'
 import { countUnfinishedVoterStrikes } from '../../../../core/ledger/count/closed.ts'
 import { countUncertainBallots } from '../../../../core/ledger/paper/uncertain.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
@@ -15,7 +14,7 @@ import { companionOf, type WithCompanion } from '../../../../core/ledger/record/
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import { canOpenSealedBallots } from '../../../../core/ledger/record/secrecy.ts'
-import { awaitsCount, hasCountBegun, hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { awaitsCount, hasCountBegun } from '../../../../core/ledger/record/status.ts'
 import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import { releaseFigures } from '../../../../core/ledger/requests/figures.ts'
 import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
@@ -71,7 +70,7 @@ export interface Registers<Voter = unknown> {
 export interface ReleaseFacts<Voter = unknown> {
   /** All elections of the poll, series or meeting. */
   readonly group: readonly (ElectionRecord | Member)[]
-  readonly originals: readonly ElectionRecord[]
+  readonly originals: readonly Member[]
   /** For each copy that was compared with its original by person, the voters who lack their strike. */
   readonly uncarried: ReadonlyMap<string, readonly Voter[]>
   /** The ballots of revoked codes that can be removed, with the hurdles that each removal lowers. */
@@ -103,26 +102,23 @@ export async function loadReleaseFacts<Voter>(
   whole: ElectionGroup,
   registers: Registers<Voter>,
 ): Promise<ReleaseFacts<Voter>> {
-  const group = currentRecords(whole)
-  const copies = group.filter((record) => memberFor(record).corrects && awaitsCount(record))
+  const { id, members: group, live } = modelOf(whole)
+  const copies = group.filter((member) => member.corrects && awaitsCount(member))
 
-  const originals: ElectionRecord[] = []
+  const originals: Member[] = []
   const uncarried = new Map<string, readonly Voter[]>()
   for (const copy of copies) {
-    originals.push(...recordsIn(await readOriginals(client, copy)))
-    const voters = await registers.findUncarried(memberFor(copy))
-    if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
+    originals.push(...(await readOriginals(client, copy.record)).map(memberOf))
+    const voters = await registers.findUncarried(copy)
+    if (voters !== undefined) uncarried.set(copy.uuid, voters)
   }
 
   const hasCopiedPaper = hasPapers(whole) && copies.length > 0
   const registerWarnings: Problem[] = []
   const voters = hasCopiedPaper
-    ? await registers.loadVoters(whole.id, (warning) => registerWarnings.push(warning))
+    ? await registers.loadVoters(id, (warning) => registerWarnings.push(warning))
     : undefined
-  const known = uuidsOf(recordsIn(voters?.elections))
-  const isComplete = group.every(
-    (record) => hasEndedWithoutResult(record) || known.includes(record.draft.uuid),
-  )
+  const isComplete = includesAll(uuidsOf(recordsIn(voters?.elections)), uuidsOf(live))
 
   return {
     group,
@@ -130,7 +126,7 @@ export async function loadReleaseFacts<Voter>(
     uncarried,
     ...(await fetchRemovals(client, voters)),
     registerWarnings,
-    mayHaveMissed: hasCopiedPaper && !isComplete && mayMissRevocations(group),
+    mayHaveMissed: hasCopiedPaper && !isComplete && mayMissRevocations(recordsIn(group)),
   }
 }
 
@@ -247,17 +243,18 @@ export function planRevocation(
 
 /** Returns the most voters that one original of a copy has struck off; 0 if the copy takes no paper. */
 export function earlierPaperVoters(
-  election: WithCompanion | Member,
-  lineage: readonly (ElectionRecord | Member)[],
+  copy: WithCompanion | Member,
+  lineage: readonly Member[],
   withHalfSigned = false,
 ): number {
-  const copy = 'record' in election ? election.record : election
-  const originals = recordsIn(lineage.map(asMember))
-  const original = originals.find(({ draft }) => draft.uuid === companionOf(copy).corrects)
-  if (original === undefined || provisionsOf(copy).paper === false) return 0
-  const { struckOff, halfSigned } = reconciliationOf(original)
-  const voters = struckOff + (withHalfSigned ? halfSigned : 0)
-  return Math.max(voters, earlierPaperVoters(original, originals, withHalfSigned))
+  const { corrects, provisions } = companionOf('record' in copy ? copy.record : copy)
+  const original = lineage.find(({ uuid }) => uuid === corrects)
+  if (original === undefined || provisions?.paper === false) return 0
+  const { struckOff, halfSigned } = reconciliationOf(original.record)
+  return Math.max(
+    struckOff + (withHalfSigned ? halfSigned : 0),
+    earlierPaperVoters(original, lineage, withHalfSigned),
+  )
 }
 
 /** Gives a plan of requests the problems, warnings and view of a release. */
@@ -307,22 +304,22 @@ export function withReleaseChecks(
 }
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
-export function hasTooFewBallots(election: ElectionRecord | Member): boolean {
-  const { record } = asMember(election)
-  return record.ending?.awaits === 'ballots' && shortageOf(record)?.isFatal === true
+export function hasTooFewBallots({ waitsFor, shortage }: Member): boolean {
+  return waitsFor === 'ballots' && shortage?.isFatal === true
 }
 
 /** Whether only an accepting release gets an election's ballots counted: they are sealed, or too few for a count. */
-export function needsAcceptance(election: ElectionRecord | Member, now: number): boolean {
-  const { record } = asMember(election)
-  if (hasTooFewBallots(record)) return applies('secrecy', record)
-  return canOpenSealedBallots(record, now) && hasSealedBallots(record)
+export function needsAcceptance(member: Member, now: number): boolean {
+  const { record } = member
+  return hasTooFewBallots(member)
+    ? applies('secrecy', record)
+    : canOpenSealedBallots(record, now) && hasSealedBallots(record)
 }
 
 /** Whether a closed election lacks its paper totals, and could take them now. */
-export function awaitsTotals(election: ElectionRecord | Member): boolean {
-  const { status, lacksPaperTotals, waitsFor } = asMember(election)
-  return status === 'closed' && lacksPaperTotals && waitsFor !== 'voting' && !hasTooFewBallots(election)
+export function awaitsTotals(member: Member): boolean {
+  const { status, lacksPaperTotals, waitsFor } = member
+  return status === 'closed' && lacksPaperTotals && waitsFor !== 'voting' && !hasTooFewBallots(member)
 }
 
 function findUnfinishedWork(
@@ -335,7 +332,10 @@ function findUnfinishedWork(
   const count =
     missing !== undefined
       ? undecidedStrikes(record)
-      : countUnfinishedVoterStrikes(record, (id) => originals.find(({ draft }) => draft.uuid === id))
+      : countUnfinishedVoterStrikes(
+          record,
+          (id) => originals.find((original) => original.uuid === id)?.record,
+        )
   // The registrars of another electorate settle its paper voters.
   const isBarring = registrarSeatOf(record, signer.publicKey) >= 0
   const isCutOff = waitingActs([record], now).some(

@@ -319,16 +319,12 @@ export function planOfferedChange(
 }
 
 /** Returns the closed elections of a group that have too few ballots, while a reopening can bring more. */
-export function reopenableAmong<E extends ElectionRecord | Member>(
-  elections: readonly E[],
-  now: number,
-): readonly E[] {
-  const closed = elections.filter(awaitsCount)
-  if (closed.map(asMember).some(({ hasPaperTotals, releasedAt }) => hasPaperTotals || releasedAt)) return []
-  return closed.filter((election) => {
-    const { record, terms } = asMember(election)
-    return findBallotShortage(record) && now < (terms.closing?.latest ?? 0)
-  })
+export function reopenableAmong(members: readonly Member[], now: number): readonly Member[] {
+  const closed = members.filter(awaitsCount)
+  if (closed.some(({ hasPaperTotals, releasedAt }) => hasPaperTotals || releasedAt)) return []
+  return closed.filter(
+    ({ record, terms }) => findBallotShortage(record) && now < (terms.closing?.latest ?? 0),
+  )
 }
 
 /** Says which reopenings the first agreed paper totals of a group would rule out. */

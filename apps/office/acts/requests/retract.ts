@@ -1,13 +1,13 @@
 /** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
 
-import type { Member } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { isNamedCodeMaker } from '../../../../core/ledger/record/maker.ts'
 import { isDraft } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { includesBytes } from '../../base/lists.ts'
-import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
@@ -19,17 +19,13 @@ import { signImmediateAct } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
 export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
-  readonly records: readonly ElectionRecord[]
+  readonly members: readonly Member[]
 }
 
 /** Returns the hash of the waiting roll that has this registrar's signature; undefined if none has. */
-export function signedRollOf(
-  election: ElectionRecord | Member,
-  { publicKey }: RequestSigner,
-): Uint8Array | undefined {
-  const { record } = asMember(election)
-  if (!isDraft(record) || record.roll !== undefined) return undefined
-  return record.rolls.find(({ signers }) => includesBytes(signers, publicKey))?.hash
+export function signedRollOf(member: Member, { publicKey }: RequestSigner): Uint8Array | undefined {
+  if (!isDraft(member) || member.roll) return undefined
+  return member.pendingRolls.find(({ signers }) => includesBytes(signers, publicKey))?.hash
 }
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
@@ -37,28 +33,28 @@ export function planRollRetraction(
   elections: readonly (ElectionRecord | Member)[],
   signer: RequestSigner,
 ): RollRetractionPlan {
-  const candidates = recordsIn(elections.map(asMember))
+  const candidates = elections.map(asMember)
   requireCurrent(candidates)
-  const records = candidates.filter((record) => signedRollOf(record, signer) !== undefined)
-  if (records.length === 0)
-    throw rejectionError(candidates[0]!, { code: candidates[0]!.roll ? 'rollAccepted' : 'noOwnRoll' })
+  const members = candidates.filter((member) => signedRollOf(member, signer))
+  const { record, roll } = candidates[0]!
+  if (members.length === 0) throw rejectionError(record, { code: roll ? 'rollAccepted' : 'noOwnRoll' })
 
-  const dropsOthers = (record: ElectionRecord): boolean =>
-    isNamedCodeMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)
+  const dropsOthers = ({ record, pendingRolls }: Member): boolean =>
+    isNamedCodeMaker(record, signer.publicKey) && pendingRolls.some(({ signers }) => signers.length > 1)
   return {
     act: 'roll-retraction',
     office: 'registrar',
-    elections: uuidsOf(records),
-    content: records.map((record) => signedRollOf(record, signer)!),
-    problems: records.some(dropsOthers) ? [{ code: 'signatures-lapse', message: say.maker.retracts }] : [],
-    records,
+    elections: uuidsOf(members),
+    content: members.map((member) => signedRollOf(member, signer)!),
+    problems: members.some(dropsOthers) ? [{ code: 'signatures-lapse', message: say.maker.retracts }] : [],
+    members,
   }
 }
 
 export const ROLL_RETRACTION: Act<RollRetractionPlan, void> = {
-  view: ({ records }) => ({
+  view: ({ members }) => ({
     title: say.request.retract,
-    subject: records,
+    subject: members,
     parts: (_, { changes }) => changes.kinds.roll,
     canBeUndone: true,
   }),
@@ -80,7 +76,7 @@ async function signRollRetraction(
     const step = read.record.safeguards!.signatureSteps[registrarIndex(read.record, key)]!
     const retraction = signImmediateAct(session, read, { kind: 'roll', step }, true)
 
-    const isGone = (record: ElectionRecord): boolean => signedRollOf(record, key) === undefined
+    const isGone = (record: ElectionRecord): boolean => !signedRollOf(memberFor(record), key)
     const { record } = await sendAndWait(session, uuid, [retraction], isGone, timeoutS)
     if (record.roll !== undefined) throw new Refusal('change-made', say.signing.tooLate)
   }

@@ -226,7 +226,7 @@ describe('voting codes at the desk', () => {
         const sign = { election, roll, register, trust: 'yes', passphrase: PASSPHRASE }
         assert.match((await browser.send('compare', sign)).text, /you need your own list of voters/)
         await takeOver(browser, `${LIST}Dora;;\n`)
-        assert.match((await browser.send('compare', sign)).text, /does not match yours/)
+        assert.match((await browser.send('compare', sign)).text, /people-differ/)
         const other = Buffer.from(publicCredentialsJson(aRoll(4), false))
         assert.match(
           (await browser.send('compare', { ...sign, roll: other })).text,

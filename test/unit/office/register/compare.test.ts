@@ -132,7 +132,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       assert.equal(recordOf(chain, election).roll, undefined)
       assert.match(stranger, /Not on your list.*Mallory \(99\).*without a code.*Ben \(12\)/s)
       for (const register of Object.values(FALSE_REGISTERS))
-        assert.match(await compare(browser, register), /does not match yours/)
+        assert.match(await compare(browser, register), /people-differ/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])
         assert.match(await compare(browser, register), /two files do not belong together/)
       const secret = 'name,credential\nAda,ABCDE-FGHJKL-MNPQR-STUVWX\n'

@@ -211,7 +211,7 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
     !context.ask && comparisonText(checked, [checked]),
     awaitsKey && returnKeyAdvice(context),
   )
-  if (accepted) sayMeetingStep(member.record, context)
+  if (accepted) sayMeetingStep(member, context)
   context.end({
     election,
     voters,

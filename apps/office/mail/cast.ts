@@ -16,22 +16,19 @@ import {
 import { someOf, warn } from '../base/diagnostics/message.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { labelOf } from '../register/codes/compare.ts'
-import { type Held, recordHeld } from '../register/codes/validity.ts'
 import type { Participant } from '../register/turnout/participation.ts'
 import type { MailRecipient } from './recipients.ts'
 import { isInvitation, type Mailing } from './text.ts'
 
 /** Whether a registrar has a seat in these elections, and not the one from which their roll was published. */
 export function isOtherThanMaker(
-  members: readonly Held[],
+  members: readonly Member[],
   registrar: Uint8Array,
   publisher: Uint8Array,
 ): boolean {
-  return members
-    .map(recordHeld)
-    .every(
-      (record) => ![-1, anyRegistrarSeatOf(record, publisher)].includes(registrarSeatOf(record, registrar)),
-    )
+  return members.every(
+    ({ record }) => ![-1, anyRegistrarSeatOf(record, publisher)].includes(registrarSeatOf(record, registrar)),
+  )
 }
 
 /** Whether no reopening, strike or new code can change any more which ballots of these elections count. */

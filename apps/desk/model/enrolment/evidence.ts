@@ -7,7 +7,6 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { memberFor } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { mapAsync, sortBy, sortByText } from '../../../../core/base/lists.ts'
 import { calendarTime, reasonOf } from '../../../../core/base/text.ts'
@@ -27,7 +26,6 @@ import { isFailure } from '../../../office/base/error.ts'
 import { LockedError } from '../../../office/base/files/encryption.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/base/files/read-write.ts'
 import { rescaleList } from '../../../office/importing/voters/scale.ts'
-import { recordHeld } from '../../../office/register/codes/validity.ts'
 import { voteWeightOf } from '../../../office/register/codes/weight-report.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
@@ -382,23 +380,21 @@ async function saveCount(folder: ElectionFolder, counted: CountedEvidence): Prom
 export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredList): EvidenceInputs {
   const registrars = slowest!.registrars.map(toHex)
 
-  const isPublished = enrolledIn(snapshot)
-    .map(recordHeld)
-    .map(memberFor)
-    .some(({ roll, pendingRolls }) => roll !== undefined || pendingRolls.length > 0)
+  const isPublished = enrolledIn(snapshot).some(
+    ({ roll, pendingRolls }) => roll !== undefined || pendingRolls.length > 0,
+  )
   // Include exchanges without voters, because the next file can add voters to them.
   const open = uuidsOf(
-    enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } })
-      .map(recordHeld)
-      .map(memberFor)
-      .filter(takesRoll),
+    enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } }).filter(
+      takesRoll,
+    ),
   )
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
   const living = liveAmong(snapshot.exchanges ?? [])
 
   const accepted = new Map<string, string>()
   const signed: string[] = []
-  for (const { uuid, roll } of [...enrolledIn(snapshot).map(recordHeld).map(memberFor), ...living]) {
+  for (const { uuid, roll } of [...enrolledIn(snapshot), ...living]) {
     if (roll === undefined || accepted.has(uuid)) continue
     accepted.set(uuid, toHex(roll.hash))
     if (hasOwnKey(snapshot, roll.signers)) signed.push(uuid)

@@ -2,7 +2,7 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Member, memberOf } from '../../../../client/group/member.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import type { ApprovedSession } from '../../../office/acts/plan.ts'
@@ -125,7 +125,7 @@ function isSpare({ uuid, snapshot }: DeskElection, roll: MadeRoll): boolean {
   // need them.
   if (exchange === undefined) throw new Refusal('no-peer', say.exchanges.unknown)
   const isReserve = exchangeIn(exchange.questions)?.isReserve === true
-  return isReserve && !heldExchanges(snapshot).map(memberOf).some(isOfRoll)
+  return isReserve && !heldExchanges(snapshot).some(isOfRoll)
 }
 
 /** Computes the election's roll from its exchanges, and signs it. The clerk has agreed to skip abandoned ones. */

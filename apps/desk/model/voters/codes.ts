@@ -147,7 +147,7 @@ async function publish(
 
   if (papers !== undefined) {
     const hashes = new Map<string, Uint8Array>()
-    for (const paper of papers.lineage.filter(({ codesId }) => codesId === uuid))
+    for (const paper of election.versions.filter(({ codesId }) => codesId === uuid))
       hashes.set(paper.uuid, await hashIn(folder.credentials, paper.uuid))
     await noteRolls(folder, await hashIn(folder.credentials), hashes)
   }

@@ -3,14 +3,13 @@
  * same evidence files.
  */
 
-import { type Member, memberFor } from '../../../../client/group/member.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { intersect, unique } from '../../../../core/base/lists.ts'
 import { takesRoll } from '../../../office/acts/roll/checks.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/base/limits.ts'
-import { recordHeld } from '../../../office/register/codes/validity.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedRolls, enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
@@ -78,7 +77,7 @@ export async function compareRolls(
       .filter(({ hash }) => (toHex(hash) === hashes.get(uuid)) === isSame)
       .flatMap(({ signers }) => signers)
 
-  const members = enrolledIn(snapshot).map(recordHeld).map(memberFor)
+  const members = enrolledIn(snapshot)
   const open = members.filter(takesRoll)
   const lacking = members.filter((member) => !hasOwnKey(snapshot, signersIn(member, true)))
   const unsigned = intersect(open, lacking)

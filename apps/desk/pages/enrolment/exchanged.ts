@@ -3,7 +3,6 @@
  * roll.
  */
 
-import { memberOf } from '../../../../client/group/member.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { weightGroups } from '../../../../core/election/voters/secrecy.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
@@ -41,16 +40,14 @@ async function show(
     }
   }
 
-  const sizes = livingExchanges(snapshot)
-    .map(memberOf)
-    .map(({ uuid, questions, roll, voted }) => ({
-      uuid,
-      weight: Number(exchangeIn(questions)!.weight),
-      tickets: roll?.voters ?? 0,
-      ballots: voted,
-    }))
+  const sizes = livingExchanges(snapshot).map(({ uuid, questions, roll, voted }) => ({
+    uuid,
+    weight: Number(exchangeIn(questions)!.weight),
+    tickets: roll?.voters ?? 0,
+    ballots: voted,
+  }))
   const weights = sizes.flatMap(({ weight, ballots }) => Array<number>(ballots).fill(weight))
-  const held = heldExchanges(snapshot).map(memberOf)
+  const held = heldExchanges(snapshot)
   const lacksGroup = held.some((exchange) => exchange.voted === 0 || hasEndedWithoutResult(exchange))
   const losses = findExchangeLosses(
     held,

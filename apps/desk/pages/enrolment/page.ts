@@ -4,7 +4,6 @@
  */
 
 import { join } from 'node:path'
-import { memberFor } from '../../../../client/group/member.ts'
 import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
@@ -21,7 +20,6 @@ import { readInput } from '../../../office/base/files/read-write.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
-import { recordHeld } from '../../../office/register/codes/validity.ts'
 import {
   confirmCount,
   countAgain,
@@ -358,7 +356,7 @@ async function sign(
       problems,
       people,
       signers: agreement.signers,
-      takers: enrolledIn(election.snapshot).map(recordHeld).map(memberFor),
+      takers: enrolledIn(election.snapshot),
       path: 'enrolment',
       fields: { does: form.does, complete: form.text('complete') },
       onApproved: async (_, { reporter }) => {

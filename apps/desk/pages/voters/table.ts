@@ -4,7 +4,6 @@
  * that the clerk has not accepted yet.
  */
 
-import { summariseTurnout } from '../../../../client/queries/record-figures.ts'
 import { intersect } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import {
@@ -15,6 +14,7 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
+import { turnoutOfMember } from '../../../office/acts/standing.ts'
 import { type Html, type HtmlPart, listed, userText } from '../../../office/base/format/html.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
@@ -286,7 +286,7 @@ async function drawNews(
     const news = { election: member.title, until: format.time(member.closesAt), page, hasPage: page !== '' }
     if (member.status === 'frozen')
       return publicTexts.voting.newsBefore({ ...news, from: format.time(member.opensAt) })
-    const share = formatTurnout(publicTexts, summariseTurnout(member.record))
+    const share = formatTurnout(publicTexts, turnoutOfMember(member))
     return isBeforeClosing(member)
       ? publicTexts.voting.news({ ...news, share, time: format.time(member.time) })
       : publicTexts.voting.newsAfter({ ...news, share })

@@ -3,6 +3,7 @@
  * A roll has no names, so only the fingerprint that a named maker has signed shows that none were swapped.
  */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
@@ -17,7 +18,6 @@ import {
 } from '../../register/codes/register.ts'
 import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
 import { compareSpares, isAsMakerSigned } from '../../register/codes/signed-roll.ts'
-import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import { hasOneLineEach, withFingerprint } from './maker.ts'
 
@@ -29,8 +29,7 @@ export interface AcceptedRegister {
 }
 
 /** Fails unless the files have the election's accepted roll, and one line for each of its credentials. */
-export async function checkAcceptedRegister(held: Held, files: RollPaths): Promise<AcceptedRegister> {
-  const record = recordHeld(held)
+export async function checkAcceptedRegister({ record }: Member, files: RollPaths): Promise<AcceptedRegister> {
   const { uuid } = record.draft
   const roll = asAccepted(await readRoll(files.roll), record)
   if (!equalBytes(roll.hash, record.roll!.hash)) throw unsignedRefusal(uuid)

@@ -1,6 +1,6 @@
 /** Says whether a registrar can publish a roll, sign one, or send a return key. The checks need no files. */
 
-import { type CertifiedMember, isRegistrarOf, type Member } from '../../../../client/group/member.ts'
+import { isRegistrarOf, type Member, type MemberWithCeremony } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { MAKER_SEAT } from '../../../../core/ledger/record/maker.ts'
@@ -58,7 +58,7 @@ export function checkRollSignature(group: Named, asker: RollAsker): Scope {
 
 /** Returns the elections whose return key the asker can send now. */
 export function checkReturnKey(
-  { selected }: { readonly selected: readonly CertifiedMember[] },
+  { selected }: { readonly selected: readonly MemberWithCeremony[] },
   { registrar }: RollAsker,
 ): Scope {
   const waiting = selected.filter(needsReturnKey)
@@ -84,7 +84,7 @@ function selectOpen({ selected }: Named, { registrar }: RollAsker, endedCode: st
   if (open.length === 0) {
     const member = selected.find((one) => !hasEndedWithoutResult(one)) ?? selected[0]!
     if (!hasEndedWithoutResult(member)) throw acceptedRefusal(member)
-    const reason = member.record.reason ?? '–'
+    const { reason = '–' } = member
     throw new Refusal(endedCode, say.roll.errors.abandoned({ name: member.title, reason }))
   }
 

@@ -4,15 +4,12 @@
  * Any other roll may be signed so. The ledger stores the acceptance from protocol version 7 on.
  */
 
-import { memberFor } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { collect } from '../../../../core/base/lists.ts'
-import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { type WeightGroup, weightGroups } from '../../../../core/election/voters/secrecy.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
 import { isDistrict } from '../../../../core/ledger/record/secrecy.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -21,7 +18,11 @@ import { describeExposure, isWholeResult } from '../../register/codes/weight-rep
 import type { PublishedTerms } from '../draft/terms.ts'
 import type { ActPlan } from '../plan.ts'
 
-type Origin = Pick<PublishedTerms, 'election' | 'original'>
+/** An election, and the one that it corrects. */
+interface Origin {
+  readonly election: Member
+  readonly original?: Member | undefined
+}
 
 /** The people on an election's roll, without its spare codes. */
 export interface RollPeople {
@@ -50,13 +51,14 @@ export function planRollSecrecy(rolls: readonly WeighedRoll[]): Pick<ActPlan, 'p
   const codes = isOptional ? [] : problems.map(({ code }) => code)
   // A registrar sees which voters the draft's choice exposes.
   for (const { election, groups, scale } of rolls) {
-    const text = provisionsOf(election).leastBallots === undefined && describeExposure(groups, true, scale)
+    const text = election.terms.leastBallots === undefined && describeExposure(groups, true, scale)
     if (text && !problems.some(({ code }) => code === 'weights'))
       problems.push({ code: 'weights', message: say.weights.sentence({ text }), isAdvisory: true })
   }
-  if (isOptional && !undecided.some(({ election }) => applies('secrecy', election))) return { problems }
+  if (isOptional && !undecided.some(({ election }) => applies('secrecy', election.record)))
+    return { problems }
 
-  const elections = undecided.map(({ election }) => election.draft.uuid)
+  const elections = undecided.map(({ election }) => election.uuid)
   return { problems, disclosure: { act: 'roll', elections, codes, ...(isOptional && { isOptional }) } }
 }
 
@@ -64,40 +66,49 @@ export function planRollSecrecy(rolls: readonly WeighedRoll[]): Pick<ActPlan, 'p
 export function acceptsDisclosure({ disclosure }: ActPlan, origin: Origin): boolean {
   const isAccepted =
     isAcceptedBefore(origin) || (disclosure?.act === 'roll' && disclosure.reason !== undefined)
-  return isAccepted && isUndecided(origin) && applies('secrecy', origin.election)
+  return isAccepted && isUndecided(origin) && applies('secrecy', origin.election.record)
 }
 
 /** Whether the draft leaves the decision to the roll. The result of an exchange has no votes. */
 function isUndecided({ election }: Origin): boolean {
-  return provisionsOf(election).leastBallots !== undefined && !exchangeIn(election.draft.questions)
+  return election.terms.leastBallots !== undefined && !election.isExchange
 }
 
 function isAcceptedBefore({ original }: Origin): boolean {
-  return original?.secrecy?.isAcceptedWithRoll === true
+  return original?.record.secrecy?.isAcceptedWithRoll === true
 }
 
 /** The acceptance holds only if all signers give it. */
 function isAcceptedBySigners({ election, signers = [] }: WeighedRoll): boolean {
-  const seats = election.secrecy?.acceptingSeats ?? []
-  return signers.length > 0 && signers.every((signer) => seats.includes(registrarSeatOf(election, signer)))
+  const seats = election.record.secrecy?.acceptingSeats ?? []
+  return (
+    signers.length > 0 && signers.every((signer) => seats.includes(registrarSeatOf(election.record, signer)))
+  )
 }
 
 function findExposure(roll: WeighedRoll, isNamed: boolean): Problem | undefined {
   const { election, original, groups, scale } = roll
   // A copy becomes a district only with its roll.
-  const exposure = describeExposure(groups, isWholeResult(election, isDistrict(original ?? election)), scale)
+  const exposure = describeExposure(
+    groups,
+    isWholeResult(election.record, isDistrict((original ?? election).record)),
+    scale,
+  )
   if (exposure === undefined) return undefined
 
-  const text = isNamed ? say.papers.about({ name: election.draft.name, text: exposure }) : exposure
+  const text = isNamed ? say.papers.about({ name: election.title, text: exposure }) : exposure
   if (election.roll === undefined && !canAccept(election))
     throw new Refusal('reveals-votes', say.weights.needsDraft({ text }))
-  const message = say.weights.needsAcceptance({ text, isStored: applies('secrecy', election) })
+  const message = say.weights.needsAcceptance({ text, isStored: applies('secrecy', election.record) })
   return { code: groups.length > 1 ? 'weights' : 'few-voters', message, isAdvisory: true }
 }
 
 /** Before protocol version 7, only a release or the closing of a motion can carry an acceptance. */
-function canAccept(election: ElectionRecord): boolean {
-  return (
-    applies('secrecy', election) || provisionsOf(election).release === true || !memberFor(election).isVotedOn
-  )
+function canAccept(election: Member): boolean {
+  return applies('secrecy', election.record) || election.terms.release === true || !election.isVotedOn
+}
+
+/** Returns the members that published terms name. */
+export function originOf({ election, original }: PublishedTerms): Origin {
+  return { election: memberFor(election), original: original && memberFor(original) }
 }

@@ -29,7 +29,6 @@ import {
 import type { RollFile } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
-import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import { otherMakerRefusal } from './checks.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 
@@ -128,8 +127,7 @@ function isNewRoll({ roll, rolls }: ElectionRecord, { hash }: Pick<RollFile, 'ha
 }
 
 /** Counts the rolls that the maker's seat can still begin. */
-export function rollsLeft(held: Held): number {
-  const record = recordHeld(held)
+export function rollsLeft({ record }: Member): number {
   return 1 + MAX_ROLL_REPLACEMENTS - record.safeguards!.rollSteps[MAKER_SEAT]!
 }
 

@@ -6,14 +6,12 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { type CertifiedMember, type Member, memberFor } from '../../../../client/group/member.ts'
-import { equalBytes } from '../../../../core/base/bytes.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { returnKeyBody } from '../../../../core/ledger/drafts/return-key.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { lacksReturnKey } from '../../../../core/ledger/record/preconditions.ts'
-import { buildCurrentDraft, printerOf } from '../../../../core/ledger/record/registrars.ts'
-import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Party } from '../../../../core/ledger/types.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -66,15 +64,6 @@ export function returnKeyAct(
     }),
     sign: (plan, session) => signReturnKeys(plan, session, pages),
   }
-}
-
-export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
-  return equalBytes(printerOf(buildCurrentDraft(record)), registrar)
-}
-
-/** Whether an election cannot open until its printer sends the return key. */
-export function awaitsReturnKey(record: ElectionRecord): boolean {
-  return isDraft(record) && lacksReturnKey(record)
 }
 
 /** Fails if an election has return codes, but its draft would not keep their promise. */

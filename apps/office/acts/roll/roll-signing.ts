@@ -74,7 +74,7 @@ import {
   needsReturnKey,
   takesRoll,
 } from './checks.ts'
-import { acceptsDisclosure, peopleOn, planRollSecrecy } from './disclosure.ts'
+import { acceptsDisclosure, originOf, peopleOn, planRollSecrecy } from './disclosure.ts'
 import { requireUnchosen } from './enrolled-papers.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
 import { requireFitForReturnCodes, requirePrintersRoll, sendDueReturnKeys } from './return-key.ts'
@@ -185,7 +185,7 @@ export async function planRolls(
   } = rolls[0]!
   const { custody } = terms
   const secrecy = planRollSecrecy(
-    rolls.map(({ terms, roll, signers }) => ({ ...terms, ...peopleOn(roll), signers })),
+    rolls.map(({ terms, roll, signers }) => ({ ...originOf(terms), ...peopleOn(roll), signers })),
   )
   const problems = [
     ...secrecy.problems,
@@ -473,12 +473,14 @@ export async function signRolls(
     const signing = despiteCopies(session, uuid, async () => {
       if (plan.content.publishes && record.roll === undefined)
         await publishRoll(session, uuid, roll, reporter.progress)
-      return signRoll(session, uuid, roll, acceptsDisclosure(plan, terms))
+      return signRoll(session, uuid, roll, acceptsDisclosure(plan, originOf(terms)))
     })
     signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
   }
   const isOverruled = (record: ElectionRecord, i: number): boolean =>
-    acceptsDisclosure(plan, rolls[i]!.terms) && record.roll !== undefined && !countsEveryBallot(record)
+    acceptsDisclosure(plan, originOf(rolls[i]!.terms)) &&
+    record.roll !== undefined &&
+    !countsEveryBallot(record)
   if (signed.some(isOverruled)) warn(reporter, say.weights.notAll)
 
   const now = await sendDueReturnKeys(signed.map(memberFor), plan.directory, { ...session, approved: plan })

@@ -16,7 +16,7 @@ import { type ApprovedSession, coveredBy, requireSignable } from '../plan.ts'
 import { planRollRetraction, ROLL_RETRACTION, signedRollOf } from '../requests/retract.ts'
 import type { UnreportedAct } from '../view.ts'
 import { takesRoll } from './checks.ts'
-import { planRollSecrecy, type RollPeople } from './disclosure.ts'
+import { originOf, planRollSecrecy, type RollPeople } from './disclosure.ts'
 import { fetchEnrolled } from './enrolled-papers.ts'
 import { planRolls, type RollInput, type RollPlan, signRolls, standingOf } from './roll-signing.ts'
 import { planSource, type RollSource, type RollSubject, type SourcePlan, viewRoll } from './view.ts'
@@ -37,7 +37,7 @@ export function planSourceRolls(
   const secrecy = planRollSecrecy(
     collect(subject.terms, (terms) => {
       const own = people?.get(terms.election.draft.uuid)
-      return own && { ...terms, ...own, signers }
+      return own && { ...originOf(terms), ...own, signers }
     }),
   )
   const plan = planSource(subject, source, [...secrecy.problems, ...problems])

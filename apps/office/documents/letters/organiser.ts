@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../../client/connection/client.ts'
 import { asResult } from '../../../../client/error.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { decodePicture, pictureUrl } from '../../../../core/election/files/picture.ts'
 import type { Picture } from '../../../../core/election/files/types.ts'
 import { MAX_LABEL_LENGTH } from '../../../../core/election/rules/limits.ts'
@@ -13,7 +14,6 @@ import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { orFail } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../../importing/drafts/appearance/limits.ts'
-import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
 
 /** The field `organiser` of a draft file, or of `election show --json`. */
@@ -34,10 +34,9 @@ export type WrittenOrganiser = z.infer<typeof ORGANISER>
 /** Returns the JSON field `organiser` with the certified logo. Warns if the logo cannot be fetched. */
 export async function fetchOrganiserField(
   client: Client,
-  held: Held,
+  { record }: Member,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<{ readonly organiser?: WrittenOrganiser }> {
-  const record = recordHeld(held)
   const { organiser } = companionOf(record).appearance ?? {}
   if (organiser === undefined) return {}
   const logo = await asResult(client.logo(record))

@@ -4,6 +4,7 @@
  */
 
 import * as z from 'zod'
+import type { Member } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { present } from '../../../../core/base/present.ts'
 import { computeDigits } from '../../../../core/election/return-codes/digits.ts'
@@ -11,7 +12,6 @@ import { returnLinesError } from '../../../../core/election/return-codes/lines.t
 import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
 import { placeOnRoll } from '../../../../core/election/voters/roll.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -19,7 +19,6 @@ import { DESCRIBED } from '../../importing/drafts/translations.ts'
 import type { SigningKey } from '../../network/session.ts'
 import { loadReturnSecrets, type ReturnSecret, secretOf } from '../../register/codes/return-secret.ts'
 import { type RollFile, readRoll } from '../../register/codes/roll.ts'
-import { type Held, recordHeld } from '../../register/codes/validity.ts'
 import type { BackPaper, LetterBack, LetterCheckNumbers } from './back.ts'
 
 /** The field `sheets` of `election show --json`. */
@@ -53,11 +52,10 @@ export const SHEETS: z.ZodType<ReturnCodeSheets> = z.object({
 })
 
 /** Returns the JSON field `sheets` for an election, or for all papers of a series. It needs return codes. */
-export function sheetsField(networkId: Uint8Array, members: readonly Held[]): { sheets?: object } {
+export function sheetsField(networkId: Uint8Array, members: readonly Member[]): { sheets?: object } {
   const papers = members
-    .map(recordHeld)
-    .filter((record) => provisionsOf(record).returnCodes && !hasEndedWithoutResult(record))
-    .map((record) => {
+    .filter((member) => member.terms.returnCodes && !hasEndedWithoutResult(member))
+    .map(({ record }) => {
       const { uuid: election, name, questions } = record.draft
       const { translations, corrects } = companionOf(record)
       return present({ election, name, questions, translations, corrects })

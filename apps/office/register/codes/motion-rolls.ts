@@ -9,7 +9,7 @@
 import { join } from 'node:path'
 import { setImmediate as pause } from 'node:timers/promises'
 import * as z from 'zod'
-import { memberFor } from '../../../../client/group/member.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import {
   concatAll,
   equalBytes,
@@ -24,7 +24,6 @@ import type { RollEntry } from '../../../../core/election/types.ts'
 import { flatRoll, hashedRoll, rollEntries } from '../../../../core/election/voters/roll.ts'
 import type { SealedLine } from '../../../../core/election/voters/seal.ts'
 import { memberUuids } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { MOTION_CREDENTIALS_MAX } from '../../base/limits.ts'
@@ -33,7 +32,7 @@ import { loadAllCodes } from './credentials-file.ts'
 import { codesByCredential, POINT_BYTES, pointAt, pointsFor } from './issue.ts'
 import { asAccepted, type RollFile, readRoll } from './roll.ts'
 import { openSeal, sealCell } from './seal.ts'
-import { type Held, isValidCode, recordHeld } from './validity.ts'
+import { isValidCode } from './validity.ts'
 
 export const MOTIONS_FILE = 'motions.json'
 
@@ -46,13 +45,12 @@ const FILE = z.strictObject({
 })
 
 /** Returns the text of `motions.json`. `directory` has the roster's roll and voting codes. */
-export async function motionsText(held: Held, directory: string): Promise<string> {
-  const record = recordHeld(held)
-  const roll = asAccepted(await readRoll(join(directory, 'roll.json')), record)
+export async function motionsText(roster: Member, directory: string): Promise<string> {
+  const roll = asAccepted(await readRoll(join(directory, 'roll.json')), roster.record)
   const codes = await loadAllCodes(directory)
-  const uuids = motionUuids(record)
-  const { uuid } = record.draft
-  const { hash, isWeighted } = record.roll ?? roll
+  const uuids = motionUuids(roster)
+  const { uuid } = roster
+  const { hash, isWeighted } = roster.roll ?? roll
   requireRoom(codes.length, uuids.length)
 
   const codeOf = codesByCredential(uuid, codes)
@@ -87,13 +85,12 @@ export function requireRoom(codes: number, motions: number): void {
 /** Checks `motions.json`. Fails unless it has `roll` (default: the accepted one), sealed with its codes. */
 export function motionRollsIn(
   text: string,
-  held: Held,
+  roster: Member,
   path: string = MOTIONS_FILE,
   roll?: RollFile,
 ): MotionRolls {
-  const record = recordHeld(held)
-  const { hash, isWeighted } = roll ?? acceptedRoll(record)
-  const uuids = motionUuids(record)
+  const { hash, isWeighted } = roll ?? acceptedRoll(roster)
+  const uuids = motionUuids(roster)
   const unfit = (fault: 'kind' | 'roll' | 'seal'): Refusal =>
     new Refusal('motions-unfit', say.register.motionsFile({ file: path, fault }))
 
@@ -111,13 +108,12 @@ export function motionRollsIn(
 
   if (!equalBytes(buildRoll(rolls, isWeighted).hash, hash)) throw unfit('roll')
   const isWhole = rolls.every(({ inMotions }) => inMotions.length === uuids.length * POINT_BYTES)
-  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== record.draft.uuid) throw unfit('seal')
+  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== roster.uuid) throw unfit('seal')
   return rolls
 }
 
 /** Returns the roll of a motion: the codes that are valid on the roster now. */
-export function motionRoll(rolls: MotionRolls, held: Held, number: number): RollFile {
-  const roster = recordHeld(held)
+export function motionRoll(rolls: MotionRolls, roster: Member, number: number): RollFile {
   const entries = rolls
     .filter(({ credential }, index) => isValidCode(roster, credential, index))
     .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
@@ -125,14 +121,13 @@ export function motionRoll(rolls: MotionRolls, held: Held, number: number): Roll
 }
 
 /** Returns the roster's roll. Fails if registrars have not accepted one yet. */
-export function acceptedRoll(held: Held): NonNullable<ElectionRecord['roll']> {
-  const { roll, draft } = recordHeld(held)
+export function acceptedRoll({ roll, uuid }: Member): NonNullable<Member['roll']> {
   if (roll !== undefined) return roll
-  throw new Refusal('roll-unknown', say.register.meetingWithoutRoll({ election: draft.uuid }))
+  throw new Refusal('roll-unknown', say.register.meetingWithoutRoll({ election: uuid }))
 }
 
-function motionUuids(roster: ElectionRecord): readonly string[] {
-  const { id, series } = memberFor(roster).membership!
+function motionUuids({ membership }: Member): readonly string[] {
+  const { id, series } = membership!
   return memberUuids(id, series).slice(1)
 }
 

@@ -10,6 +10,7 @@ import {
   secretOf,
   writeReturnSecret,
 } from '../../../../apps/office/register/codes/return-secret.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { computeDigits } from '../../../../core/election/return-codes/digits.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -55,7 +56,13 @@ function compareLetter(text: string, save: (json: string) => string | Buffer): P
   extend(chain, [aPreparation(networkId, drafted, [{ credential, weight: 1n }]).draft])
   const record = recordOf(chain, uuid)
   const times = { opensAt: '2027-05-02T08:00:00Z', closesAt: '2027-05-09T08:00:00Z' }
-  const shown = { election: uuid, name: text, questions, ...times, ...sheetsField(networkId, [record]) }
+  const shown = {
+    election: uuid,
+    name: text,
+    questions,
+    ...times,
+    ...sheetsField(networkId, [memberFor(record)]),
+  }
   return inTemporaryDirectory(async (directory) => {
     const file = join(directory, 'show.json')
     await writeFile(file, save(toJson(shown)))

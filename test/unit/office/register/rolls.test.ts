@@ -3,10 +3,10 @@ import { strict as assert } from 'node:assert'
 import { formHash, isRollOf, rollParts, rollText } from '../../../../apps/office/register/codes/roll-forms.ts'
 import {
   givesCodes,
-  hasLettersLeft,
   isFromSpareLetter,
   isValidCode,
 } from '../../../../apps/office/register/codes/validity.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { sha256Hex } from '../../../../core/base/sha256.ts'
 import {
   agreed,
@@ -60,13 +60,13 @@ describe('a spare code', () => {
     const chain = aChain()
     const uuid = frozenWith(chain, aDraftWith({ provisions: { spares: 1 } }), [6])
     const standing = () => {
-      const record = recordOf(chain, uuid)
+      const member = memberFor(recordOf(chain, uuid))
       return {
         valid: [0, 1, 6].filter((voter) =>
-          isValidCode(record, credentialOf(voter), rollIndexesOf([voter])[0]!),
+          isValidCode(member, credentialOf(voter), rollIndexesOf([voter])[0]!),
         ),
-        given: [0, 1, 6].filter((voter) => isFromSpareLetter(record, credentialOf(voter))),
-        hasLetters: hasLettersLeft(record),
+        given: [0, 1, 6].filter((voter) => isFromSpareLetter(member, credentialOf(voter))),
+        hasLetters: member.hasLettersLeft,
       }
     }
     assert.deepEqual(standing(), { valid: [0, 1], given: [], hasLetters: true })
@@ -75,8 +75,8 @@ describe('a spare code', () => {
     extend(chain, agreed(chain, uuid, replacing(0, 6)))
     assert.deepEqual(standing(), { valid: [1, 6], given: [6], hasLetters: false })
 
-    assert.equal(givesCodes(recordOf(chain, uuid)), true)
+    assert.equal(givesCodes(memberFor(recordOf(chain, uuid))), true)
     closeElection(chain, uuid)
-    assert.equal(givesCodes(recordOf(chain, uuid)), false)
+    assert.equal(givesCodes(memberFor(recordOf(chain, uuid))), false)
   })
 })

@@ -15,8 +15,8 @@ import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
 import { hasFields } from '../../../../../core/base/collections.ts'
 import { countWhere, flatMapAsync, unique } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
-import { companionOf, type WithCompanion } from '../../../../../core/ledger/record/companion.ts'
-import { madeChanges, provisionsOf } from '../../../../../core/ledger/record/course.ts'
+import { companionOf } from '../../../../../core/ledger/record/companion.ts'
+import { madeChanges } from '../../../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
@@ -25,6 +25,7 @@ import { type ListedPerson, personKey } from '../../../importing/voters/director
 import { requiredScale, rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 import type { VotersFile } from '../../../importing/voters/voters-file.ts'
+import { fetchMember } from '../../../network/queries/members.ts'
 import { recordsIn } from '../../../network/queries/records.ts'
 import { labelOf, tracerOf } from '../compare.ts'
 import {
@@ -40,7 +41,6 @@ import { formerNamesOf, type LineHistory, removedIn, type TracedPerson } from '.
 import { codesByCredential, pointsFor } from '../issue.ts'
 import { type RegisterEntry, readRegister, readRegisterFile, readSealedUuid } from '../register.ts'
 import { fittingSpares, newSpares, spareLine } from '../spare-lines.ts'
-import type { Held } from '../validity.ts'
 import { hasProxy, loadVoterRegister, type VoterRegister } from '../voter-register.ts'
 import { singleRegister, warnOfUnseen } from './added.ts'
 import { type FormerVoter, matchVoters, type VoterAnswers } from './identity.ts'
@@ -276,10 +276,8 @@ export interface CopiedCodes {
  * Whether a copy may keep the codes of its original. With return codes it may not: a page that has seen a
  * voter's check numbers could show them again for another choice.
  */
-export function keepsCodes(original: Held, copy: Member | WithCompanion): boolean
-export function keepsCodes(original: Held, copy: WithCompanion): boolean
-export function keepsCodes(original: Held, copy: Member | WithCompanion): boolean {
-  return [original, copy].every((one) => !('terms' in one ? one.terms : provisionsOf(one)).returnCodes)
+export function keepsCodes(original: Pick<Member, 'terms'>, copy: Pick<Member, 'terms'>): boolean {
+  return !original.terms.returnCodes && !copy.terms.returnCodes
 }
 
 /** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */
@@ -290,23 +288,23 @@ export async function copyCodes(
   reporter: Reporter,
 ): Promise<CopiedCodes> {
   const { election, out } = options
-  const { record } = await client.election(election)
-  const former = await loadOriginalRegister(client, memberFor(record), {
+  const copy = await fetchMember(client, election)
+  const former = await loadOriginalRegister(client, copy, {
     ...options,
     answers: options.answers ?? {},
   })
   const original = former.elections[0]!
-  const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
+  const oldCodes = keepsCodes(memberFor(original.record), copy) ? options.oldCodes : undefined
 
   const table = tableOf(list)
-  const scale = requiredScale(record) ?? scaleOf([...table.voters, ...former.spares])
+  const scale = requiredScale(copy.record) ?? scaleOf([...table.voters, ...former.spares])
   const voters = rescale(correctList(table.voters, former, reporter), scale)
 
   const codes = codesByCredential(
     original.record.draft.uuid,
     oldCodes === undefined ? [] : await loadAllCodes(oldCodes),
   )
-  const { spares: most = 0, returnCodes } = provisionsOf(record)
+  const { spares: most = 0, returnCodes } = copy.terms
   const keepsSpares = oldCodes !== undefined && former.spares.length > 0
   const unused = keepsSpares
     ? fittingSpares(voters, rescale(former.unusedSpares, scale).map(spareLine)).slice(0, most)

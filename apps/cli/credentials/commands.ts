@@ -11,6 +11,14 @@ import type { Command } from '../command.ts'
 const LINKS =
   "the address of your voters' page: adds a column with each voter's link to it, for your own letters"
 
+const VOTERS = ['--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns'] as const
+
+const FORMAT = [
+  '--format <format>',
+  'the format of the lists that it writes (default: csv)',
+  TABLE_FORMATS,
+] as const
+
 const ENCRYPTING_KEY = [
   '--key <file>',
   "with return codes: the printer's private key; if it is encrypted, the secret of the check numbers will be, too",
@@ -29,7 +37,7 @@ export function defineCredentials(program: Command): void {
   )
   credentials
     .subcommand('generate', 'make a private credential for each voter, and the public roll (offline)')
-    .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
+    .requiredOption(...VOTERS)
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the election they are for')
     .option(
@@ -37,7 +45,7 @@ export function defineCredentials(program: Command): void {
       'what your own `election show ID --json` prints; ballot papers and return codes need it',
     )
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
-    .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
+    .choice(...FORMAT)
     .votersPage(LINKS)
     .number(
       '--spares <n>',
@@ -114,11 +122,11 @@ function defineTickets(credentials: Command): void {
   credentials
     .subcommand('tickets', 'make a letter for each voter of an election with exchanges (offline)')
     .argument('<file>', 'what your own `election show UUID --json` prints of the election')
-    .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
+    .requiredOption(...VOTERS)
     .listOfPeople()
     .requiredOption('--out <dir>', 'the directory, which gets another one for each exchange')
     .option('--skip <uuid...>', 'exchanges that are full, and get no letters')
-    .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
+    .choice(...FORMAT)
     .votersPage(LINKS)
     .yes('do it without asking whether the list was understood')
     .explain(`
@@ -297,7 +305,7 @@ this election and this name only. Hand it in in such a way that the registrar kn
   credentials
     .subcommand('collect', 'make the public roll from what voters handed in (offline)')
     .argument('<file...>', 'the output of `credentials enrol`: CSV or JSON, of one voter or many')
-    .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
+    .requiredOption(...VOTERS)
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the election it is for')
     .requiredOption('--out <dir>', 'the directory for the roll')
@@ -305,7 +313,7 @@ this election and this name only. Hand it in in such a way that the registrar kn
       'omit',
       'issue',
     ])
-    .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
+    .choice(...FORMAT)
     .votersPage(`with --missing issue: ${LINKS}`)
     .explain(`
 If an entry was altered, copied or handed in twice, or if its name is not on the list, the command names the

@@ -4,12 +4,9 @@
  */
 
 import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.ts'
-import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
-import { givesCodes } from '../../../office/register/codes/validity.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { mailingsOf } from '../../model/mail.ts'
-import { recordsOf } from '../../model/members.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { isStrikeable } from '../../model/paper/strike.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
@@ -28,14 +25,13 @@ import {
   section,
   type TagAttributes,
 } from '../frame/components.ts'
-import { button, choices, electionForm, hidden, hiddenFields } from '../frame/fields.ts'
-import { submitRow, toOptions } from '../frame/patterns.ts'
+import { button, electionForm, hidden, hiddenFields } from '../frame/fields.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { listIfAny } from '../parts.ts'
 import { lookUpVoter } from '../polling/look-up.ts'
 import { drawName, loadTicks } from '../polling/search.ts'
 import { isSinglePaper } from '../series/parts.ts'
-import type { VoterChangeCause } from '../spares/sign.ts'
+import { drawCodeChange } from '../spares/page.ts'
 
 /** With `asksNetwork`, also says whether the voter's ballot has arrived. */
 export async function drawPerson(
@@ -61,7 +57,7 @@ export async function drawPerson(
     help && remark(t.reveals),
     reprint && [remark(letters.againStory), hasDigits(election) && remark(digits.letters.lost)],
     listIfAny(mails),
-    isOnPaper ? paragraph(t.onPaper) : drawChange(request, election, person),
+    await drawCodeChange(request, election, person),
   ])
 }
 
@@ -141,25 +137,4 @@ async function drawMails(
         button(html`${t.one}: ${t.mailings[mailing]}`, undefined, 'plain'),
       ]),
     )
-}
-
-function drawChange(
-  { texts }: DeskPageRequest,
-  election: DeskElection,
-  person: RegisteredVoter,
-): PageContent {
-  const t = texts.spares
-  const records = recordsOf(election)
-  if (!isRegistrar(election.snapshot) || !records.some(takesVoterChanges) || person.revoked === 'removed')
-    return false
-
-  const causes: readonly VoterChangeCause[] = records.some(givesCodes)
-    ? ['lost', 'stolen', 'proxy', 'remove']
-    : ['stolen', 'remove']
-  const options = toOptions(causes, t.causes)
-  return electionForm('spares', election.uuid, [
-    hidden('voter', person.credential),
-    choices({ name: 'cause', legend: t.change, hint: t.reason, value: causes[0]!, options }),
-    submitRow(texts.continue, 'check', 'secondary'),
-  ])
 }

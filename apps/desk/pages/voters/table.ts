@@ -13,17 +13,14 @@ import {
   isDraft,
 } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { takesVoterChanges } from '../../../office/acts/code-change/code-change.ts'
 import { turnoutOfMember } from '../../../office/acts/standing.ts'
 import { type Html, type HtmlPart, listed, userText } from '../../../office/base/format/html.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
-import { givesCodes } from '../../../office/register/codes/validity.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { valueIn } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
 import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { viewIfKept } from '../../model/voters/list.ts'
@@ -52,6 +49,7 @@ import { formatTurnout } from '../polling/turnout.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { attendanceLinks } from '../series/parts.ts'
+import { offerVoterChange } from '../spares/sign.ts'
 import { drawOutdatedList } from './outdated-list.ts'
 import { drawPerson, takesCalls } from './person.ts'
 import { countMarks, listRows, loadRows, marksOf, type VoterMark, type VoterRow } from './table-rows.ts'
@@ -199,9 +197,7 @@ function drawTablePage(
 function drawLinks(texts: Texts, election: DeskElection): PageContent {
   const { uuid, papers, snapshot, acceptedRoll } = election
   const { files } = snapshot
-  const records = recordsOf(election)
-  const canAdd =
-    isRegistrar(snapshot) && records.some((record) => takesVoterChanges(record) && givesCodes(record))
+  const canAdd = offerVoterChange('add', election).ok
   const hasOwnRegister = isRegistrar(snapshot) && acceptedRoll !== undefined && acceptedRoll === files.roll
   const mayList =
     hasOwnRegister && files.safekeeping?.register !== 'deleted' && hasCountBegun(snapshot.slowest)

@@ -115,7 +115,7 @@ export function motionRollsIn(
 /** Returns the roll of a motion: the codes that are valid on the roster now. */
 export function motionRoll(rolls: MotionRolls, roster: Member, number: number): RollFile {
   const entries = rolls
-    .filter(({ credential }, index) => isValidCode(roster, credential, index))
+    .filter(({ credential }, index) => isValidCode(roster.record, credential, index))
     .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
   return buildRoll(entries, acceptedRoll(roster).isWeighted)
 }

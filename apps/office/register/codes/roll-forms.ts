@@ -6,12 +6,12 @@
  * With spare codes, the file wraps the roll: `{"spares":[positions],"roll":[credentials]}`.
  */
 
-import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { includesAll } from '../../../../core/base/lists.ts'
 import { payloadHash } from '../../../../core/election/archive/events.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { madeChanges } from '../../../../core/ledger/record/course.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 /**
  * Returns the hash of a roll file in hexadecimal. If `wanted` is the hash of the same roll in its other form
@@ -34,7 +34,7 @@ export function isRollOf(text: string, hash: string): boolean {
 }
 
 /** Whether a file is an election's accepted roll, and states no spares or scale that contradict the record. */
-export function isRollFileOf(text: string, { record }: Member): boolean {
+export function isRollFileOf(text: string, record: ElectionRecord): boolean {
   const { spares, weightScale } = rollParts(text)
   const unused = record.changes?.unusedSpares ?? []
   const fitsSpares =

@@ -3,14 +3,15 @@
 import type { Member } from '../../../../client/group/member.ts'
 import { issueOf, isUnusedSpare, provisionsOf, revocationOf } from '../../../../core/ledger/record/course.ts'
 import { isBeforeClosing } from '../../../../core/ledger/record/status.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 /** Whether the roll's entry at `index` belongs to a voter now: it is neither revoked nor an unused spare. */
-export function isValidCode({ record }: Member, credential: Uint8Array, index: number): boolean {
+export function isValidCode(record: ElectionRecord, credential: Uint8Array, index: number): boolean {
   return !isUnusedSpare(record, index) && revocationOf(record, credential) === undefined
 }
 
 /** Whether a voter got this credential with a spare letter. */
-export function isFromSpareLetter({ record }: Member, credential: Uint8Array): boolean {
+export function isFromSpareLetter(record: ElectionRecord, credential: Uint8Array): boolean {
   return issueOf(record, credential) !== undefined
 }
 

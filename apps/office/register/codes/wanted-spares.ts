@@ -1,6 +1,6 @@
 /** Says how many spare codes a draft asks for. */
 import { MAX_SPARES } from '../../../../core/election/rules/limits.ts'
-import type { AccompaniedDraft, WithCompanion } from '../../../../core/ledger/record/companion.ts'
+import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 
 /** A number of spares to make. `usual` leaves it to the size of the list. */
@@ -11,14 +11,11 @@ export function wantedSpares(allowed = 0): WantedSpares {
   return allowed === MAX_SPARES ? 'usual' : allowed
 }
 
-/** A draft that an administrator has just published. */
-export type NewDraft = AccompaniedDraft | WithCompanion
-
 /** Returns what a new draft asks of the registrar who makes its codes. */
-export function codeTermsOf(draft: NewDraft): {
+export function codeTermsOf(draft: AccompaniedDraft): {
   readonly spares: WantedSpares
   readonly returnCodes: boolean
 } {
-  const { spares, returnCodes = false } = provisionsOf('draft' in draft ? draft : { ...draft, draft })
+  const { spares, returnCodes = false } = provisionsOf({ ...draft, draft })
   return { spares: wantedSpares(spares), returnCodes }
 }

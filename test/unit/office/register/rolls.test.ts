@@ -63,9 +63,9 @@ describe('a spare code', () => {
       const member = memberFor(recordOf(chain, uuid))
       return {
         valid: [0, 1, 6].filter((voter) =>
-          isValidCode(member, credentialOf(voter), rollIndexesOf([voter])[0]!),
+          isValidCode(member.record, credentialOf(voter), rollIndexesOf([voter])[0]!),
         ),
-        given: [0, 1, 6].filter((voter) => isFromSpareLetter(member, credentialOf(voter))),
+        given: [0, 1, 6].filter((voter) => isFromSpareLetter(member.record, credentialOf(voter))),
         hasLetters: member.hasLettersLeft,
       }
     }

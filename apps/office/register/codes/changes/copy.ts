@@ -15,8 +15,8 @@ import { equalBytes, toHex } from '../../../../../core/base/bytes.ts'
 import { hasFields } from '../../../../../core/base/collections.ts'
 import { countWhere, flatMapAsync, unique } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
-import { companionOf } from '../../../../../core/ledger/record/companion.ts'
-import { madeChanges } from '../../../../../core/ledger/record/course.ts'
+import { companionOf, type WithCompanion } from '../../../../../core/ledger/record/companion.ts'
+import { madeChanges, provisionsOf } from '../../../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
@@ -276,8 +276,10 @@ export interface CopiedCodes {
  * Whether a copy may keep the codes of its original. With return codes it may not: a page that has seen a
  * voter's check numbers could show them again for another choice.
  */
-export function keepsCodes(original: Pick<Member, 'terms'>, copy: Pick<Member, 'terms'>): boolean {
-  return !original.terms.returnCodes && !copy.terms.returnCodes
+export function keepsCodes(original: Member, copy: Member | WithCompanion): boolean
+export function keepsCodes(original: Member, copy: WithCompanion): boolean
+export function keepsCodes(original: Member, copy: Member | WithCompanion): boolean {
+  return !original.terms.returnCodes && !('terms' in copy ? copy.terms : provisionsOf(copy)).returnCodes
 }
 
 /** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */

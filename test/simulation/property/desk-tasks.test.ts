@@ -8,13 +8,14 @@ import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { BackgroundWork } from '../../../apps/desk/model/background-work.ts'
 import { Keyring } from '../../../apps/desk/model/keyring.ts'
-import { paperMembers, recordsOf, singleMember } from '../../../apps/desk/model/members.ts'
+import { paperMembers, singleMember } from '../../../apps/desk/model/members.ts'
 import { loadPaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../../apps/desk/model/tasks/index.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { namedIn } from '../../../apps/office/acts/strike/standing.ts'
 import { vacanciesOf } from '../../../apps/office/acts/succession.ts'
 import { chooseExpiry } from '../../../apps/office/network/queries/later-decisions.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import type { CertifiedElection } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
@@ -271,7 +272,11 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           const record = recordOf(chain, uuid)
           const election = { record, ceremony: electionCeremony(chain.state, uuid)! }
           // The status of a copy needs a network, so only the real desks below read it.
-          const paper = await loadPaperStatus(desk, uuid, companionOf(record).corrects ? [] : [record])
+          const paper = await loadPaperStatus(
+            desk,
+            uuid,
+            companionOf(record).corrects ? [] : [memberFor(record)],
+          )
           const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper }
           for (const registrar of REGISTRARS.map(keyOf)) {
             const due = dueTasks({
@@ -355,7 +360,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
             {},
           )
           assert.equal(members.acceptedRoll === undefined, act === 'roll' && isOwed)
-          const status = await loadPaperStatus(desk, id, recordsOf(members))
+          const status = await loadPaperStatus(desk, id, members.members)
           const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper: status }
           for (const registrar of drafts[0]!.registrars) {
             const due = dueTasks({
@@ -405,7 +410,8 @@ describe('an outstanding signature, spare letter or message to voters', () => {
               // It also needs the strikes of its original, once it has its roll.
               const record = recordOf(first.chain, uuid)
               const { corrects } = companionOf(record)
-              const lacksStrikes = corrects && record.roll && namedIn(recordOf(first.chain, corrects)) > 0
+              const lacksStrikes =
+                corrects && record.roll && namedIn(memberFor(recordOf(first.chain, corrects))) > 0
               const owed = [...own, ...(corrects ? letters : []), ...(lacksStrikes ? ['strike'] : [])]
               Object.assign(second.chain, first.chain)
               for (const desk of [first, second]) await checkPages(desk, uuid, corrects ?? uuid, owed)

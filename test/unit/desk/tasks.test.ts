@@ -17,6 +17,7 @@ import { statusText } from '../../../apps/desk/pages/elections/poll.ts'
 import { awaitedHtml } from '../../../apps/desk/pages/elections/task-parts.ts'
 import { formatOf } from '../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import { published } from '../../support/ledger/changes.ts'
@@ -177,7 +178,7 @@ describe('the tasks of an election', () => {
     const chain = aChain()
     const { draft, keys, chunks, signatures } = aPreparation(chain.networkId, DRAFT, aRoll(3))
     extend(chain, [draft, ...keys, ...chunks, ...signatures])
-    const textNow = (): string => statusText(TEXTS, { ...recordOf(chain, DRAFT.uuid), ...DRAFT })
+    const textNow = (): string => statusText(TEXTS, memberFor(recordOf(chain, DRAFT.uuid)))
     const { time } = formatOf(TEXTS)
     assert.equal(textNow(), TEXTS.elections.from({ time: time(DRAFT.opensAt) }))
     extend(chain, [], DRAFT.opensAt)

@@ -1,6 +1,5 @@
 /** The page that lists the network's elections and this desk's drafts. */
 
-import { isExchange } from '../../../../client/verdict/json.ts'
 import { fromHex } from '../../../../core/base/bytes.ts'
 import {
   compact,
@@ -194,7 +193,7 @@ async function loadBusyVotes(
     if (!loaded.has(id)) loaded.set(id, await loadVote(desk, id))
   }
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
-  const scheduled = (await desk.network!.scheduledDisposals()).filter(({ isExchange }) => !isExchange)
+  const scheduled = (await desk.network!.scheduledDisposals()).filter((one) => !one.isExchange)
   for (const { uuid } of [...busy, ...scheduled]) await load(uuid).catch(ignoreError)
   const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
     isRegistrar(snapshot) ||

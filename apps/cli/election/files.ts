@@ -18,12 +18,12 @@ export async function runFiles(
   await requireFree(out)
 
   await withVoterNetwork(options, context, async ({ client }) => {
-    const { record } = await client.election(uuid)
-    const published = await fetchPublished(client, record)
+    const member = await fetchMember(client, uuid)
+    const published = await fetchPublished(client, member)
     const files = await savePublished(out, published)
 
     for (const [i, profiles] of (published.booklet?.profiles ?? []).entries())
-      for (const [answer, name] of shownDraft(record).questions[i]!.answers.flat().entries())
+      for (const [answer, name] of member.questions[i]!.answers.flat().entries())
         context.say(
           `question ${i + 1}, answer ${answer + 1}: ${oneLine(name)}`,
           ...profileLines(profiles[answer]),

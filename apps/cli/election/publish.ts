@@ -33,7 +33,7 @@ export async function publishFile(
   context: CommandContext,
   planFile: typeof planDraftOnce = planDraftOnce,
 ): Promise<
-  { plan: PublicationPlan; election: CertifiedElection; weights: WeightReport | undefined } | undefined
+  { plan: PublicationPlan; election: CertifiedMember; weights: WeightReport | undefined } | undefined
 > {
   const json = await importProjects(await loadStructured(file, context), dirname(file), context)
   const files = await loadDraftFiles(json, dirname(file), context)
@@ -56,7 +56,7 @@ export async function publishFile(
     if (await fetchPublishedRecords(plan, around, session))
       context.show(`${file} was published before, so nothing is sent.`)
     else await runAct(PUBLICATION, plan, session, context, { isRoutine: true })
-    const election = await session.client.election(plan.elections[0]!)
+    const election = await fetchMember(session.client, plan.elections[0]!)
 
     for (const path of await storeTranslations(plan, options.home ?? '.'))
       context.show(

@@ -45,11 +45,10 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
     administrator: held ?? network.members.administrators[0]!.publicKey,
     offices: await network.knownOffices(),
     files: await loadDraftFiles(file, directory),
-    findRecord: async (uuid) => {
-      const record = await network.record(uuid)
+    ...lookUpIn(() => network.client(), async (uuid) => {
+      const member = await network.member(uuid)
       // A correction is checked in full before its original is cancelled.
-      return record && uuid === fieldsIn(file).corrects ? asIfCancelled(record, desk.now) : record
-    },
-    fetchFiles: async (record) => fetchPublished(await network.client(), record),
+      return member && uuid === fieldsIn(file).corrects ? afterCancelling(member, desk.now) : member
+    }),
   }
 }

@@ -50,7 +50,7 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
     const content = checkContent({ ...draft, spares, questions: draft.questions.map(withoutLook) }, now, root)
     for (const [i, question] of draft.questions.entries()) checkQuestion(question, i, root.at('questions', i))
     if (outdatedTexts(draft).length > 0) root.at('translations').note('translation-outdated')
-    if (draft.electorates) checkGroups(groupNames(draft), root.at('electorates'))
+    if (draft.electorates) checkElectorates(groupNames(draft), root.at('electorates'))
     if (genesis) checkSigners(draft, genesis, root.at('electorates'))
     checkPapers(draft, root)
     checkOptions(draft, root)
@@ -102,11 +102,6 @@ function checkStatements(answers: readonly DraftAnswer[], field: DraftField): vo
   }
 }
 
-function checkGroups(electorates: readonly string[], field: DraftField): void {
-  const name = findLookalike(electorates)
-  if (name !== undefined) field.note('groups-same', { name })
-  else if (pollFault({ poll: '', electorates })) field.note('groups-invalid', { max: MAX_ELECTORATES })
-}
 
 /** Refuses a group that one registrar would run alone, although the network has a second. */
 function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField): void {

@@ -106,7 +106,7 @@ function withPaperEligible(draft: DraftContent, list: VoterList | undefined): Dr
   return { ...draft, paperHeads }
 }
 
-/** Publishes the plan of `draft`, and waits until it is final. */
+/** Publishes the plan of `draft` as a step of another act, and waits until it is final. */
 export async function sendDraft(
   desk: Desk,
   folder: ElectionFolder,
@@ -114,9 +114,19 @@ export async function sendDraft(
   plan: ApprovedPlan<PublicationPlan>,
   session: SigningSession,
 ): Promise<void> {
+  await beginSending(desk, folder, draft, plan, session)
+  await signPublication(plan, session).catch((error) => endFailedSending(desk, folder, plan, error, session))
+}
+
+/** Saves all that the desk must know if it stops while the plan of `draft` is on its way. */
+export async function beginSending(
+  desk: Desk,
+  folder: ElectionFolder,
+  draft: DraftContent,
+  plan: ApprovedPlan<PublicationPlan>,
+  session: SigningSession,
+): Promise<void> {
   const publisher = toHex(session.key.publicKey)
-  const setPublishing = (isPublishing: boolean): Promise<unknown> =>
-    folder.progress.set({ isPublishing, publisher })
 
   const { poll: earlier } = await groupsFile(folder).read()
   const series = plan.papers && folderOf(desk, plan.papers.id)
@@ -125,7 +135,7 @@ export async function sendDraft(
   if (abandoned?.hasDraft) await deleteLists(abandoned)
 
   await createGroupFolders(desk.folder, folder, draft, plan, publisher)
-  await setPublishing(true)
+  await folder.progress.set({ isPublishing: true, publisher })
   // Another window could edit the draft until now. The folder must keep the draft that is published.
   await folder.draft.change(() => draft)
   // A desk that stops after sending does not come back here.
@@ -133,17 +143,21 @@ export async function sendDraft(
   if (series) await moveVoters(folder, series)
   if (plan.poll) await deleteLists(folder)
 
-  try {
-    await signPublication(plan, session)
-  } catch (error) {
-    if (isFailure(error, ...REFUSALS)) {
-      if (series) await moveVoters(series, folder)
-      await setPublishing(false)
-    }
-    // The uuid that is already taken might belong to one of the draft's exchanges or groups. So report
-    // success only if the election itself exists.
-    const isThere =
-      isFailure(error, 'election-exists') && (await asResult(session.client.election(folder.uuid))).ok
-    if (!isThere) throw error
+}
+
+/** Lets the clerk edit a draft that the network has refused. Rethrows the error, unless the election exists. */
+export async function endFailedSending(
+  desk: Desk,
+  folder: ElectionFolder,
+  { papers }: PublicationPlan,
+  error: unknown,
+  { client }: SigningSession,
+): Promise<void> {
+  if (isFailure(error, ...REFUSALS)) {
+    if (papers) await moveVoters(folderOf(desk, papers.id), folder)
+    await folder.progress.set({ isPublishing: false })
   }
+  // The uuid that is already taken might belong to one of the draft's exchanges or groups.
+  const isThere = isFailure(error, 'election-exists') && (await asResult(client.election(folder.uuid))).ok
+  if (!isThere) throw error
 }

@@ -70,72 +70,44 @@ export function loadAfterwards(folder: ElectionFolder): Promise<ClosingSteps> {
   return afterwardsFile(folder).read()
 }
 
-/**
- * Returns a string that identifies the state of a closed election. The string changes when the result
- * changes or is declared, or when the agreed totals of the paper ballots change.
- */
-export function stateOf(record: ElectionRecord): string {
-  const agreed = agreedTotals(record)
-  const phase = statusOf(record) === 'declared' ? 'declared' : record.phase
-  const rule = mayBeMiscounted(record) ? ' by ballots' : ''
-  if (agreed === undefined) return `${phase}${rule}`
 
-  const state = `${phase}${rule} ${agreed.ballots}:${agreed.counts.join('|')}`
-  if (agreed.details === undefined) return state
-  const { weight, invalid, numbers } = agreed.details
-  return `${state} ${weight}:${invalid}:${sha256Hex(JSON.stringify(numbers))}`
-}
-
-/**
- * Whether the stored reports of release 0.7 may be wrong, because its quorum of people counted strikes. The
- * declaration of an electorate is that of its whole poll, whose verdict can be wrong only if the registrars
- * accepted a difference.
- */
-function mayBeMiscounted(record: ElectionRecord): boolean {
-  if (isTooOld(record)) return false
-  if (companionOf(record).rules?.quorum?.counts !== 'people') return false
-
-  const isAcceptedPoll =
-    record.ending?.electorates !== undefined && record.reconciliation?.isAccepted === true
-  const agreed = agreedTotals(record)
-  return isAcceptedPoll || (agreed !== undefined && agreed.ballots !== votersOnPaper(record))
-}
 
 /** Returns the time of the latest printed declaration of these elections, unless that print may be wrong. */
-export function printedAt(after: ClosingSteps, records: readonly ElectionRecord[]): number | undefined {
-  return after.isPrintedByBallots || !records.some(mayBeMiscounted) ? after.printedDeclaration : undefined
+export function printedAt(after: ClosingSteps, members: readonly (Member | Member['record'])[]): number | undefined {
+  return after.isPrintedByBallots || !members.map(toMember).some(mayBeMiscounted) ? after.printedDeclaration : undefined
 }
 
 /** Whether the last recount and its report are up to date. */
-export function isCurrent({ record: recount, calls = 0 }: ClosingSteps, record: ElectionRecord): boolean {
-  return recount?.state === stateOf(record) && (recount.calls ?? 0) === calls
+export function isCurrent({ record: recount, calls = 0 }: ClosingSteps, member: Member | Member['record']): boolean {
+  return recount?.state === stateOf(member) && (recount.calls ?? 0) === calls
 }
 
 /** Whether this desk has recounted each result since it last changed. One that is disposed of needs no recount. */
 export async function isRecounted(
   desk: DeskFolder,
-  elections: readonly { readonly record: ElectionRecord }[],
+  elections: readonly { readonly member: Member | Member['record'] }[],
 ): Promise<boolean> {
-  for (const { record } of elections) {
-    if (record.result === undefined || isDisposed(record)) continue
-    const after = await loadAfterwards(new ElectionFolder(desk, record.draft.uuid))
-    if (!isCurrent(after, record)) return false
+  for (const member of members) {
+    if (!member.isCounted || member.isDisposed) continue
+    const after = await loadAfterwards(new ElectionFolder(desk, member.uuid))
+    if (!isCurrent(after, member)) return false
   }
   return true
 }
 
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
-export async function loadFigures(folder: ElectionFolder, record: ElectionRecord): Promise<ElectionFigures> {
+export async function loadFigures(folder: ElectionFolder, member: Member | Member['record']): Promise<ElectionFigures> {
   const after = await loadAfterwards(folder)
-  return { ...recordFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
+  return figuresAfterRecount(toMember(member), after.record?.problem !== undefined)
 }
 
 /**
  * Returns the last day on which the election can be contested. Unless the clerk has set that day, it is
  * `CONTEST_MS` after voting closes.
  */
-export function contestDay({ contestUntil }: Partial<ClosingSteps>, record: ElectionRecord): string {
-  return contestUntil ?? isoTime((record.course?.cancelledAt ?? closingOf(record)) + CONTEST_MS).slice(0, 10)
+export function contestDay({ contestUntil }: Partial<ClosingSteps>, member: Member | Member['record']): string {
+  const { closesAt, cancelledAt = closesAt } = toMember(member)
+  return contestUntil ?? isoTime((cancelledAt) + CONTEST_MS).slice(0, 10)
 }
 
 /** Returns the groups of private files ({@link FILE_GROUPS}) that are not deleted yet. */

@@ -16,7 +16,7 @@ const GROUPS = fileSchema({
  * the folder's name shows this, because the network may never have got its elections.
  */
 export function isGroupFolder({ uuid }: ElectionFolder): boolean {
-  return isSeriesId(uuid) || pollIdIn(uuid) !== undefined
+  return isDerivedId(uuid)
 }
 
 export const groupsFile = electionFile('groups.json', GROUPS)

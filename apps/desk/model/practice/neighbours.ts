@@ -28,9 +28,9 @@ export async function loadCodeHolders({ credentials }: ElectionFolder): Promise<
 }
 
 /** Whether an open election has a ballot of the first voter. */
-export async function hasClerkVoted({ network, folder }: Desk, record: ElectionRecord): Promise<boolean> {
-  const { uuid } = record.draft
-  const [clerk] = takesBallots(record) ? await loadCodeHolders(new ElectionFolder(folder, uuid)) : []
+export async function hasClerkVoted({ network, folder }: Desk, member: Member): Promise<boolean> {
+  const { uuid } = member
+  const [clerk] = takesBallots(member) ? await loadCodeHolders(new ElectionFolder(folder, uuid)) : []
   if (clerk === undefined || network === undefined) return false
 
   const client = await network.client()
@@ -43,22 +43,7 @@ export async function hasClerkVoted({ network, folder }: Desk, record: ElectionR
 /** Resolves when the ballots are final. Skips the voters who have voted or may not vote. */
 export async function neighboursVote({ network }: Desk, folder: ElectionFolder): Promise<void> {
   assert(network?.isPractice === true, 'the desk casts ballots only in a practice network')
-  const { uuid } = folder
-  const connection = await network.connection()
-  const { record } = await connection.client.election(uuid)
-  if (!takesBallots(record)) return
-
-  const ballots: Transaction[] = []
-  for (const { credential } of (await loadCodeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX)) {
-    const secret = credentialSecret(uuid, credential)
-    const standing = await connection.client.voter(uuid, publicCredential(secret))
-    if (!standing.isOnRoll || standing.isStruckOff || standing.tracker !== undefined) continue
-    const { accelerator: _, ...ballot } = makeRandomBallot(record, secret, systemRandom)
-    ballots.push(ballot)
-  }
-
-  const expected = record.voted + ballots.length
-  if (ballots.length > 0)
-    await sendAndWait(connection, uuid, ballots, ({ voted }) => voted >= expected, FINALITY_TIMEOUT_S)
-  network.forget(uuid)
+  const codes = (await loadCodeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX).map(({ credential }) => credential)
+  await castRandomBallots(await network.connection(), folder.uuid, codes, FINALITY_TIMEOUT_S)
+  network.forget(folder.uuid)
 }

@@ -75,8 +75,8 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       progress('opening', 0.6)
       await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000)
     } catch (error) {
-      const read = await asResult(client.election(uuid))
-      if (read.ok && hasEndedWithoutResult(read.value.record)) continue
+      const read = await asResult(fetchMember(client, uuid))
+      if (read.ok && hasEndedWithoutResult(read.value)) continue
       throw error
     }
 
@@ -120,7 +120,7 @@ async function prepareLetters(
   folder: ElectionFolder,
 ): Promise<void> {
   const client = await network!.client()
-  const read = await client.election(folder.uuid)
+  const read = await fetchMember(client, folder.uuid)
   const organiser = await fetchOrganiserField(client, read.record, { warn: () => {} })
   const election = { ...electionJson(read, await client.genesis()), ...organiser }
   await folder.keepShown(election)
@@ -131,15 +131,7 @@ async function prepareLetters(
 
 /** Closes a practice election. Resolves when it has a result, or when its count waits for the clerk. */
 export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Reporter): Promise<void> {
-  return signAs(desk, 'registrar', reporter, async (session) => {
-    const { client, key, timeoutS } = session
-    const { record } = await client.election(uuid)
-    if (takesBallots(record)) {
-      const requests = planRequests([{ record, change: { kind: 'close' } }], desk.texts.practice.title, key)
-      await sendRequests(session, requests)
-    }
-    await client.waitFor(uuid, (latest) => hasResult(latest) || awaitsCount(latest), timeoutS * 1000)
-  })
+  return signAs(desk, 'registrar', reporter, (session) => closePractice(session, uuid, desk.texts.practice.title))
 }
 
 async function signAs(

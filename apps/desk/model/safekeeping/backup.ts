@@ -54,7 +54,7 @@ export async function makeBackup(
     if (acceptedRoll) await settleCodes(folderOf(desk, folder.uuid), acceptedRoll)
 
   const editions = await loadEditions(desk, election)
-  const ids = editions.flatMap(({ voteId, lineage }) => [voteId, ...uuidsOf(lineage)])
+  const ids = editions.flatMap(({ voteId, versions }) => [voteId, ...uuidsOf(versions)])
   const parts = { ...(await networkParts(desk)), ...(await packOldKeys(desk.folder)) }
   for (const id of new Set(ids)) {
     const { path } = folderOf(desk, id)
@@ -177,9 +177,9 @@ function isMissingOrDamaged(path: string): Promise<boolean> {
 
 /** Whether the files have the codes of a roll that this registrar has replaced since. */
 function isOutdated(edition: PublishedElection, files: ReadonlyMap<string, Uint8Array>): boolean {
-  return recordsOf(edition).some(({ draft, roll, rolls }) => {
-    const made = files.get(edition.papers ? `credentials/${draft.uuid}/roll.json` : 'credentials/roll.json')
-    const hashes = (roll ? [roll] : rolls).map(({ hash }) => toHex(hash))
+  return edition.members.some(({ uuid, roll, pendingRolls }) => {
+    const made = files.get(edition.papers ? `credentials/${uuid}/roll.json` : 'credentials/roll.json')
+    const hashes = (roll ? [roll] : pendingRolls).map(({ hash }) => toHex(hash))
     if (made === undefined || hashes.length === 0) return false
     return !hashes.some(
       (hash) => files.has(`register-${hash}.csv`) || isRollOf(new TextDecoder().decode(made), hash),

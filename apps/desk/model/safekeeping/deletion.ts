@@ -24,8 +24,9 @@ export async function deleteDuplicateCodes(accepted: readonly PublishedElection[
   for (const edition of holders) {
     const { codesFrom } = await edition.folder.progress.read()
     const series = holders.find(({ papers }) => papers !== undefined && papers.id === codesFrom)
+    const [first] = edition.versions
     const isDuplicate =
-      edition.group?.kind === 'papers'
+      first?.codesId !== first?.uuid
         ? series !== undefined && ((await hasSpares(series)) || !(await hasSpares(edition)))
         : edition !== holders.at(-1)
     if (isDuplicate) await deletePrivate(await codesIn(edition.folder.credentials))
@@ -50,6 +51,6 @@ export async function findFoldersToClear(
     if (copy.voteId === visited.voteId && copy.members.length > 0) others.push(copy)
   }
 
-  const over = others.filter((edition) => !recordsOf(edition).some(isBeforeCount))
+  const over = others.filter((edition) => !edition.members.some(isBeforeCount))
   return [...over, visited].map(({ folder }) => folder)
 }

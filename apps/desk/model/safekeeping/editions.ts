@@ -31,11 +31,8 @@ export async function loadEditions(
 
   const first = await resolve(visited.voteId)
   const editions = new Set([first])
-  for (const copy of first.lineage.filter(
-    (record) => isCorrectedElectionCopy(record) && record.roll !== undefined,
-  ))
-    editions.add(await resolve(copy.draft.uuid))
-  if (recordsOf(visited).some(isCorrectedElectionCopy)) editions.add(visited)
+  for (const { uuid, corrects, roll } of first.versions) if (corrects && roll) editions.add(await resolve(uuid))
+  if (visited.members.some(({ corrects }) => corrects)) editions.add(visited)
   return [...editions].filter(({ members }) => members.length > 0)
 }
 
@@ -56,11 +53,8 @@ export function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>): boole
 
 /** Whether a code can still vote, here or in a corrected copy. */
 export function needsCodes(editions: readonly PublishedElection[]): boolean {
-  const records = editions.flatMap(recordsOf)
-  return (
-    records.some(isBeforeCount) ||
-    records.every((record) => hasEndedWithoutResult(record) && !isRoster(record))
-  )
+  const all = editions.flatMap(({ members }) => members)
+  return all.some(isBeforeCount) || all.every((member) => hasEndedWithoutResult(member) && member.isVotedOn)
 }
 
 /** Returns the file with the names of added voters, if there is one. */

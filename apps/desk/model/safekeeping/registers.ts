@@ -59,10 +59,10 @@ export async function findMakersFiles(edition: PublishedElection): Promise<Reado
 export async function packRegisters(desk: Desk, named: PublishedElection): Promise<HandoverFiles> {
   const parts = { ...(await networkParts(desk)) }
   for (const edition of await loadEditions(desk, named)) {
-    const { folder, kind, acceptedRoll = await findMadeRoll(edition) } = edition
+    const { folder, acceptedRoll = await findMadeRoll(edition) } = edition
     const prefix = edition === named ? '' : `${folder.uuid}/`
     const files = new Map(await findMakersFiles(edition))
-    const motions = kind === 'meeting' && acceptedRoll && findMotions(folder, fromHex(acceptedRoll)!)
+    const motions = acceptedRoll && findMotions(folder, fromHex(acceptedRoll)!)
     if (motions) files.set(MOTIONS_FILE, motions)
     for (const [name, path] of files) parts[prefix + name] = await readInput(path, REGISTERS_BYTES_MAX)
     const added = await loadAdded(edition)
@@ -113,10 +113,10 @@ export async function storeParts(
   }
   if (!papers) await replaceFile(fileIn(folder.path, 'roll-of-others.json'), parts['roll.json']!)
 
-  const { record } = members[0]!
-  if (isRoster(record) && MOTIONS_FILE in parts) {
+  const first = members[0]!
+  if (!first.isVotedOn && MOTIONS_FILE in parts) {
     const motions = new TextDecoder().decode(parts[MOTIONS_FILE])
-    motionRollsIn(motions, record, MOTIONS_FILE, roll)
+    motionRollsIn(motions, first.record, MOTIONS_FILE, roll)
     await saveMotions(folder, motions, roll.hash)
   }
 
@@ -163,25 +163,25 @@ async function takeEdition(
 ): Promise<void> {
   const { folder, papers } = edition
   const checked = new Map<string, AcceptedRegister>()
-  const check = async (record: ElectionRecord, files: RollPaths): Promise<AcceptedRegister> => {
-    const register = await checkAcceptedRegister(record, files)
-    const { registrar: maker, signers } = record.roll!
+  const check = async (member: Member, files: RollPaths): Promise<AcceptedRegister> => {
+    const register = await checkAcceptedRegister(member.record, files)
+    const { registrar: maker, signers } = member.roll!
     // A maker can seal a second register with swapped names. So another registrar must have signed this one.
     const isSure = equalBytes(maker, registrar)
       ? register.proof !== 'none'
       : register.proof === 'signed' && signers.length > 1
     if (!isSure && !isTrusted) throw new Refusal('register-unconfirmed', say.restoring.unconfirmed)
-    checked.set(record.draft.uuid, register)
+    checked.set(member.uuid, register)
     return register
   }
 
   const whole = await withOffered(edition, parts, ([roll = '', register = '']) =>
     papers === undefined
-      ? check(ownRecord(edition)!, { roll, register })
+      ? check(edition.single!, { roll, register })
       : withRegisters(roll, papers, async (files) => {
-          for (const member of recordsOf(edition)) {
-            const record = originalsIn(edition, member).at(-1) ?? member
-            if (record.roll) await check(record, files.get(record.draft.uuid)!)
+          for (const member of edition.members) {
+            const first = originalsOf(member, edition.versions).at(-1) ?? member
+            if (first.roll) await check(first, files.get(first.uuid)!)
           }
           return checkJointRegister(papers.id, files.get(papers.id)!, [...checked.values()])
         }),

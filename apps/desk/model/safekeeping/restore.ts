@@ -35,10 +35,10 @@ export async function restoreVote(
     throw new Refusal('handover-misplaced', say.restoring.misplaced)
 
   // The sender may have left since.
-  const seated = recordsOf(vote).flatMap((record) => [...record.draft.registrars, ...registrarsOf(record)])
+  const seated = vote.members.flatMap(({ draftedRegistrars, registrars }) => [...draftedRegistrars, ...registrars])
   const { networkId } = desk.network!.trust
   const wasSeated =
-    oldKey && recordsOf(vote).some((record) => anyRegistrarSeatOf(record, oldKey.publicKey) >= 0)
+    oldKey && vote.members.some((member) => wasRegistrarOf(member, oldKey.publicKey))
   const opener = wasSeated ? oldKey : key
   const expected = isBackup ? { step, registrars: [opener.publicKey] } : { step: 'roll', registrars: seated }
   const parts = openHandover(file, { networkId, election: named, ...expected }, opener)

@@ -38,7 +38,7 @@ export async function loadSafekeeping(
     const { destroyed } = await loadAfterwards(folder)
     const isExpected =
       includesBytes(rolls[0]!.signers, registrar) ||
-      !includesBytes(slowest!.record.draft.registrars, registrar)
+      !includesBytes(slowest!.draftedRegistrars, registrar)
     if (await wholeRegister(edition)) registers.add('held')
     else if (destroyed.register !== undefined) registers.add('deleted')
     else registers.add(isExpected ? 'lost' : 'absent')

@@ -51,17 +51,18 @@ const fetched = new LruMap<Promise<DeskAppearance>>(CACHED_APPEARANCES_MAX)
 /** Fetches the look of a published election. If that takes long, it goes on for a later page. */
 export async function fetchAppearance(
   network: NetworkCache,
-  record: ElectionRecord,
+  election: Member | Member['record'],
 ): Promise<DeskAppearance> {
-  const { appearance } = companionOf(record)
-  const documentAt = (question: number): string => linkTo('document', record.draft.uuid, { question })
+  const member = toMember(election)
+  const appearance = appearanceOf(member)
+  const documentAt = (question: number): string => linkTo('document', member.uuid, { question })
   if (filesOf(appearance).length === 0) return { appearance, documentAt }
 
-  const key = JSON.stringify([record.draft.uuid, appearance])
+  const key = JSON.stringify([member.uuid, appearance])
   const missing: DeskAppearance = { isIncomplete: true }
   const files =
     fetched.get(key) ??
-    fetchLook(network, record).catch(() => {
+    fetchLook(network, member).catch(() => {
       fetched.delete(key)
       return missing
     })
@@ -71,9 +72,9 @@ export async function fetchAppearance(
   return { appearance, documentAt, ...(await Promise.race([files, wait(patience, missing, { ref: false })])) }
 }
 
-async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise<DeskAppearance> {
+async function fetchLook(network: NetworkCache, member: Member): Promise<DeskAppearance> {
   // The documents are checked, but are too large to keep.
-  const { logo, booklet } = await fetchPublished(await network.client(), record)
+  const { logo, booklet } = await fetchPublished(await network.client(), member)
   return { logo, booklet }
 }
 
@@ -81,9 +82,7 @@ async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise
 export const documentPage: DeskPage = {
   path: 'document',
   show: async ({ network, query: { election = '', question } }) => {
-    const client = await network!.client()
-    const { record } = await client.election(election)
-    const content = await client.document(record, Number(question))
+    const content = await fetchDocument(await network!.client(), election, Number(question))
     return content ? documentDownload(content, Number(question)) : goToPage('draft', election)
   },
 }

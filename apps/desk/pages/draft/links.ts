@@ -12,12 +12,12 @@ export function drawCopyLink(texts: Texts, id: string): Html {
   return link(linkTo('new', { from: id }), texts.editor.copy.title)
 }
 
-/** Draws the links for an election's page. `record` is undefined until the election is published. */
-export function drawDraftLinks(texts: Texts, uuid: string, record?: ElectionRecord): Html {
-  if (record && isRoster(record))
+/** Draws the links for an election's page. `member` is undefined until the election is published. */
+export function drawDraftLinks(texts: Texts, uuid: string, member?: Member | Member['record']): Html {
+  if (member && !toMember(member).isVotedOn)
     return actions(link(linkTo('new-meeting', { from: uuid }), texts.editor.copy.title))
   return actions(
     drawCopyLink(texts, uuid),
-    !record && linkToPage('delete-draft', uuid, texts.editor.delete.title),
+    !member && linkToPage('delete-draft', uuid, texts.editor.delete.title),
   )
 }

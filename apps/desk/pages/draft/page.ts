@@ -71,16 +71,15 @@ async function showPublished(request: DeskPageRequest, election: DeskElection): 
   const { texts, now } = request
   const { uuid, name, slowest, folder } = election
   const t = texts.draft
-  const record = slowest?.record
   const proofreader = await loadProofreader(folder)
 
   return {
     title: name,
     body: [
-      paragraph(record ? t.isPublished : t.isSending),
-      record && isChangeable(record, now) && buttonLine('changes', uuid, texts.plans.title, 'secondary'),
+      paragraph(slowest ? t.isPublished : t.isSending),
+      slowest && isChangeable(slowest.record, now) && buttonLine('changes', uuid, texts.plans.title, 'secondary'),
       proofreader !== '' && paragraph([t.wasProofRead, ' ', userText(proofreader)]),
-      record ? await drawSubject(request, election) : buttonLine('publish', uuid, t.publishAgain),
+      slowest ? await drawSubject(request, election) : buttonLine('publish', uuid, t.publishAgain),
     ],
   }
 }

@@ -82,14 +82,13 @@ async function showReview(
     )
   }
 
-  const shortList = checkMinimum(shown, progress.voters?.voters)
+  const shortList = minimumWarnings(shown.content.drafts[0]!, progress.voters?.voters)
   return signAct(
     request,
     {
-      act: {
-        view: PUBLICATION.view,
-        sign: (approved, session) => sendDraft(request, folder, draft, approved, session),
-      },
+      act: PUBLICATION,
+      onApproved: (approved, session) => beginSending(request, folder, draft, approved, session),
+      onFailed: (error, session) => endFailedSending(request, folder, shown, error, session),
       plan: { ...shown, warnings: [...(shown.warnings ?? []), ...shortList] } as PublicationPlan,
       input: steps,
       more: await drawMore(texts, election, shown),
@@ -102,15 +101,6 @@ async function showReview(
   )
 }
 
-/** Warns if the imported list has fewer voters than the count or an early end needs ballots. */
-function checkMinimum(plan: PublicationPlan, voters = Infinity): readonly Problem[] {
-  const record = plannedRecords(plan)[0]!
-  const { leastBallots = 0, closing } = provisionsOf(record)
-  const isEarly = voters >= leastBallots && closing !== undefined && closing.earliest < record.draft.closesAt
-  const least = isEarly ? closing.leastVoters : leastBallots
-  if (voters >= least) return []
-  return [{ code: 'roll-too-short', message: (t) => t.ending.belowMinimum({ voters, least, isEarly }) }]
-}
 
 export function drawRejection(texts: Texts, error: RefusalData<string>): PageContent {
   if (error.words) return largePanel(paragraph(errorText(texts, error)))
@@ -135,16 +125,16 @@ export function withDeskFacts(
 
 /** Offers to count every ballot if some could stay sealed, and to take that back. */
 function drawSecrecy(texts: Texts, uuid: string, plan: PublicationPlan): PageContent {
-  const countsAll = countsEveryBallot(plannedRecords(plan)[0]!)
+  const isChosen = countsAll(plan)
   const isExposed = plan.problems.some(({ code }) => code === 'weights' || code === 'few-voters')
-  if (!countsAll && !isExposed && !canSealParts(plan)) return undefined
+  if (!isChosen && !isExposed && !canSealParts(plan)) return undefined
 
   const form = electionForm('publish', uuid, [
     paragraph(translate(say.publication.sealing({ isNamed: false }), texts.tag)),
-    checkbox('countEveryBallot', texts.publish.everyBallot, countsAll),
+    checkbox('countEveryBallot', texts.publish.everyBallot, isChosen),
     submitRow(texts.save, 'secrecy', 'secondary'),
   ])
-  return details(texts.publish.secrecy, form, countsAll || isExposed)
+  return details(texts.publish.secrecy, form, isChosen || isExposed)
 }
 
 async function drawMore(

@@ -48,20 +48,19 @@ async function planAgain(
   request: DeskPageRequest,
   { uuid, members }: DeskElection,
 ): Promise<PublicationPlan | undefined> {
-  const { record } = members[0]!
-  if (isRoster(record)) {
+  const first = members[0]!
+  if (!first.isVotedOn) {
     // A meeting has no draft file. Its only file is the desk's logo.
     const context = await planContext(
       request,
       await organiserFile(request.folder).read(),
       request.folder.path,
     )
-    const roster = { ...record.draft, companion: record.companion!, files: [...context.files!.values()] }
-    return publicationOf({ drafts: [roster] }, context)
+    return planFilesOf(first, context)
   }
 
   const origin = await loadElection(request, (await findPollDraft(request, uuid)) ?? uuid)
   if (!origin?.snapshot.files.hasDraft) return undefined
   const { plan } = await planDraft(request, origin)
-  return plan.ok && plan.value.elections.includes(record.draft.uuid) ? plan.value : undefined
+  return plan.ok && plan.value.elections.includes(first.uuid) ? plan.value : undefined
 }

@@ -30,7 +30,6 @@ export interface CopySource {
   readonly copyInto: (folder: ElectionFolder) => Promise<DraftContent>
 }
 
-const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 
 /** Finds an election, a poll or a series; undefined if it is unknown, or the form cannot show its questions. */
 export async function loadCopySource(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
@@ -57,7 +56,7 @@ async function findContent(
 ): Promise<CopySource | undefined> {
   const { value: group } = await request.network!.group(folder.uuid)
   // The draft of a series still has the mistakes of its corrected papers.
-  const isOutdated = group?.kind === 'papers' && group.members.some(({ corrected }) => corrected.length > 0)
+  const isOutdated = group && !group.only && !group.addsUp && group.lineage.length > group.members.length
   if (isOutdated || !origin.hasDraft) return group && findPublishedSource(request.network!, group)
 
   const draft = await (folder.hasDraft ? folder : origin).draft.read()
@@ -68,48 +67,38 @@ async function findContent(
   }
 }
 
-function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopySource | undefined {
-  const { name, kind, members, missing } = group
-  const records = currentRecords(group)
-  const drafts = collect(records, recordToDraft)
-  if (drafts.length < records.length || missing.length > 0) return undefined
+function findPublishedSource(network: NetworkCache, group: GroupModel): CopySource | undefined {
+  const { name, members, missing, only, addsUp } = group
+  const drafts = collect(members, draftOf)
+  if (drafts.length < members.length || missing.length > 0) return undefined
 
   const copyInto = async ({ path }: ElectionFolder): Promise<DraftContent> => {
     const client = await network.client()
-    const whole = await Array.fromAsync(
-      kind === 'papers' ? records : records.slice(0, 1),
-      async (record, i) =>
-        draftContent.parse(await copyWithFiles(client, record, { ...drafts[i] }, path, `${FILES}/${i + 1}`)),
+    // The electorates of a poll share their ballot.
+    const whole = await Array.fromAsync(addsUp ? members.slice(0, 1) : members, async (member, i) =>
+      draftContent.parse(await copyWithFiles(client, member, { ...drafts[i] }, path, `${FILES}/${i + 1}`)),
     )
-    if (isPaperGroup(group)) return joinPapers(group, whole)
-    return kind === 'poll'
-      ? { ...whole[0]!, name, electorates: members.map((member) => member.name) }
-      : whole[0]!
+    if (addsUp) return { ...whole[0]!, name, electorates: listNames(members) }
+    return only ? whole[0]! : joinPapers(group, whole)
   }
   return { name, isOwn: false, copyInto }
 }
 
 /** Writes a published election as a draft; undefined if the form cannot show its questions. */
-export function recordToDraft(record: ElectionRecord): DraftContent | undefined {
-  if (isRoster(record)) return undefined
-  const fields = contentFields(record)
-  const timeZone = zoneOfElection(record)
-  const times = TIMES.filter((key) => key in fields).map((key) => [
-    key,
-    fieldTime(Date.parse(`${fields[key]}`), timeZone),
-  ])
-  return draftContent.safeParse({ ...fields, ...Object.fromEntries(times), uuid: '', timeZone }).data
+export function draftOf(member: Member): DraftContent | undefined {
+  const fields = localFields(member, zoneOfElection(member))
+  return fields && draftContent.safeParse({ ...fields, uuid: '' }).data
 }
 
-function joinPapers(group: PaperGroup, drafts: readonly DraftContent[]): DraftContent {
-  const { series } = group
+export const recordToDraft = (election: Member['record']): DraftContent | undefined => draftOf(toMember(election))
+
+function joinPapers({ members, lineage }: GroupModel, drafts: readonly DraftContent[]): DraftContent {
+  const series = lineage[0]!.series as PaperSeries
   const paperHeads = drafts.flatMap(({ name, questions }, paper) =>
     questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
   )
 
-  const ofName = currentRecords(group).map((record) =>
-    selectTranslations(new Set([series.name]), companionOf(record).translations),
-  )
+  const ofName = members.map((member) => translateSeriesName(member, series.name))
   let translations: DraftContent['translations']
   for (const [tag, pairs] of [...ofName, ...drafts.map((draft) => draft.translations)].flatMap((part) =>
     Object.entries(part ?? {}),

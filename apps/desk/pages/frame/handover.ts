@@ -35,9 +35,7 @@ export async function handoverForm(
   const { texts } = request
   const ownKey = await heldKey(request.folder, 'registrar')
   const offices = await request.network!.knownOffices()
-  const others = registrarsOf(slowest!.record).filter(
-    (key) => ownKey === undefined || !equalBytes(key, ownKey),
-  )
+  const others = slowest!.registrars.filter((key) => !isSameKey(key, ownKey))
   const names = formatOf(texts).names(others.map((key) => nameOf(offices, 'registrar', key)))
 
   return electionForm(path, uuid, [
@@ -85,6 +83,6 @@ function describeHandover(
   { uuid, snapshot }: DeskElection,
   step: string,
 ): HandoverStep {
-  const registrars = registrarsOf(snapshot.slowest!.record)
+  const { registrars } = snapshot.slowest!
   return { networkId: network!.trust.networkId, election: uuid, step, registrars }
 }

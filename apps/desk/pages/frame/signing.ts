@@ -50,6 +50,8 @@ export interface ActSigning<P extends ActPlan, Outcome = unknown>
   readonly onApproved?: (plan: ApprovedPlan<P>, session: ApprovedSession) => Promise<unknown>
   /** Notes the outcome in the desk's files. It must not refuse, because the act is signed. */
   readonly onSigned?: (outcome: Outcome, session: ApprovedSession) => Promise<unknown>
+  /** Takes back what `onApproved` has saved. It rethrows the error, unless the act has taken effect anyway. */
+  readonly onFailed?: (error: unknown, session: ApprovedSession) => Promise<void>
   /** The page that takes the form, and the fields from which it plans again. */
   readonly path: string
   readonly fields: Readonly<Record<string, string>>
@@ -111,7 +113,13 @@ export async function signAct<P extends ActPlan, Outcome>(
         const approved = approve(acceptDisclosure(plan, accepting, session.key), shown)
         const approving = { ...session, approved }
         await signing.onApproved?.(approved, approving)
-        const outcome = await act.sign(approved, approving)
+        let outcome: Outcome
+        try {
+          outcome = await act.sign(approved, approving)
+        } catch (error) {
+          if (signing.onFailed === undefined) throw error
+          return signing.onFailed(error, approving)
+        }
         await signing.onSigned?.(outcome, approving).catch((error: unknown) => {
           throw new Refusal('not-noted', say.signing.notNoted).causedBy(error)
         })

@@ -19,12 +19,12 @@ export function inZone(request: DeskPageRequest, timeZone: string | undefined): 
   return { ...request, texts: { ...request.texts, timeZone } }
 }
 
-/** Like {@link electionZone}, but reads the record. */
+/** Like {@link electionZone}, but reads the election. */
 export async function fetchZone(request: DeskPageRequest, uuid: string): Promise<string> {
-  return electionZone(request, uuid, await request.network!.record(uuid))
+  return electionZone(request, uuid, await request.network!.member(uuid))
 }
 
-/** Finds the zones for a list of elections. Reads only the newest records, because each takes a request. */
+/** Finds the zones for a list of elections. Reads only the newest elections, because each takes a request. */
 export async function loadZones(
   request: DeskPageRequest,
   uuids: readonly string[],

@@ -72,7 +72,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   const { texts, folder } = request
   const copy = await requireFile(request, form, 'copy')
 
-  const isCopy =
+  const isSame =
     copy.bytes.length <= MAX_KEY_FILE_BYTES && (await verifyKeyBackup(folder, copy.bytes)) !== undefined
-  return isCopy ? { goTo: 'backup' } : refuseForm({ copy: texts.keys.badCopy })
+  return isSame ? { goTo: 'backup' } : refuseForm({ copy: texts.keys.badCopy })
 }

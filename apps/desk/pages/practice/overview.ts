@@ -67,11 +67,11 @@ export function beginSample(request: DeskPageRequest): Promise<void> {
 async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
   const { texts, folder, network } = request
   const t = texts.practice
-  const records = liveAmong(await network!.records(await electionsIn(folder))).sort(
-    (a, b) => b.draft.opensAt - a.draft.opensAt,
+  const members = liveAmong(await network!.knownMembers(await electionsIn(folder))).sort(
+    (a, b) => b.planned.opensAt - a.planned.opensAt,
   )
-  const ownBallots = await mapAsync(records, (record) => hasClerkVoted(request, record))
-  const version = [...records.map(statusOf), ...ownBallots].join()
+  const ownBallots = await mapAsync(members, (member) => hasClerkVoted(request, member))
+  const version = [...members.map(({ status }) => status), ...ownBallots].join()
 
   return {
     title: t.title,
@@ -79,7 +79,7 @@ async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
       workReport(request, OVERVIEW),
       block(
         { id: 'elections', 'data-follows': OVERVIEW, 'data-version': version },
-        await mapAsync(records, (record, i) => electionSection(request, record, ownBallots[i])),
+        await mapAsync(members, (member, i) => electionSection(request, member, ownBallots[i])),
       ),
       heading(t.real),
       paragraph(t.realStory),
@@ -99,25 +99,23 @@ async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
 /** Draws one election: how many people have voted, and the clerk's next step. */
 export async function electionSection(
   request: DeskPageRequest,
-  record: ElectionRecord,
+  member: Member,
   hasVoted = false,
 ): Promise<Html> {
   const t = request.texts.practice
-  const { electronic, paper } = summariseTurnout(record)
-  const election = record.draft.uuid
+  const election = member.uuid
   const [page = ''] = (await request.folder.settings.read()).page
-  const steps = takesBallots(record)
-    ? [await votingStep(request, record, page, hasVoted), closingStep(request, record, hasVoted)]
+  const steps = takesBallots(member)
+    ? [await votingStep(request, member, page, hasVoted), closingStep(request, member, hasVoted)]
     : []
 
   return section({}, [
-    heading(userText(record.draft.name)),
-    // Only the motions of a meeting take ballots.
-    !isRoster(record) &&
-      paragraph(t.voted({ count: electronic + paper }), { id: `voted-${election}`, 'data-live': true }),
+    heading(userText(member.title)),
+member.isVotedOn &&
+      paragraph(t.voted({ count: countPracticeVoters(member) }), { id: `voted-${election}`, 'data-live': true }),
     hasVoted ? steps.toReversed() : steps,
-    awaitsCount(record) && buttonLine('election', election, request.texts.continue),
-    hasResult(record) && resultStep(request, record),
+    awaitsCount(member) && buttonLine('election', election, request.texts.continue),
+    hasResult(member) && resultStep(request, member),
     list([
       linkToPage('election', election, t.tasks),
       link(writeLink({ page: 'results', id: election }, page), t.observe, NEW_TAB),
@@ -127,12 +125,11 @@ export async function electionSection(
 
 async function votingStep(
   { texts, folder: desk }: DeskPageRequest,
-  { draft, voted }: ElectionRecord,
+  { uuid, voted }: Member,
   page: string,
   hasVoted: boolean,
 ): Promise<PageContent> {
   const t = texts.practice
-  const { uuid } = draft
   const folder = new ElectionFolder(desk, uuid)
   const [clerk, ...neighbours] = await loadCodeHolders(folder)
   if (clerk === undefined) return undefined
@@ -153,22 +150,21 @@ async function votingStep(
 }
 
 /** Leads to the result, and once that is declared, to its declaration. */
-function resultStep({ texts }: DeskPageRequest, { draft, ending }: ElectionRecord): Html {
-  const { uuid } = draft
+function resultStep({ texts }: DeskPageRequest, { uuid, status, waitsFor }: Member): Html {
   const { result } = texts.practice
   const { declare, declaration } = texts.elections.tasks
-  if (ending?.declaration)
+  if (status === 'declared')
     return actions(linkButton(linkTo('declaration', uuid), declaration), sideButton('result', uuid, result))
-  return actions(linkButton(linkTo('result', uuid), result), ending && sideButton('declare', uuid, declare))
+  return actions(linkButton(linkTo('result', uuid), result), waitsFor !== undefined && sideButton('declare', uuid, declare))
 }
 
 function closingStep(
   { texts: { practice: t }, now }: DeskPageRequest,
-  record: ElectionRecord,
+  member: Member,
   isNext: boolean,
 ): PageContent {
-  if (faultOfChange(record, { kind: 'close' }, now) !== undefined) return remark(t.cannotClose)
-  return electionForm(OVERVIEW, record.draft.uuid, [
+  if (!canClosePractice(member, now)) return remark(t.cannotClose)
+  return electionForm(OVERVIEW, member.uuid, [
     subheading(isNext ? t.now : t.second),
     paragraph(t.closeStory),
     submitRow(t.close, 'close', isNext ? undefined : 'secondary'),

@@ -55,7 +55,7 @@ async function drawRegister(
     title,
     errors,
     body: [
-      election.slowest!.record.draft.registrars.length > 1 && [
+      election.slowest!.draftedRegistrars.length > 1 && [
         paragraph(t.story),
         await handoverForm(request, election, 'register', errors),
       ],

@@ -14,9 +14,8 @@ import { listBelow } from '../parts.ts'
 import { recordName, translateAll } from '../phrases.ts'
 
 /** Whether an election is one ballot paper of a series, and no copy. */
-export function isSinglePaper(election: GroupSelection): boolean {
-  const record = ownRecord(election)
-  return record !== undefined && companionOf(record).series?.kind === 'papers'
+export function isSinglePaper({ single, group }: PublishedElection): boolean {
+  return single?.series !== undefined && group?.roster === undefined
 }
 
 export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): HtmlPart {
@@ -47,9 +46,9 @@ export function allotmentHtml(
 }
 
 /** Links to each paper's list of the people who have voted. */
-export function attendanceLinks(texts: Texts, papers: ElectionGroup): PageContent {
-  const rows = currentRecords(papers).map((record) =>
-    rowLink(linkTo('attendance', record.draft.uuid), recordName(record), texts.attendance.title),
+export function attendanceLinks(texts: Texts, { members }: GroupModel): PageContent {
+  const rows = members.map(({ uuid, title }) =>
+    rowLink(linkTo('attendance', uuid), userText(title), texts.attendance.title),
   )
   return listBelow(heading(texts.papers.title), rows, 'tasks')
 }

@@ -31,9 +31,9 @@ export function detourOf(election: DeskElection, path: string): PageResponse | u
   const { uuid, papers, group, holderId, slowest } = election
   if (papers !== undefined || !OF_ALL.includes(path) || slowest === undefined) return undefined
 
-  const { record } = slowest
-  if (group?.kind === 'papers' && !isCorrectedElectionCopy(record)) return goToPage(path, group.id)
+  const { codesId, roll, corrects } = slowest
+  if (codesId !== uuid && codesId === group?.id) return goToPage(path, codesId)
   // A copy without a roll has no place yet, and its voters are prepared under its own id.
-  const hasLostPlace = holderId !== uuid && (record.roll !== undefined || !isCorrectedElectionCopy(record))
+  const hasLostPlace = holderId !== uuid && (roll !== undefined || corrects === undefined)
   return hasLostPlace ? goToPage(path, holderId) : undefined
 }

@@ -96,7 +96,7 @@ export function wordQuestions(
   locale: ViewLocale,
   appearance: Appearance = companionOf(election).appearance ?? {},
 ): WordedBallot {
-  if (isRoster(election)) return {}
+  if (maxMotionsOf(election) !== undefined) return {}
 
   const t = locale.office.terms
   const { rules } = companionOf(election)

@@ -15,6 +15,7 @@ import { areDifferencesPlain, viewDifferences } from './differences.ts'
 import type { PublicationPlan } from './plan.ts'
 import { asElection } from './preview.ts'
 import { hasLetters, viewDrafts, viewDraftsBackground } from './view.ts'
+import { isChangeable } from '../requests/subjects.ts'
 
 /** The steps that one signature covers. The first two are hashes of plans. */
 interface CorrectionSteps {
@@ -86,4 +87,18 @@ export function viewWithdrawn(record: ElectionRecord, copy: ElectionDraft = show
           t.correction.withdrawn({ name: name(withdrawnName(withdrawal, shownDraft(record))) }),
     )
   )
+}
+
+/** Returns an election as a cancellation would leave it; unchanged if the registrars cannot cancel it. */
+export function afterCancelling(member: Member, now: number): Member {
+  const { record } = member
+  if (!isChangeable(record, now)) return member
+  // Without the time, an abandoned election with a board looks like one that has reached its count.
+  return memberOf({
+    record: {
+      ...record,
+      phase: 'abandoned',
+      course: { ...record.course, cancelledAt: now },
+    } as ElectionRecord,
+  })
 }

@@ -117,6 +117,8 @@ export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, '
   readonly namesakes: readonly ElectionSummary[]
   /** How many voters of the list get each ballot paper. */
   readonly allotted?: readonly number[] | undefined
+  /** The maximum number of motions, if the plan publishes a meeting. */
+  readonly motions?: number | undefined
   /** The size of the list of voters. */
   readonly voters?: number | undefined
   /** What only a front end knows: its polling place, its own offer to count every ballot, and its documents' links. */
@@ -360,7 +362,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
   ])
   const namesakes = findNamesakes(drafts, json, context.liveElections)
   // People vote in a meeting while it lasts, however soon or short that is.
-  const isMeeting = isRoster(asElection(first))
+  const motions = maxMotionsOf(asElection(first))
 
   return {
     ...more,
@@ -379,11 +381,12 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
       ...drafts.flatMap(seatWarnings),
       ...drafts.flatMap(budgetWarnings),
       ...signerWarnings(drafts, poll?.names ?? [], context.genesis),
-      ...(isMeeting ? [] : timeWarnings(more, first, timeZone, now)),
+      ...(motions ? [] : timeWarnings(more, first, timeZone, now)),
       ...zoneWarnings(timeZone, now),
     ],
     namesakes,
     custodies,
+    motions,
     voters: poll ? undefined : (context.list?.voters ?? context.listed)?.length,
     allotted: papers && context.list && allot(papers.series, context.list).places.map(({ length }) => length),
   }

@@ -40,10 +40,6 @@ export function provisionsPreview(election: WithCompanion, timeZone: string): re
   return lines.length === 0 ? [] : ['', ...lines.map(oneLine)]
 }
 
-/** Whether an election is part of a poll, or becomes one if its administrator drafts the other electorates. */
-export function mayBeElectorate(uuid: string): boolean {
-  return pollIdIn(uuid) !== undefined
-}
 
 /** Returns the lines about the rules of the whole election. */
 export function quorumPreview(uuid: string, rules: ElectionRules | undefined): readonly string[] {

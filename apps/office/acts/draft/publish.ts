@@ -59,9 +59,25 @@ export async function fetchPlanContext(
     hasUnequalWeights: list && hasUnequalWeights(list.voters),
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
-    findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,
-    fetchFiles: (record) => fetchPublished(client, record),
+    ...lookUpIn(async () => client, (uuid) => unlessUnknown(client.election(uuid))),
   }
+}
+
+/** Returns the ways in which a plan reads other elections and their files. */
+export function lookUpIn(
+  connect: () => Promise<Client>,
+  find: (uuid: string) => Promise<Pick<Member, 'record'> | undefined>,
+): Pick<PlanContext, 'findRecord' | 'fetchFiles'> {
+  return {
+    findRecord: async (uuid) => (await find(uuid))?.record,
+    fetchFiles: async (record) => fetchPublished(await connect(), record),
+  }
+}
+
+/** Plans a published election once more, so that the files of `context` can be sent for it. */
+export function planFilesOf({ record }: Member, context: PlanContext): PublicationPlan {
+  const draft = { ...record.draft, companion: record.companion!, files: [...context.files!.values()] }
+  return publicationOf({ drafts: [draft] }, context)
 }
 
 /** Fails if the file states the uuid of an existing election, unless the plan repeats an earlier run. */
@@ -190,7 +206,7 @@ function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, el
 /** Fails if an election already has the poll's id. */
 async function requireOwnId(session: SigningSession, id: string): Promise<void> {
   const { client } = session
-  if (!(await asResult(client.election(id))).ok || (await client.group(id)).kind === 'poll') return
+  if (!(await asResult(client.election(id))).ok || (await fetchModel(client, id)).addsUp) return
   const { name } = (await fetchOwnRecord(session, id)).draft
   throw new Refusal('election-exists', t.pollId({ name }))
 }

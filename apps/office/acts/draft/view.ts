@@ -46,10 +46,9 @@ function viewPublication(plan: PublicationPlan): View {
   const t = say.publication
   const { poll, original } = plan
   const first = plannedRecords(plan)[0]!
-  const isMeeting = companionOf(first).series?.kind === 'meeting'
   return {
     title: t.title,
-    action: poll ? t.publishPoll({ count: poll.names.length }) : isMeeting ? t.publishMeeting : t.publish,
+    action: poll ? t.publishPoll({ count: poll.names.length }) : plan.motions ? t.publishMeeting : t.publish,
     parts: [viewDrafts(plan), original && viewDifferences([original], [first])],
     details: viewDraftsBackground(plan),
   }
@@ -84,10 +83,9 @@ export function viewDraftsBackground(plan: PublicationPlan): Part {
 /** Shows the ballots, and then the terms, so that no long text pushes the times away. */
 export function viewDrafts(plan: PublicationPlan): Part {
   const t = say.publication
-  const { json, poll, papers, voters, paperPlace } = plan
+  const { json, poll, papers, voters, paperPlace, motions } = plan
   const terms = listTerms(plan)
   const first = terms[0]!
-  const { series } = companionOf(first.election)
   const makers = unique(collect(terms, ({ custody }) => custody.maker))
   // The electorates of a poll share their ballot, which has the poll's name.
   const name = poll && isFields(json) ? String(json.name) : first.election.draft.name
@@ -97,10 +95,10 @@ export function viewDrafts(plan: PublicationPlan): Part {
     viewBallots(papers ? terms : [ballot], papers?.series),
     viewPowers(terms, [
       poll !== undefined && [t.groups, joinTexts(poll.names, ', ')],
-      makers.length > 0 && series?.kind !== 'meeting' && [t.maker, joinTexts(makers, ', ')],
+      makers.length > 0 && !motions && [t.maker, joinTexts(makers, ', ')],
       paperPlace !== undefined && [t.paperPlace, paperPlace],
       voters !== undefined && [say.terms.voters, `${voters}`],
-      series?.kind === 'meeting' && [t.motions, `${series.motions}`],
+      motions !== undefined && [t.motions, `${motions}`],
     ]),
     canSealParts(plan) && !plan.offersEveryBallot && t.sealing({ isNamed: true }),
     viewEnrolment(plan, first),
@@ -112,8 +110,12 @@ export function viewDrafts(plan: PublicationPlan): Part {
 
 /** Whether a result will have parts, of which the small ones stay sealed. */
 export function canSealParts({ content, poll }: PublicationPlan): boolean {
-  const election = asElection(content.drafts[0]!)
-  return !countsEveryBallot(election) && !isWholeResult(election, poll !== undefined)
+  return !countsAll({ content }) && !isWholeResult(asElection(content.drafts[0]!), poll !== undefined)
+}
+
+/** Whether the drafts ask for the count of every ballot, however few there are. */
+export function countsAll({ content }: Pick<PublicationPlan, 'content'>): boolean {
+  return countsEveryBallot(asElection(content.drafts[0]!))
 }
 
 export function hasLetters({ json }: PublicationPlan): boolean {

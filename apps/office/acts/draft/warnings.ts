@@ -103,3 +103,11 @@ export function zoneWarnings(timeZone: string, now: number): Problem[] {
   const old = !isUtc(timeZone) && listRuntimeWarnings(now).find(({ code }) => code === 'old-time-zones')
   return old ? [{ code: old.code, message: say.publish.oldTimeZones, advice: old.advice }] : []
 }
+
+/** Warns if a list has fewer voters than the count or an early end needs ballots. */
+export function minimumWarnings(draft: AccompaniedDraft, voters: number = Infinity): Problem[] {
+  const { leastBallots = 0, closing } = provisionsOf(asElection(draft))
+  const isEarly = voters >= leastBallots && closing !== undefined && closing.earliest < draft.closesAt
+  const least = isEarly ? closing.leastVoters : leastBallots
+  return voters < least ? [{ code: 'roll-too-short', message: say.ending.belowMinimum({ voters, least, isEarly }) }] : []
+}

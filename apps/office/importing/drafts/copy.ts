@@ -130,7 +130,7 @@ export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boo
 /** Says why no copy can correct an election; undefined if one can. The refusal begins with `name`. */
 export function findCopyObstacle(
   { record }: Pick<Member, 'record'>,
-  name: string = electionName(record),
+  name = `${record.draft.uuid} "${record.draft.name}"`,
 ): Refusal | undefined {
   const { series } = companionOf(record)
   const member = membershipOf(record)
@@ -145,19 +145,6 @@ export function findCopyObstacle(
   return successor ? uncorrectable(name, 'corrected', successor) : undefined
 }
 
-/** Returns an election as a cancellation would leave it; unchanged if the registrars cannot cancel it. */
-export function afterCancelling(member: Member, now: number): Member {
-  const { record } = member
-  if (!isChangeable(record, now)) return member
-  // Without the time, an abandoned election with a board looks like one that has reached its count.
-  return memberOf({
-    record: {
-      ...record,
-      phase: 'abandoned',
-      course: { ...record.course, cancelledAt: now },
-    } as ElectionRecord,
-  })
-}
 
 /** Returns an election's content, and writes down each term in which it differs from the defaults. */
 function keptFields(record: ElectionRecord): Fields {
@@ -328,4 +315,17 @@ function quorumText({ counts, needs }: TurnoutQuorum, scale?: number): string {
 /** Like {@link findCopyObstacle}, as the end of a sentence. */
 export function whyUncorrectable(record: ElectionRecord): string | undefined {
   return findCopyObstacle({ record }, '')?.message.trim()
+}
+
+/** Like {@link contentFields}, with times as a form has them. Undefined for an election that asks no question. */
+export function localFields(member: Member, timeZone: string): Fields | undefined {
+  const fields = contentFields(member.record)
+  const times = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing'].filter((key) => key in fields)
+  const local = objectFrom(times, (key) => fieldTime(Date.parse(`${fields[key]}`), timeZone))
+  return member.isVotedOn ? { ...fields, ...local, timeZone } : undefined
+}
+
+/** Returns the translations of the name that a ballot paper shares with the others. */
+export function translateSeriesName({ record }: Member, name: string): Translations | undefined {
+  return selectTranslations(new Set([name]), companionOf(record).translations)
 }

@@ -118,7 +118,7 @@ function parseDraft(
       `the list of voters has finer numbers of votes; write weightScale: ${scale}`,
       say.scale.newDraft({ scale: `${scale}` }),
     )
-  if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
+  if (rules !== undefined && mayBeElectorate(file.uuid ?? ''))
     rejectDraft('"uuid": only the electorates of a poll have this length; choose another one')
 
   if (genesis.registrars.every(isVacancy))

@@ -89,3 +89,10 @@ export function identifyDrafts(
     return identified
   })
 }
+
+/** Notes the problems of the names of a poll's electorates. */
+export function checkElectorates(electorates: readonly string[], field: DraftField): void {
+  const name = findLookalike(electorates)
+  if (name !== undefined) field.note('groups-same', { name })
+  else if (pollFault({ poll: '', electorates })) field.note('groups-invalid', { max: MAX_ELECTORATES })
+}

@@ -64,13 +64,11 @@ export function rescaleList<T extends VoterList>(list: T, scale: bigint | number
  * the proportions of the weights count. For an exchange, `election` is the election that it belongs to.
  */
 export function requiredScale(record: ElectionRecord, election: ElectionRecord = record): bigint | undefined {
-  const { rules, provisions, corrects = '' } = companionOf(election)
+  const { rules, provisions } = companionOf(election)
   const hasOtherNumbers =
     provisions?.paper !== false ||
     exchangeIn(record.draft.questions) !== undefined ||
-    (pollIdIn(election.draft.uuid) ?? pollIdIn(corrects) ?? election.ending?.electorates) !== undefined ||
-    // A motion can get a fixed quorum later.
-    membershipOf(election)?.series.kind === 'meeting' ||
+    sharesWeights(election) ||
     rules?.eligible !== undefined ||
     (rules?.quorum?.counts === 'weights' && typeof rules.quorum.needs === 'number') ||
     rules?.questions.some((rule) => 'minimumVotes' in rule)

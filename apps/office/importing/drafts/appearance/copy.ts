@@ -32,14 +32,15 @@ interface CopiedQuestion {
   readonly lists?: readonly { readonly name: string; readonly candidates: readonly string[] }[]
 }
 
-/** Returns `copy` with the appearance of `record`, for a file in `directory`. Saves the files in `folder` there. */
+/** Returns `copy` with the appearance of an election, for a file in `directory`. Saves the files in `folder` there. */
 export async function copyWithFiles(
   client: Client,
-  record: ElectionRecord,
+  election: Member | ElectionRecord,
   copy: Fields,
   directory: string,
   folder: string,
 ): Promise<Fields> {
+  const { record } = toMember(election)
   const { appearance, translations } = companionOf(record)
   if (appearance === undefined) return copy
 

@@ -16,10 +16,24 @@ export interface PublishedFiles {
 }
 
 /** Fails with `files-missing` or `file-invalid` unless voters can load every file. */
-export async function fetchPublished(client: Client, record: ElectionRecord): Promise<PublishedFiles> {
+export async function fetchPublished(client: Client, election: Member | ElectionRecord): Promise<PublishedFiles> {
+  const { record } = toMember(election)
   const documents: (Uint8Array | undefined)[] = []
   for (const i of record.draft.questions.keys()) documents.push(await client.document(record, i))
   return { logo: await client.logo(record), booklet: await client.booklet(record), documents }
+}
+
+/** Fetches the document of one question; undefined if it has none. */
+export async function fetchDocument(client: Client, uuid: string, question: number): Promise<Uint8Array | undefined> {
+  return client.document((await client.election(uuid)).record, question)
+}
+
+export function appearanceOf({ record }: Member): Appearance | undefined {
+  return companionOf(record).appearance
+}
+
+export function toMember(election: Member | ElectionRecord): Member {
+  return 'record' in election ? election : memberFor(election)
 }
 
 export function logoName(logo: Picture): string {

@@ -16,8 +16,9 @@ import {
   savePublicRecord,
 } from '../../office/documents/report/certified.ts'
 import { fetchDeclarationPage } from '../../office/documents/report/declaration.ts'
+import { stateOf } from '../../office/documents/report/result-state.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
-import { afterwardsFile, type ClosingSteps, isCurrent, loadAfterwards, stateOf } from '../store/afterwards.ts'
+import { afterwardsFile, type ClosingSteps, isCurrent, loadAfterwards } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { hasMisprint, keepSuperseded } from '../store/superseded.ts'

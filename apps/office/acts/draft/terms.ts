@@ -30,11 +30,11 @@ import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/type
 import { say } from '../../base/diagnostics/message.ts'
 import { VOTING_FAIR_MS } from '../../base/limits.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
+import { mayBeElectorate } from '../../importing/drafts/group-rules.ts'
 import { keepDaysOf } from '../../importing/drafts/provisions.ts'
 import { type Part, type Text, type ViewLocale, wordText, zoneOfElection } from '../view.ts'
 import type { ShownBallot } from './ballot.ts'
 import { byElectorate } from './plan.ts'
-import { mayBeElectorate } from './preview.ts'
 
 export interface Terms extends ShownBallot {
   readonly custody: Custody

@@ -8,7 +8,6 @@ import {
   resultTable,
   summaryHtml,
 } from '../../../../apps/desk/pages/results/tables.ts'
-import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { resultText } from '../../../../apps/office/base/terminal/result-text.ts'
 import { countBudget } from '../../../../apps/office/counting/budgets/count-budget.ts'
@@ -17,6 +16,7 @@ import { figuresOf, type ReportContent } from '../../../../apps/office/documents
 import { ENGLISH } from '../../../../apps/office/documents/report/locale.ts'
 import { resultSections } from '../../../../apps/office/documents/report/result.ts'
 import { compareResults } from '../../../../apps/office/documents/report/result-facts.ts'
+import { stateOf } from '../../../../apps/office/documents/report/result-state.ts'
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { decide } from '../../../../client/verdict/decide.ts'

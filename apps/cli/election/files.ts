@@ -1,11 +1,11 @@
 /** `psephos election files`: saves an election's logo, pictures and documents, and shows its statements. */
 
-import { shownDraft } from '../../../core/ledger/record/companion.ts'
 import { requireFree } from '../../office/base/files/read-write.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { fetchPublished, savePublished } from '../../office/importing/drafts/appearance/published.ts'
 import { profileLines } from '../../office/importing/drafts/appearance/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -1,7 +1,7 @@
 /** Reads a draft file, shows its plan at the terminal, and publishes it. */
 
 import { dirname } from 'node:path'
-import type { CertifiedElection } from '../../../client/types.ts'
+import type { CertifiedMember } from '../../../client/group/member.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../../office/acts/draft/earlier-run.ts'
 import type { PublicationPlan } from '../../office/acts/draft/plan.ts'
 import { importProjects } from '../../office/acts/draft/project-files.ts'
@@ -12,6 +12,7 @@ import { ofFile } from '../../office/base/error.ts'
 import { loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts'
 import { loadStructured } from '../../office/importing/tables/yaml-or-json.ts'
 import type { VoterFileOptions } from '../../office/importing/voters/voters-file.ts'
+import { fetchMember } from '../../office/network/queries/members.ts'
 import { type WeightReport, weightReport } from '../../office/register/codes/weight-report.ts'
 import { requireAllotment } from '../../office/register/rolls/series/allot.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'

@@ -3,11 +3,12 @@
 import { createUuid } from '../../../core/election/setup/election.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
+import { afterCancelling } from '../../office/acts/draft/correction.ts'
 import type { PlanContext } from '../../office/acts/draft/plan.ts'
+import { lookUpIn } from '../../office/acts/draft/publish.ts'
 import { isChangeable } from '../../office/acts/requests/subjects.ts'
 import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts'
-import { fetchPublished } from '../../office/importing/drafts/appearance/published.ts'
 import type { DraftFileContext } from '../../office/importing/drafts/draft-file.ts'
 import { lacksSecrecy } from '../../office/network/require-version.ts'
 import { type DraftContent, fieldsIn } from '../store/draft.ts'
@@ -45,10 +46,13 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
     administrator: held ?? network.members.administrators[0]!.publicKey,
     offices: await network.knownOffices(),
     files: await loadDraftFiles(file, directory),
-    ...lookUpIn(() => network.client(), async (uuid) => {
-      const member = await network.member(uuid)
-      // A correction is checked in full before its original is cancelled.
-      return member && uuid === fieldsIn(file).corrects ? afterCancelling(member, desk.now) : member
-    }),
+    ...lookUpIn(
+      () => network.client(),
+      async (uuid) => {
+        const member = await network.member(uuid)
+        // A correction is checked in full before its original is cancelled.
+        return member && uuid === fieldsIn(file).corrects ? afterCancelling(member, desk.now) : member
+      },
+    ),
   }
 }

@@ -10,8 +10,6 @@ import type { AnyQuestion } from '../../../core/election/question-types.ts'
 import { CHOOSERS } from '../../../core/election/rules/choice.ts'
 import { MAX_LABEL_LENGTH, MAX_SERIES, MAX_STATEMENT_LENGTH } from '../../../core/election/rules/limits.ts'
 import { isPlainLine } from '../../../core/election/rules/provisions.ts'
-import { MAX_ELECTORATES } from '../../../core/ledger/limits.ts'
-import { pollFault } from '../../../core/ledger/record/verify-poll.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { CONTACT_LENGTH_MAX } from '../../office/base/limits.ts'
@@ -19,7 +17,7 @@ import { DEFAULT_TERMS, hasCodes } from '../../office/importing/drafts/default-t
 import { collectProblems, type DraftField } from '../../office/importing/drafts/draft-field.ts'
 import { checkContent } from '../../office/importing/drafts/draft-file.ts'
 import { readTrustees } from '../../office/importing/drafts/draft-trustees.ts'
-import { findLookalike } from '../../office/importing/drafts/labels.ts'
+import { checkElectorates } from '../../office/importing/drafts/poll-file.ts'
 import { checkWithoutLetters } from '../../office/importing/drafts/provisions.ts'
 import { questionsError, trusteesError } from '../../office/importing/drafts/return-codes.ts'
 import { nameKey } from '../../office/importing/voters/names.ts'
@@ -101,7 +99,6 @@ function checkStatements(answers: readonly DraftAnswer[], field: DraftField): vo
     checkStatements(candidates, field.at(k, 'candidates'))
   }
 }
-
 
 /** Refuses a group that one registrar would run alone, although the network has a second. */
 function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField): void {

@@ -142,7 +142,6 @@ export async function beginSending(
   await storeTranslations(plan, desk.folder.path)
   if (series) await moveVoters(folder, series)
   if (plan.poll) await deleteLists(folder)
-
 }
 
 /** Lets the clerk edit a draft that the network has refused. Rethrows the error, unless the election exists. */

@@ -1,19 +1,13 @@
 /** Uses `afterwards.json` to record which steps the clerk has completed after the election. */
 
 import * as z from 'zod'
-import { recordFigures } from '../../../client/queries/record-figures.ts'
+import type { Member } from '../../../client/group/member.ts'
 import type { ElectionFigures } from '../../../client/result/figures.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { mapAsync } from '../../../core/base/lists.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
-import { sha256Hex } from '../../../core/crypto/hash.ts'
-import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'
-import { companionOf } from '../../../core/ledger/record/companion.ts'
-import { closingOf, votersOnPaper } from '../../../core/ledger/record/course.ts'
-import { isDisposed } from '../../../core/ledger/record/disposal.ts'
-import { statusOf } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { isTooOld } from '../../office/network/require-version.ts'
+import { figuresAfterRecount, mayBeMiscounted, stateOf } from '../../office/documents/report/result-state.ts'
+import { toMember } from '../../office/importing/drafts/appearance/published.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
@@ -70,15 +64,21 @@ export function loadAfterwards(folder: ElectionFolder): Promise<ClosingSteps> {
   return afterwardsFile(folder).read()
 }
 
-
-
 /** Returns the time of the latest printed declaration of these elections, unless that print may be wrong. */
-export function printedAt(after: ClosingSteps, members: readonly (Member | Member['record'])[]): number | undefined {
-  return after.isPrintedByBallots || !members.map(toMember).some(mayBeMiscounted) ? after.printedDeclaration : undefined
+export function printedAt(
+  after: ClosingSteps,
+  members: readonly (Member | Member['record'])[],
+): number | undefined {
+  return after.isPrintedByBallots || !members.map(toMember).some(mayBeMiscounted)
+    ? after.printedDeclaration
+    : undefined
 }
 
 /** Whether the last recount and its report are up to date. */
-export function isCurrent({ record: recount, calls = 0 }: ClosingSteps, member: Member | Member['record']): boolean {
+export function isCurrent(
+  { record: recount, calls = 0 }: ClosingSteps,
+  member: Member | Member['record'],
+): boolean {
   return recount?.state === stateOf(member) && (recount.calls ?? 0) === calls
 }
 
@@ -96,7 +96,10 @@ export async function isRecounted(
 }
 
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
-export async function loadFigures(folder: ElectionFolder, member: Member | Member['record']): Promise<ElectionFigures> {
+export async function loadFigures(
+  folder: ElectionFolder,
+  member: Member | Member['record'],
+): Promise<ElectionFigures> {
   const after = await loadAfterwards(folder)
   return figuresAfterRecount(toMember(member), after.record?.problem !== undefined)
 }
@@ -105,9 +108,12 @@ export async function loadFigures(folder: ElectionFolder, member: Member | Membe
  * Returns the last day on which the election can be contested. Unless the clerk has set that day, it is
  * `CONTEST_MS` after voting closes.
  */
-export function contestDay({ contestUntil }: Partial<ClosingSteps>, member: Member | Member['record']): string {
+export function contestDay(
+  { contestUntil }: Partial<ClosingSteps>,
+  member: Member | Member['record'],
+): string {
   const { closesAt, cancelledAt = closesAt } = toMember(member)
-  return contestUntil ?? isoTime((cancelledAt) + CONTEST_MS).slice(0, 10)
+  return contestUntil ?? isoTime(cancelledAt + CONTEST_MS).slice(0, 10)
 }
 
 /** Returns the groups of private files ({@link FILE_GROUPS}) that are not deleted yet. */

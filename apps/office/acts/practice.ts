@@ -1,12 +1,18 @@
 /** The acts of a practice election, which need no preview: ballots of invented voters, and an early end. */
 
-import { asResult } from '../../../client/error.ts'
-import { assert } from '../../../core/base/assert.ts'
+import type { Member } from '../../../client/group/member.ts'
+import { summariseTurnout } from '../../../client/queries/record-figures.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
-import { takesBallots } from '../../../core/ledger/record/status.ts'
+import { faultOfChange } from '../../../core/ledger/changes/allowed.ts'
+import { awaitsCount, hasResult, takesBallots } from '../../../core/ledger/record/status.ts'
 import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
+import { makeRandomBallot } from '../base/random-ballot.ts'
+import type { NetworkConnection } from '../network/connection.ts'
+import type { SigningSession } from '../network/session.ts'
+import { sendAndWait } from '../network/transactions.ts'
+import { planRequests } from './requests/requests.ts'
+import { sendRequests } from './requests/send.ts'
 
 /** Returns how many people have voted, online or on paper. */
 export function countPracticeVoters({ record }: Member): number {
@@ -34,7 +40,8 @@ export async function castRandomBallots(
   }
 
   const expected = record.voted + ballots.length
-  if (ballots.length > 0) await sendAndWait(connection, uuid, ballots, ({ voted }) => voted >= expected, timeoutS)
+  if (ballots.length > 0)
+    await sendAndWait(connection, uuid, ballots, ({ voted }) => voted >= expected, timeoutS)
 }
 
 export function canClosePractice({ record }: Member, now: number): boolean {

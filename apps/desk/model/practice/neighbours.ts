@@ -1,16 +1,13 @@
 /** Casts random ballots for the voters of a practice election. The first voter's code is left to the clerk. */
 import { existsSync } from 'node:fs'
 import { asResult } from '../../../../client/error.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
-import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+import { castRandomBallots } from '../../../office/acts/practice.ts'
 import { readBytesAs } from '../../../office/base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/base/limits.ts'
-import { makeRandomBallot } from '../../../office/base/random-ballot.ts'
-import { sendAndWait } from '../../../office/network/transactions.ts'
 import {
   type CredentialHolder,
   credentialsIn,
@@ -43,7 +40,9 @@ export async function hasClerkVoted({ network, folder }: Desk, member: Member): 
 /** Resolves when the ballots are final. Skips the voters who have voted or may not vote. */
 export async function neighboursVote({ network }: Desk, folder: ElectionFolder): Promise<void> {
   assert(network?.isPractice === true, 'the desk casts ballots only in a practice network')
-  const codes = (await loadCodeHolders(folder)).slice(1, 1 + NEIGHBOURS_MAX).map(({ credential }) => credential)
+  const codes = (await loadCodeHolders(folder))
+    .slice(1, 1 + NEIGHBOURS_MAX)
+    .map(({ credential }) => credential)
   await castRandomBallots(await network.connection(), folder.uuid, codes, FINALITY_TIMEOUT_S)
   network.forget(folder.uuid)
 }

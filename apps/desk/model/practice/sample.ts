@@ -3,19 +3,13 @@ import { join } from 'node:path'
 import { asResult } from '../../../../client/error.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { createUuid } from '../../../../core/election/setup/election.ts'
-import {
-  awaitsCount,
-  hasEndedWithoutResult,
-  hasResult,
-  takesBallots,
-} from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { planPublication } from '../../../office/acts/draft/plan.ts'
 import { signPublication } from '../../../office/acts/draft/publish.ts'
 import { approve, hashOfPlan } from '../../../office/acts/plan.ts'
-import { planRequests } from '../../../office/acts/requests/requests.ts'
-import { sendRequests } from '../../../office/acts/requests/send.ts'
+import { closePractice } from '../../../office/acts/practice.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
@@ -24,6 +18,7 @@ import { replaceFile } from '../../../office/base/files/read-write.ts'
 import { machineTimeZone } from '../../../office/base/format/local-time.ts'
 import { fetchOrganiserField } from '../../../office/documents/letters/organiser.ts'
 import { electionJson } from '../../../office/documents/text/election-text.ts'
+import { fetchMember } from '../../../office/network/queries/members.ts'
 import type { SigningSession } from '../../../office/network/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
@@ -131,7 +126,9 @@ async function prepareLetters(
 
 /** Closes a practice election. Resolves when it has a result, or when its count waits for the clerk. */
 export function closeAndCount(desk: DeskWithTexts, uuid: string, reporter: Reporter): Promise<void> {
-  return signAs(desk, 'registrar', reporter, (session) => closePractice(session, uuid, desk.texts.practice.title))
+  return signAs(desk, 'registrar', reporter, (session) =>
+    closePractice(session, uuid, desk.texts.practice.title),
+  )
 }
 
 async function signAs(

@@ -7,7 +7,7 @@ import { holdsSpareLetters } from '../../../office/register/codes/codes-folder.t
 import { codesIn, deletePrivate } from '../../../office/register/codes/forget.ts'
 import { type ElectionFolder, electionsIn } from '../../store/election.ts'
 import { type Desk, folderOf } from '../desk.ts'
-import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
+import { type PublishedElection, resolveElection } from '../members.ts'
 import { findMadeRoll, holdsCodes, loadEditions } from './editions.ts'
 
 /**

@@ -1,8 +1,6 @@
 /** Finds the editions of a vote: its first election or series, and each corrected copy. Each has its own roll. */
 
 import { join } from 'node:path'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
@@ -11,7 +9,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import { rollHash } from '../../store/roll-hash.ts'
 import { ifExists } from '../../store/small-files.ts'
 import type { Desk } from '../desk.ts'
-import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
+import { type PublishedElection, resolveElection } from '../members.ts'
 import { hasCodesIn, wholeRegister } from '../spares.ts'
 import { acceptedCodes } from '../voters/code-sets.ts'
 
@@ -31,7 +29,8 @@ export async function loadEditions(
 
   const first = await resolve(visited.voteId)
   const editions = new Set([first])
-  for (const { uuid, corrects, roll } of first.versions) if (corrects && roll) editions.add(await resolve(uuid))
+  for (const { uuid, corrects, roll } of first.versions)
+    if (corrects && roll) editions.add(await resolve(uuid))
   if (visited.members.some(({ corrects }) => corrects)) editions.add(visited)
   return [...editions].filter(({ members }) => members.length > 0)
 }

@@ -6,9 +6,8 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { equalBytes, fromHex, toHex } from '../../../../core/base/bytes.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { HandoverFiles } from '../../../office/acts/handover.ts'
 import {
   type AcceptedRegister,
@@ -34,7 +33,7 @@ import { receivedPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { findMotions, saveMotions } from '../../store/motions.ts'
 import type { Desk } from '../desk.ts'
-import { noteRolls, originalsIn, ownRecord, type PublishedElection, recordsOf } from '../members.ts'
+import { noteRolls, type PublishedElection } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { storeRegister } from '../voters/stored-register.ts'
 import { findMadeRoll, loadAdded, loadEditions } from './editions.ts'

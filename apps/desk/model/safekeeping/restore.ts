@@ -2,13 +2,12 @@
 
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
-import { anyRegistrarSeatOf, registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { claimsOf, openHandover } from '../../../office/acts/handover.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { SigningKey } from '../../../office/network/session.ts'
 import { type Desk, folderOf } from '../desk.ts'
-import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
+import { type PublishedElection, resolveElection } from '../members.ts'
 import { recoverTicks } from '../paper/recovered.ts'
 import { BACKUP_STEP, restoreBackup } from './backup.ts'
 import { takeRegisters } from './registers.ts'
@@ -35,10 +34,12 @@ export async function restoreVote(
     throw new Refusal('handover-misplaced', say.restoring.misplaced)
 
   // The sender may have left since.
-  const seated = vote.members.flatMap(({ draftedRegistrars, registrars }) => [...draftedRegistrars, ...registrars])
+  const seated = vote.members.flatMap(({ draftedRegistrars, registrars }) => [
+    ...draftedRegistrars,
+    ...registrars,
+  ])
   const { networkId } = desk.network!.trust
-  const wasSeated =
-    oldKey && vote.members.some((member) => wasRegistrarOf(member, oldKey.publicKey))
+  const wasSeated = oldKey && vote.members.some((member) => wasRegistrarOf(member, oldKey.publicKey))
   const opener = wasSeated ? oldKey : key
   const expected = isBackup ? { step, registrars: [opener.publicKey] } : { step: 'roll', registrars: seated }
   const parts = openHandover(file, { networkId, election: named, ...expected }, opener)

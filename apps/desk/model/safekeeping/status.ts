@@ -37,8 +37,7 @@ export async function loadSafekeeping(
     const { folder, rolls, slowest } = edition
     const { destroyed } = await loadAfterwards(folder)
     const isExpected =
-      includesBytes(rolls[0]!.signers, registrar) ||
-      !includesBytes(slowest!.draftedRegistrars, registrar)
+      includesBytes(rolls[0]!.signers, registrar) || !includesBytes(slowest!.draftedRegistrars, registrar)
     if (await wholeRegister(edition)) registers.add('held')
     else if (destroyed.register !== undefined) registers.add('deleted')
     else registers.add(isExpected ? 'lost' : 'absent')

@@ -1,13 +1,18 @@
 /** Collects the appearance and the files that the desk shows with an election's questions. */
 
 import { setTimeout as wait } from 'node:timers/promises'
+import type { Member } from '../../../../client/group/member.ts'
 import { LruMap } from '../../../../core/base/lru-map.ts'
 import { findFile } from '../../../../core/election/files/pieces.ts'
 import type { Booklet, Picture } from '../../../../core/election/files/types.ts'
 import { type Appearance, filesOf } from '../../../../core/election/rules/appearance.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { documentName, fetchPublished } from '../../../office/importing/drafts/appearance/published.ts'
+import {
+  appearanceOf,
+  documentName,
+  fetchDocument,
+  fetchPublished,
+  toMember,
+} from '../../../office/importing/drafts/appearance/published.ts'
 import { splitAppearance } from '../../../office/importing/drafts/appearance/written.ts'
 import { CACHED_APPEARANCES_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'

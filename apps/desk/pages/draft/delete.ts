@@ -41,8 +41,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
     if (new ElectionFolder(desk, id).roll() !== undefined) return false
     const { value, problem } = await network!.group(id)
     // `isSent` has judged a record with the draft's own id, which another administrator may have taken.
-    if (problem !== undefined || value?.selected.some((member) => member.uuid !== uuid))
-      return false
+    if (problem !== undefined || value?.selected.some((member) => member.uuid !== uuid)) return false
   }
   return true
 }

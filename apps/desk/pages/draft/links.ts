@@ -1,9 +1,9 @@
 /** The links that copy an election and delete a draft. */
 
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
+import { toMember } from '../../../office/importing/drafts/appearance/published.ts'
 import { actions, link } from '../frame/components.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import { linkTo } from '../page.ts'

@@ -1,12 +1,10 @@
 /** The last step of a draft, in which the clerk reviews it and publishes it. */
 
-import { provisionsOf } from '../../../../core/ledger/record/course.ts'
-import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { PublicationPlan } from '../../../office/acts/draft/plan.ts'
-import { canSealParts, PUBLICATION, plannedRecords, viewDrafts } from '../../../office/acts/draft/view.ts'
+import { canSealParts, countsAll, PUBLICATION, viewDrafts } from '../../../office/acts/draft/view.ts'
+import { minimumWarnings } from '../../../office/acts/draft/warnings.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
-import type { Problem } from '../../../office/base/diagnostics/problem.ts'
 import type { RefusalData } from '../../../office/base/diagnostics/refusal.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
@@ -14,7 +12,7 @@ import { correctedBy } from '../../model/changes/copies.ts'
 import { lacksEligible } from '../../model/draft.ts'
 import { fetchDraftProblems } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
-import { planDraft, sendDraft } from '../../model/publication.ts'
+import { beginSending, endFailedSending, planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { isToDo } from '../../model/tasks/index.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
@@ -100,7 +98,6 @@ async function showReview(
     form,
   )
 }
-
 
 export function drawRejection(texts: Texts, error: RefusalData<string>): PageContent {
   if (error.words) return largePanel(paragraph(errorText(texts, error)))

@@ -1,7 +1,7 @@
 /** Finishes an interrupted publication, whose draft is final but whose files are not all on the network. */
 
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import { type PublicationPlan, publicationOf } from '../../../office/acts/draft/plan.ts'
+import type { PublicationPlan } from '../../../office/acts/draft/plan.ts'
+import { planFilesOf } from '../../../office/acts/draft/publish.ts'
 import { RESUMPTION } from '../../../office/acts/draft/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { planContext } from '../../model/draft-context.ts'

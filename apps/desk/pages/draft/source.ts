@@ -1,17 +1,14 @@
 /** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
 
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { collect } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
 import { zoneOfElection } from '../../../office/acts/view.ts'
-import { fieldTime } from '../../../office/base/format/local-time.ts'
 import { copyWithFiles } from '../../../office/importing/drafts/appearance/copy.ts'
-import { contentFields } from '../../../office/importing/drafts/copy.ts'
-import { selectTranslations } from '../../../office/importing/drafts/translations.ts'
-import { isPaperGroup, type PaperGroup } from '../../../office/network/queries/papers.ts'
+import { toMember } from '../../../office/importing/drafts/appearance/published.ts'
+import { localFields, translateSeriesName } from '../../../office/importing/drafts/copy.ts'
 import { audienceOf } from '../../../office/register/rolls/series/allot.ts'
 import { folderOf } from '../../model/desk.ts'
 import { loadSentGroups } from '../../model/groups.ts'
@@ -20,6 +17,7 @@ import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
 import { carryFiles, FILES } from '../../store/draft-files.ts'
 import { type ElectionFolder, listFolders } from '../../store/election.ts'
 import { copyLetters, findPaperPlace } from '../../store/letters.ts'
+import { listNames } from '../../store/lists.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 export interface CopySource {
@@ -29,7 +27,6 @@ export interface CopySource {
   /** Copies the files and the letters' wording into a new draft's folder, and returns the content for that draft. */
   readonly copyInto: (folder: ElectionFolder) => Promise<DraftContent>
 }
-
 
 /** Finds an election, a poll or a series; undefined if it is unknown, or the form cannot show its questions. */
 export async function loadCopySource(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
@@ -90,7 +87,8 @@ export function draftOf(member: Member): DraftContent | undefined {
   return fields && draftContent.safeParse({ ...fields, uuid: '' }).data
 }
 
-export const recordToDraft = (election: Member['record']): DraftContent | undefined => draftOf(toMember(election))
+export const recordToDraft = (election: Member['record']): DraftContent | undefined =>
+  draftOf(toMember(election))
 
 function joinPapers({ members, lineage }: GroupModel, drafts: readonly DraftContent[]): DraftContent {
   const series = lineage[0]!.series as PaperSeries

@@ -1,7 +1,5 @@
 /** Saves and opens the encrypted file that a step passes from one registrar to the others. */
 
-import { equalBytes } from '../../../../core/base/bytes.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import {
   encryptHandover,
   type HandoverFiles,
@@ -12,7 +10,7 @@ import { isFailure } from '../../../office/base/error.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { heldKey } from '../../store/keys.ts'
+import { heldKey, isSameKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, DownloadResponse, FieldErrors } from '../page.ts'
 import { paragraph } from './components.ts'

@@ -1,13 +1,11 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { writeLink } from '../../../../client/links.ts'
-import { summariseTurnout } from '../../../../client/queries/record-figures.ts'
 import { letterLink } from '../../../../client/voting/letter-link.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
-import { faultOfChange } from '../../../../core/ledger/changes/allowed.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
-import { awaitsCount, hasResult, statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { awaitsCount, hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { canClosePractice, countPracticeVoters } from '../../../office/acts/practice.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { liveAmong } from '../../model/members.ts'
@@ -111,8 +109,11 @@ export async function electionSection(
 
   return section({}, [
     heading(userText(member.title)),
-member.isVotedOn &&
-      paragraph(t.voted({ count: countPracticeVoters(member) }), { id: `voted-${election}`, 'data-live': true }),
+    member.isVotedOn &&
+      paragraph(t.voted({ count: countPracticeVoters(member) }), {
+        id: `voted-${election}`,
+        'data-live': true,
+      }),
     hasVoted ? steps.toReversed() : steps,
     awaitsCount(member) && buttonLine('election', election, request.texts.continue),
     hasResult(member) && resultStep(request, member),
@@ -155,7 +156,10 @@ function resultStep({ texts }: DeskPageRequest, { uuid, status, waitsFor }: Memb
   const { declare, declaration } = texts.elections.tasks
   if (status === 'declared')
     return actions(linkButton(linkTo('declaration', uuid), declaration), sideButton('result', uuid, result))
-  return actions(linkButton(linkTo('result', uuid), result), waitsFor !== undefined && sideButton('declare', uuid, declare))
+  return actions(
+    linkButton(linkTo('result', uuid), result),
+    waitsFor !== undefined && sideButton('declare', uuid, declare),
+  )
 }
 
 function closingStep(

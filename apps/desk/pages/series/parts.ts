@@ -1,17 +1,16 @@
 /** The parts that the pages of an election get if it has several ballot papers. */
 
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { choicesIn } from '../../../../core/election/rules/choice.ts'
 import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
-import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/base/format/html.ts'
 import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
-import { type GroupSelection, ownRecord } from '../../model/members.ts'
+import type { PublishedElection } from '../../model/members.ts'
 import { heading, type PageContent, panelOf, rowLink, stack, table } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 import { listBelow } from '../parts.ts'
-import { recordName, translateAll } from '../phrases.ts'
+import { translateAll } from '../phrases.ts'
 
 /** Whether an election is one ballot paper of a series, and no copy. */
 export function isSinglePaper({ single, group }: PublishedElection): boolean {

@@ -1,6 +1,5 @@
 /** Says which pages are about all ballot papers together, and which are about a single paper. */
 
-import { isCorrectedElectionCopy } from '../../../../core/ledger/record/group.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { goToPage } from '../frame/patterns.ts'
 import type { PageResponse } from '../page.ts'

@@ -3,6 +3,7 @@
  * the copy, and sign the copy's roll.
  */
 import { withdrawnName } from '../../../../client/changes/lines.ts'
+import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { shownDraft } from '../../../../core/ledger/record/companion.ts'
 import { openingOf, withdrawalsOf } from '../../../../core/ledger/record/course.ts'
 import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -10,12 +11,12 @@ import { say } from '../../base/diagnostics/message.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
 import type { ActPlan } from '../plan.ts'
 import type { ChangePlan } from '../requests/plan.ts'
+import { isChangeable } from '../requests/subjects.ts'
 import type { Part, View, Viewer } from '../view.ts'
 import { areDifferencesPlain, viewDifferences } from './differences.ts'
 import type { PublicationPlan } from './plan.ts'
 import { asElection } from './preview.ts'
 import { hasLetters, viewDrafts, viewDraftsBackground } from './view.ts'
-import { isChangeable } from '../requests/subjects.ts'
 
 /** The steps that one signature covers. The first two are hashes of plans. */
 interface CorrectionSteps {

@@ -19,7 +19,6 @@ import { awaitsPaperCheck } from '../../../../core/ledger/record/group.ts'
 import { missingPieces } from '../../../../core/ledger/record/preconditions.ts'
 import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { countsEveryBallot } from '../../../../core/ledger/record/secrecy.ts'
-import { isRoster } from '../../../../core/ledger/record/series.ts'
 import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
@@ -57,6 +56,7 @@ import {
   splitExchange,
 } from '../../importing/drafts/exchange-field.ts'
 import { type ExchangePlan, planExchanges } from '../../importing/drafts/exchange-plan.ts'
+import { maxMotionsOf } from '../../importing/drafts/group-rules.ts'
 import { labelProblems, listLabels } from '../../importing/drafts/labels.ts'
 import {
   isPapersFile,

@@ -24,9 +24,9 @@ import {
   companionOf,
   type WithCompanion,
 } from '../../../../core/ledger/record/companion.ts'
-import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { mayBeElectorate } from '../../importing/drafts/group-rules.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {
@@ -39,7 +39,6 @@ export function provisionsPreview(election: WithCompanion, timeZone: string): re
   const lines = [...originLines(election, words), ...provisionLines(election, words)]
   return lines.length === 0 ? [] : ['', ...lines.map(oneLine)]
 }
-
 
 /** Returns the lines about the rules of the whole election. */
 export function quorumPreview(uuid: string, rules: ElectionRules | undefined): readonly string[] {

@@ -11,7 +11,9 @@
  *   Windows or macOS opens only one of the elections.
  */
 
+import type { Client } from '../../../../client/connection/client.ts'
 import { asResult, unlessUnknown } from '../../../../client/error.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { readDescription } from '../../../../client/queries/translations.ts'
 import type { CertifiedElection } from '../../../../client/types.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
@@ -31,11 +33,12 @@ import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { saveTranslations } from '../../importing/drafts/translations.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
+import { fetchModel } from '../../network/queries/members.ts'
 import { lacksSecrecy } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { weightsOf } from '../../register/codes/weight-report.ts'
 import type { ApprovedPlan } from '../plan.ts'
-import { hasDraft, type PlanContext, type PublicationPlan } from './plan.ts'
+import { hasDraft, type PlanContext, type PublicationPlan, publicationOf } from './plan.ts'
 import { idTaken, requireUncancelled, sendDrafts, sendFiles } from './send-drafts.ts'
 
 /** Reads what a plan must know of the network, and adds the list of voters if there is one. */
@@ -59,7 +62,10 @@ export async function fetchPlanContext(
     hasUnequalWeights: list && hasUnequalWeights(list.voters),
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
-    ...lookUpIn(async () => client, (uuid) => unlessUnknown(client.election(uuid))),
+    ...lookUpIn(
+      async () => client,
+      (uuid) => unlessUnknown(client.election(uuid)),
+    ),
   }
 }
 

@@ -7,6 +7,7 @@ import { isVacancy } from '../../../../client/governance/vacancy.ts'
 import { compact, countWhere } from '../../../../core/base/lists.ts'
 import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
 import type { AccompaniedDraft } from '../../../../core/ledger/record/companion.ts'
+import { provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import type { ElectionDraft, Genesis } from '../../../../core/ledger/types.ts'
 import { listRuntimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
@@ -18,7 +19,7 @@ import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import type { ExchangePlan } from '../../importing/drafts/exchange-plan.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { nameKey } from '../../importing/voters/names.ts'
-import { rulesIn } from './preview.ts'
+import { asElection, rulesIn } from './preview.ts'
 
 /** A closing before this hour is rarely meant. */
 const MORNING_HOUR = 6
@@ -109,5 +110,7 @@ export function minimumWarnings(draft: AccompaniedDraft, voters: number = Infini
   const { leastBallots = 0, closing } = provisionsOf(asElection(draft))
   const isEarly = voters >= leastBallots && closing !== undefined && closing.earliest < draft.closesAt
   const least = isEarly ? closing.leastVoters : leastBallots
-  return voters < least ? [{ code: 'roll-too-short', message: say.ending.belowMinimum({ voters, least, isEarly }) }] : []
+  return voters < least
+    ? [{ code: 'roll-too-short', message: say.ending.belowMinimum({ voters, least, isEarly }) }]
+    : []
 }

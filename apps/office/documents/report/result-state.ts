@@ -1,17 +1,16 @@
 /** Says whether a stored recount or report still describes an election's result. */
 
+import type { Member } from '../../../../client/group/member.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
-import { isoTime } from '../../../../core/base/iso-time.ts'
-import { mapAsync } from '../../../../core/base/lists.ts'
-import { ignoreError } from '../../../../core/base/unknown.ts'
 import { sha256Hex } from '../../../../core/crypto/hash.ts'
 import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
-import { closingOf, votersOnPaper } from '../../../../core/ledger/record/course.ts'
-import { isDisposed } from '../../../../core/ledger/record/disposal.ts'
+import { votersOnPaper } from '../../../../core/ledger/record/course.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { toMember } from '../../importing/drafts/appearance/published.ts'
+import { isTooOld } from '../../network/require-version.ts'
 
 /**
  * Returns a string that identifies the state of a closed election. The string changes when the result

@@ -5,7 +5,7 @@
  * original does not cancel its exchanges of credentials.
  */
 
-import { type Member, memberOf } from '../../../../client/group/member.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { splitTelephone, withoutTelephone } from '../../../../client/queries/telephone.ts'
 import { readDescription } from '../../../../client/queries/translations.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
@@ -40,11 +40,10 @@ import { buildCurrentDraft } from '../../../../core/ledger/record/registrars.ts'
 import { membershipOf } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Party } from '../../../../core/ledger/types.ts'
-import { electionName } from '../../acts/requests/faults.ts'
-import { isChangeable } from '../../acts/requests/subjects.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Remedy } from '../../base/diagnostics/remedy.ts'
+import { fieldTime } from '../../base/format/local-time.ts'
 import { writeBudget } from './budgets/write.ts'
 import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
 import { writtenEligible } from './eligible.ts'
@@ -144,7 +143,6 @@ export function findCopyObstacle(
   const successor = record.course?.successor
   return successor ? uncorrectable(name, 'corrected', successor) : undefined
 }
-
 
 /** Returns an election's content, and writes down each term in which it differs from the defaults. */
 function keptFields(record: ElectionRecord): Fields {

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path'
 import type { Client } from '../../../../../client/connection/client.ts'
+import type { Member } from '../../../../../client/group/member.ts'
 import { toHex } from '../../../../../core/base/bytes.ts'
 import { hasFields, objectFrom } from '../../../../../core/base/collections.ts'
 import { present } from '../../../../../core/base/present.ts'
@@ -21,6 +22,7 @@ import {
   type PublishedFiles,
   pictureName,
   savePublished,
+  toMember,
 } from './published.ts'
 import { bookletIn } from './text.ts'
 

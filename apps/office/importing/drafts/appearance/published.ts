@@ -2,8 +2,11 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Client } from '../../../../../client/connection/client.ts'
+import { type Member, memberFor } from '../../../../../client/group/member.ts'
 import { encodeBooklet } from '../../../../../core/election/files/booklet.ts'
 import type { Booklet, Picture } from '../../../../../core/election/files/types.ts'
+import type { Appearance } from '../../../../../core/election/rules/appearance.ts'
+import { companionOf } from '../../../../../core/ledger/record/companion.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { replaceFile, unwritable } from '../../../base/files/read-write.ts'
 import { asFile } from './prepare.ts'
@@ -16,7 +19,10 @@ export interface PublishedFiles {
 }
 
 /** Fails with `files-missing` or `file-invalid` unless voters can load every file. */
-export async function fetchPublished(client: Client, election: Member | ElectionRecord): Promise<PublishedFiles> {
+export async function fetchPublished(
+  client: Client,
+  election: Member | ElectionRecord,
+): Promise<PublishedFiles> {
   const { record } = toMember(election)
   const documents: (Uint8Array | undefined)[] = []
   for (const i of record.draft.questions.keys()) documents.push(await client.document(record, i))
@@ -24,7 +30,11 @@ export async function fetchPublished(client: Client, election: Member | Election
 }
 
 /** Fetches the document of one question; undefined if it has none. */
-export async function fetchDocument(client: Client, uuid: string, question: number): Promise<Uint8Array | undefined> {
+export async function fetchDocument(
+  client: Client,
+  uuid: string,
+  question: number,
+): Promise<Uint8Array | undefined> {
   return client.document((await client.election(uuid)).record, question)
 }
 

@@ -3,16 +3,11 @@
 import type { Member } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import { viewWithdrawn } from '../../../office/acts/draft/correction.ts'
+import { afterCancelling, viewWithdrawn } from '../../../office/acts/draft/correction.ts'
 import { isChangeable } from '../../../office/acts/requests/subjects.ts'
 import { isCorrectable } from '../../../office/acts/standing.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
-import {
-  afterCancelling,
-  copyOf,
-  findCopyObstacle,
-  originalOf,
-} from '../../../office/importing/drafts/copy.ts'
+import { copyOf, findCopyObstacle, originalOf } from '../../../office/importing/drafts/copy.ts'
 import { keptTermsOf, withTerms } from '../../../office/importing/drafts/default-terms.ts'
 import { isTooOld } from '../../../office/network/require-version.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'

@@ -1,12 +1,10 @@
 /** Collects what the office needs to read and plan a draft. */
 
 import { createUuid } from '../../../core/election/setup/election.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { afterCancelling } from '../../office/acts/draft/correction.ts'
 import type { PlanContext } from '../../office/acts/draft/plan.ts'
 import { lookUpIn } from '../../office/acts/draft/publish.ts'
-import { isChangeable } from '../../office/acts/requests/subjects.ts'
 import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { loadDraftFiles } from '../../office/importing/drafts/appearance/load.ts'
 import type { DraftFileContext } from '../../office/importing/drafts/draft-file.ts'
@@ -25,13 +23,6 @@ export async function fetchDraftContext({ network, now }: Desk): Promise<DraftFi
 /** Returns the problems of a draft, including those with the network's officers. */
 export async function fetchDraftProblems(desk: Desk, draft: DraftContent): Promise<readonly Problem[]> {
   return draftProblems(draft, desk.now, (await fetchDraftContext(desk)).genesis)
-}
-
-/** Returns the record as a cancellation would leave it; unchanged if the registrars cannot cancel it. */
-export function asIfCancelled(record: ElectionRecord, now: number): ElectionRecord {
-  if (!isChangeable(record, now)) return record
-  // Without the time, an abandoned election with a board looks like one that has reached its count.
-  return { ...record, phase: 'abandoned', course: { ...record.course, cancelledAt: now } }
 }
 
 /** Returns what the office needs to plan a publication. A desk without an administrator can only preview it. */

@@ -83,10 +83,7 @@ export function isCurrent(
 }
 
 /** Whether this desk has recounted each result since it last changed. One that is disposed of needs no recount. */
-export async function isRecounted(
-  desk: DeskFolder,
-  elections: readonly { readonly member: Member | Member['record'] }[],
-): Promise<boolean> {
+export async function isRecounted(desk: DeskFolder, members: readonly Member[]): Promise<boolean> {
   for (const member of members) {
     if (!member.isCounted || member.isDisposed) continue
     const after = await loadAfterwards(new ElectionFolder(desk, member.uuid))

@@ -116,7 +116,7 @@ async function prepareLetters(
 ): Promise<void> {
   const client = await network!.client()
   const read = await fetchMember(client, folder.uuid)
-  const organiser = await fetchOrganiserField(client, read.record, { warn: () => {} })
+  const organiser = await fetchOrganiserField(client, read, { warn: () => {} })
   const election = { ...electionJson(read, await client.genesis()), ...organiser }
   await folder.keepShown(election)
 

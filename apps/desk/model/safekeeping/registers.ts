@@ -115,7 +115,7 @@ export async function storeParts(
   const first = members[0]!
   if (!first.isVotedOn && MOTIONS_FILE in parts) {
     const motions = new TextDecoder().decode(parts[MOTIONS_FILE])
-    motionRollsIn(motions, first.record, MOTIONS_FILE, roll)
+    motionRollsIn(motions, first, MOTIONS_FILE, roll)
     await saveMotions(folder, motions, roll.hash)
   }
 
@@ -163,7 +163,7 @@ async function takeEdition(
   const { folder, papers } = edition
   const checked = new Map<string, AcceptedRegister>()
   const check = async (member: Member, files: RollPaths): Promise<AcceptedRegister> => {
-    const register = await checkAcceptedRegister(member.record, files)
+    const register = await checkAcceptedRegister(member, files)
     const { registrar: maker, signers } = member.roll!
     // A maker can seal a second register with swapped names. So another registrar must have signed this one.
     const isSure = equalBytes(maker, registrar)

@@ -1,5 +1,6 @@
 /** Restores a vote's files at a desk, from the clerk's backup or from any registrar's file of the roll. */
 
+import { wasRegistrarOf } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { claimsOf, openHandover } from '../../../office/acts/handover.ts'

@@ -7,11 +7,9 @@ import { findFile } from '../../../../core/election/files/pieces.ts'
 import type { Booklet, Picture } from '../../../../core/election/files/types.ts'
 import { type Appearance, filesOf } from '../../../../core/election/rules/appearance.ts'
 import {
-  appearanceOf,
   documentName,
   fetchDocument,
   fetchPublished,
-  toMember,
 } from '../../../office/importing/drafts/appearance/published.ts'
 import { splitAppearance } from '../../../office/importing/drafts/appearance/written.ts'
 import { CACHED_APPEARANCES_MAX, READING_WAIT_MS, SILENT_WAIT_MS } from '../../limits.ts'
@@ -54,12 +52,8 @@ export async function loadDraftAppearance(
 const fetched = new LruMap<Promise<DeskAppearance>>(CACHED_APPEARANCES_MAX)
 
 /** Fetches the look of a published election. If that takes long, it goes on for a later page. */
-export async function fetchAppearance(
-  network: NetworkCache,
-  election: Member | Member['record'],
-): Promise<DeskAppearance> {
-  const member = toMember(election)
-  const appearance = appearanceOf(member)
+export async function fetchAppearance(network: NetworkCache, member: Member): Promise<DeskAppearance> {
+  const { appearance } = member
   const documentAt = (question: number): string => linkTo('document', member.uuid, { question })
   if (filesOf(appearance).length === 0) return { appearance, documentAt }
 

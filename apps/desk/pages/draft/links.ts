@@ -3,7 +3,6 @@
 import type { Member } from '../../../../client/group/member.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
-import { toMember } from '../../../office/importing/drafts/appearance/published.ts'
 import { actions, link } from '../frame/components.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import { linkTo } from '../page.ts'
@@ -13,8 +12,8 @@ export function drawCopyLink(texts: Texts, id: string): Html {
 }
 
 /** Draws the links for an election's page. `member` is undefined until the election is published. */
-export function drawDraftLinks(texts: Texts, uuid: string, member?: Member | Member['record']): Html {
-  if (member && !toMember(member).isVotedOn)
+export function drawDraftLinks(texts: Texts, uuid: string, member?: Member): Html {
+  if (member && !member.isVotedOn)
     return actions(link(linkTo('new-meeting', { from: uuid }), texts.editor.copy.title))
   return actions(
     drawCopyLink(texts, uuid),

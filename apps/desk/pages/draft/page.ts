@@ -77,9 +77,7 @@ async function showPublished(request: DeskPageRequest, election: DeskElection): 
     title: name,
     body: [
       paragraph(slowest ? t.isPublished : t.isSending),
-      slowest &&
-        isChangeable(slowest.record, now) &&
-        buttonLine('changes', uuid, texts.plans.title, 'secondary'),
+      slowest && isChangeable(slowest, now) && buttonLine('changes', uuid, texts.plans.title, 'secondary'),
       proofreader !== '' && paragraph([t.wasProofRead, ' ', userText(proofreader)]),
       slowest ? await drawSubject(request, election) : buttonLine('publish', uuid, t.publishAgain),
     ],

@@ -7,7 +7,6 @@ import { present } from '../../../../core/base/present.ts'
 import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
 import { zoneOfElection } from '../../../office/acts/view.ts'
 import { copyWithFiles } from '../../../office/importing/drafts/appearance/copy.ts'
-import { toMember } from '../../../office/importing/drafts/appearance/published.ts'
 import { localFields, translateSeriesName } from '../../../office/importing/drafts/copy.ts'
 import { audienceOf } from '../../../office/register/rolls/series/allot.ts'
 import { folderOf } from '../../model/desk.ts'
@@ -86,9 +85,6 @@ export function draftOf(member: Member): DraftContent | undefined {
   const fields = localFields(member, zoneOfElection(member))
   return fields && draftContent.safeParse({ ...fields, uuid: '' }).data
 }
-
-export const recordToDraft = (election: Member['record']): DraftContent | undefined =>
-  draftOf(toMember(election))
 
 function joinPapers({ members, lineage }: GroupModel, drafts: readonly DraftContent[]): DraftContent {
   const series = lineage[0]!.series as PaperSeries

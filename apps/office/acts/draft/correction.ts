@@ -5,7 +5,7 @@
 import { withdrawnName } from '../../../../client/changes/lines.ts'
 import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { shownDraft } from '../../../../core/ledger/record/companion.ts'
-import { openingOf, withdrawalsOf } from '../../../../core/ledger/record/course.ts'
+import { withdrawalsOf } from '../../../../core/ledger/record/course.ts'
 import type { ElectionDraft, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
@@ -29,7 +29,7 @@ interface CorrectionSteps {
 
 export interface CorrectionPlan extends ActPlan<CorrectionSteps> {
   /** The faulty election, or all ballot papers of a series that has no signed roll. */
-  readonly originals: readonly ElectionRecord[]
+  readonly originals: readonly Member[]
   readonly ending: ChangePlan | undefined
   readonly publication: PublicationPlan
   /** Whether earlier paper ballots count, if there are any. */
@@ -65,7 +65,7 @@ export function viewCorrection(
       !isPlain && whole,
       { heading: t.effects },
       { list: effects.flatMap((effect) => effect || []) },
-      copy.opensAt > openingOf(original) && t.postponed,
+      copy.opensAt > original.opensAt && t.postponed,
       ending && { facts: [[t.reason, ending.requests[0]!.request.reason]] },
     ],
     details: isPlain ? { folded: say.terms.title, parts: [whole, background] } : background,
@@ -75,7 +75,7 @@ export function viewCorrection(
 }
 
 /** Names the withdrawn candidates whom a copy still has. The copy of an electorate keeps its poll's withdrawals. */
-export function viewWithdrawn(record: ElectionRecord, copy: ElectionDraft = shownDraft(record)): Part {
+export function viewWithdrawn({ record }: Member, copy: ElectionDraft = shownDraft(record)): Part {
   const answers = copy.questions.flatMap((question) => question.answers.flat())
   const back = withdrawalsOf(record).filter(({ question, answer, candidate = -1 }) =>
     answers.includes([shownDraft(record).questions[question]!.answers[answer]!].flat()[candidate + 1]!),
@@ -93,7 +93,7 @@ export function viewWithdrawn(record: ElectionRecord, copy: ElectionDraft = show
 /** Returns an election as a cancellation would leave it; unchanged if the registrars cannot cancel it. */
 export function afterCancelling(member: Member, now: number): Member {
   const { record } = member
-  if (!isChangeable(record, now)) return member
+  if (!isChangeable(member, now)) return member
   // Without the time, an abandoned election with a board looks like one that has reached its count.
   return memberOf({
     record: {

@@ -1,6 +1,7 @@
 /** Words the differences between a corrected copy and its original. Each certified difference is in a row. */
 
 import { provisionLines } from '../../../../client/changes/provisions.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { quorumLines } from '../../../../client/rules/lines.ts'
 import { compact, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
@@ -32,7 +33,7 @@ type Path = DraftDifference['path']
 
 /** Compares each copy with its original. A difference that all share has one row. */
 export function listDifferences(
-  originals: readonly ElectionRecord[],
+  originals: readonly Pick<Member, 'record'>[],
   copies: readonly WithCompanion[],
   locale: ViewLocale,
 ): readonly DifferenceRow[] {
@@ -48,7 +49,7 @@ export function listDifferences(
 
   return byElectorate(
     draftNames(copies),
-    copies.map((copy, i) => listRows(originals[i]!, copy, { ...locale, name: String })),
+    copies.map((copy, i) => listRows(originals[i]!.record, copy, { ...locale, name: String })),
     (row) => JSON.stringify(row),
     (row, name) => ({ ...row, label: `${name}: ${row.label}` }),
   )
@@ -56,14 +57,14 @@ export function listDifferences(
 
 /** Whether an officer who knows the originals needs only the differences. */
 export function areDifferencesPlain(
-  originals: readonly ElectionRecord[],
+  originals: readonly Pick<Member, 'record'>[],
   copies: readonly WithCompanion[],
 ): boolean {
   return listDifferences(originals, copies, ENGLISH_VIEWS).every(({ isPlain }) => isPlain)
 }
 
 export function viewDifferences(
-  originals: readonly ElectionRecord[],
+  originals: readonly Pick<Member, 'record'>[],
   copies: readonly WithCompanion[],
 ): Part {
   return ({ differences: t }, locale) => {

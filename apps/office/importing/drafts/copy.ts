@@ -5,7 +5,7 @@
  * original does not cancel its exchanges of credentials.
  */
 
-import type { Member } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { splitTelephone, withoutTelephone } from '../../../../client/queries/telephone.ts'
 import { readDescription } from '../../../../client/queries/translations.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
@@ -19,6 +19,7 @@ import { statedMethod } from '../../../../core/election/numbers/stated-method.ts
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
 import { shownAnswers } from '../../../../core/election/rules/budget-question.ts'
 import { choicesIn } from '../../../../core/election/rules/choice.ts'
+import type { Translations } from '../../../../core/election/rules/companion.ts'
 import type {
   Majority,
   QuestionRule,
@@ -55,16 +56,16 @@ import { selectTranslations, shortTexts } from './translations.ts'
 type Fields = Readonly<Record<string, unknown>>
 type Parties = Pick<CertifiedGenesis, 'next' | 'institutionOf'>
 
-/** Returns the uuid that a copy of `record` must correct. A copy without a roll never replaced its original. */
-export function originalOf(record: ElectionRecord): string {
-  const { corrects } = companionOf(record)
-  return corrects !== undefined && record.roll === undefined ? corrects : record.draft.uuid
+/** Returns the uuid that a copy of an election must correct. A copy without a roll never replaced its original. */
+export function originalOf({ uuid, corrects, roll }: Member): string {
+  return corrects !== undefined && roll === undefined ? corrects : uuid
 }
 
 /** Returns the JSON of a draft file that corrects an election. Its opening may have passed. */
-export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
+export function copyOf(member: Member, genesis: Parties): Fields {
+  const { record } = member
   return {
-    corrects: originalOf(record),
+    corrects: originalOf(member),
     ...keptFields(record),
     ...(mustCopyAwaitRelease(record) && { release: true }),
     ...officerFields(record, genesis),
@@ -107,7 +108,7 @@ export function correctionRejection(
   const { uuid } = record.draft
   const obstacle = findCopyObstacle({ record }, uuid)
   if (obstacle) return obstacle
-  const original = originalOf(record)
+  const original = originalOf(memberFor(record))
   if (original !== uuid) return uncorrectable(uuid, 'copy', original)
   if (!doesCopyKeepOfficers({ administrator, draft }, record, NEWEST_VERSION))
     return uncorrectable(uuid, 'officers')
@@ -121,7 +122,7 @@ export function uncorrectable(name: string, cause: string, other = '', remedy?: 
 }
 
 /** Whether a copy names another maker than the publisher of the original's roll, who has its codes. */
-export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boolean {
+export function changesMaker({ roll }: Pick<Member, 'roll'>, copy: WithCompanion): boolean {
   const maker = findNamedCodeMaker(copy)
   return roll !== undefined && maker !== undefined && !equalBytes(maker, roll.registrar)
 }
@@ -308,11 +309,6 @@ function quorumText({ counts, needs }: TurnoutQuorum, scale?: number): string {
   return typeof needs === 'number'
     ? `at least ${counts === 'weights' ? writtenVotes(needs, scale) : needs} ${QUORUM_WORDS.fixed[counts]}`
     : `${shareText(needs)} ${QUORUM_WORDS.share[counts]}`
-}
-
-/** Like {@link findCopyObstacle}, as the end of a sentence. */
-export function whyUncorrectable(record: ElectionRecord): string | undefined {
-  return findCopyObstacle({ record }, '')?.message.trim()
 }
 
 /** Like {@link contentFields}, with times as a form has them. Undefined for an election that asks no question. */

@@ -22,7 +22,6 @@ import {
   type PublishedFiles,
   pictureName,
   savePublished,
-  toMember,
 } from './published.ts'
 import { bookletIn } from './text.ts'
 
@@ -37,12 +36,11 @@ interface CopiedQuestion {
 /** Returns `copy` with the appearance of an election, for a file in `directory`. Saves the files in `folder` there. */
 export async function copyWithFiles(
   client: Client,
-  election: Member | ElectionRecord,
+  { record }: Member,
   copy: Fields,
   directory: string,
   folder: string,
 ): Promise<Fields> {
-  const { record } = toMember(election)
   const { appearance, translations } = companionOf(record)
   if (appearance === undefined) return copy
 

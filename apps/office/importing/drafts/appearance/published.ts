@@ -5,8 +5,6 @@ import type { Client } from '../../../../../client/connection/client.ts'
 import { type Member, memberFor } from '../../../../../client/group/member.ts'
 import { encodeBooklet } from '../../../../../core/election/files/booklet.ts'
 import type { Booklet, Picture } from '../../../../../core/election/files/types.ts'
-import type { Appearance } from '../../../../../core/election/rules/appearance.ts'
-import { companionOf } from '../../../../../core/ledger/record/companion.ts'
 import type { ElectionRecord } from '../../../../../core/ledger/types.ts'
 import { replaceFile, unwritable } from '../../../base/files/read-write.ts'
 import { asFile } from './prepare.ts'
@@ -36,10 +34,6 @@ export async function fetchDocument(
   question: number,
 ): Promise<Uint8Array | undefined> {
   return client.document((await client.election(uuid)).record, question)
-}
-
-export function appearanceOf({ record }: Member): Appearance | undefined {
-  return companionOf(record).appearance
 }
 
 export function toMember(election: Member | ElectionRecord): Member {

@@ -11,6 +11,7 @@ import {
   requestId,
   waitingActs,
 } from '../../../apps/office/network/queries/request-status.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { atADesk, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
@@ -93,7 +94,10 @@ describe('a meeting at the desk', () => {
     'has no number of voters in the overview of the practice, because only its motions take ballots',
     atAMeeting(async ({ chain, roster }) => {
       const visit = { texts: TEXTS, folder: { settings: { read: async () => ({ page: [] }) } } }
-      const drawn = await electionSection(visit as unknown as DeskPageRequest, recordOf(chain, roster))
+      const drawn = await electionSection(
+        visit as unknown as DeskPageRequest,
+        memberFor(recordOf(chain, roster)),
+      )
       assert.doesNotMatch(drawn.text, /People who have voted/)
     }),
   )

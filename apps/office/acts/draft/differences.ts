@@ -9,6 +9,7 @@ import { companionOf, type WithCompanion } from '../../../../core/ledger/record/
 import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
+import { toMember } from '../../importing/drafts/appearance/published.ts'
 import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../importing/drafts/differences.ts'
 import { draftNames } from '../../network/queries/records.ts'
 import type { Part, ViewLocale } from '../view.ts'
@@ -33,7 +34,7 @@ type Path = DraftDifference['path']
 
 /** Compares each copy with its original. A difference that all share has one row. */
 export function listDifferences(
-  originals: readonly Pick<Member, 'record'>[],
+  originals: readonly (Member | ElectionRecord)[],
   copies: readonly WithCompanion[],
   locale: ViewLocale,
 ): readonly DifferenceRow[] {
@@ -49,7 +50,7 @@ export function listDifferences(
 
   return byElectorate(
     draftNames(copies),
-    copies.map((copy, i) => listRows(originals[i]!.record, copy, { ...locale, name: String })),
+    copies.map((copy, i) => listRows(toMember(originals[i]!).record, copy, { ...locale, name: String })),
     (row) => JSON.stringify(row),
     (row, name) => ({ ...row, label: `${name}: ${row.label}` }),
   )
@@ -57,14 +58,14 @@ export function listDifferences(
 
 /** Whether an officer who knows the originals needs only the differences. */
 export function areDifferencesPlain(
-  originals: readonly Pick<Member, 'record'>[],
+  originals: readonly (Member | ElectionRecord)[],
   copies: readonly WithCompanion[],
 ): boolean {
   return listDifferences(originals, copies, ENGLISH_VIEWS).every(({ isPlain }) => isPlain)
 }
 
 export function viewDifferences(
-  originals: readonly Pick<Member, 'record'>[],
+  originals: readonly (Member | ElectionRecord)[],
   copies: readonly WithCompanion[],
 ): Part {
   return ({ differences: t }, locale) => {

@@ -49,7 +49,7 @@ function viewPublication(plan: PublicationPlan): View {
   return {
     title: t.title,
     action: poll ? t.publishPoll({ count: poll.names.length }) : plan.motions ? t.publishMeeting : t.publish,
-    parts: [viewDrafts(plan), original && viewDifferences([{ record: original }], [first])],
+    parts: [viewDrafts(plan), original && viewDifferences([original], [first])],
     details: viewDraftsBackground(plan),
   }
 }

@@ -122,7 +122,7 @@ export function uncorrectable(name: string, cause: string, other = '', remedy?: 
 }
 
 /** Whether a copy names another maker than the publisher of the original's roll, who has its codes. */
-export function changesMaker({ roll }: Pick<Member, 'roll'>, copy: WithCompanion): boolean {
+export function changesMaker({ roll }: Partial<Pick<Member, 'roll'>>, copy: WithCompanion): boolean {
   const maker = findNamedCodeMaker(copy)
   return roll !== undefined && maker !== undefined && !equalBytes(maker, roll.registrar)
 }

@@ -6,6 +6,7 @@
  */
 
 import { isVacancy } from '../../../../client/governance/vacancy.ts'
+import type { Member } from '../../../../client/group/member.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { collect } from '../../../../core/base/lists.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
@@ -14,6 +15,7 @@ import { MAX_SPARES, MAX_WAIT_MS } from '../../../../core/election/rules/limits.
 import { closingOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
 import type { ElectionRecord, Genesis } from '../../../../core/ledger/types.ts'
 import { readTime } from '../tables/times.ts'
+import { toMember } from './appearance/published.ts'
 import { timeZoneOf } from './draft-file.ts'
 import { isNo, isYes, paperLocationOf, writtenDuration } from './provisions.ts'
 import { isFields, splitRule } from './rules.ts'
@@ -96,9 +98,10 @@ export function defaultTermsOf(file: Fields, genesis: Pick<Genesis, 'registrars'
 }
 
 /** Returns the terms of a published election, which are the defaults of its copies. */
-export function keptTermsOf(original: ElectionRecord): DefaultTerms {
-  const { leastBallots = 1, paper, reconcile, closing, spares = 0, maker } = provisionsOf(original)
-  const methods = collect(original.draft.questions.filter(isNumbers), statedMethod)
+export function keptTermsOf(election: Member | ElectionRecord): DefaultTerms {
+  const { terms, record } = toMember(election)
+  const { leastBallots = 1, paper, reconcile, closing, spares = 0, maker } = terms
+  const methods = collect(record.draft.questions.filter(isNumbers), statedMethod)
   return {
     leastBallots,
     paper,

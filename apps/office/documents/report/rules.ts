@@ -15,9 +15,7 @@ import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { finalityLines } from '../../../../client/verdict/view.ts'
 import { hasFields } from '../../../../core/base/collections.ts'
 import type { TrusteeKind } from '../../../../core/election/types.ts'
-import { closingOf, madeChanges, openingOf } from '../../../../core/ledger/record/course.ts'
 import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
-import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { Office } from '../../../../core/ledger/state/measure.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type Html, type HtmlPart, html, listed, userText } from '../../base/format/html.ts'
@@ -124,28 +122,25 @@ function periodOf(
   record: ElectionRecord,
   locale: ReportLocale,
 ): Readonly<Record<'from' | 'to', string>> | undefined {
-  const { awaitsOpening, cancelledAt = Number.POSITIVE_INFINITY } = record.course ?? {}
-  if (awaitsOpening || cancelledAt < openingOf(record)) return undefined
-  const end = Math.min(closingOf(record), cancelledAt)
-  return { from: timeText(locale, openingOf(record)), to: timeText(locale, end) }
+  const { awaitsOpening, opensAt, closesAt, cancelledAt = Number.POSITIVE_INFINITY } = memberFor(record)
+  if (awaitsOpening || cancelledAt < opensAt) return undefined
+  const end = Math.min(closesAt, cancelledAt)
+  return { from: timeText(locale, opensAt), to: timeText(locale, end) }
 }
 
 /** Describes the state of an election. */
 export function statusHtml(record: ElectionRecord, locale: ReportLocale): HtmlPart {
   const t = locale.texts.standing
-  const { draft, course = {} } = record
-  const status = statusOf(record)
+  const { status, isVotedOn, awaitsOpening, planned, closesAt, changes } = memberFor(record)
   const isStopped =
     status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed'
-  if (!isStopped && !memberFor(record).isVotedOn)
-    return lineHtml(originLines(record, locale.changes).join(' '))
-  if (isStopped || (status === 'frozen' && course.awaitsOpening))
+  if (!isStopped && !isVotedOn) return lineHtml(originLines(record, locale.changes).join(' '))
+  if (isStopped || (status === 'frozen' && awaitsOpening))
     return courseLines(record, locale.changes).map((line) => html`${lineHtml(line)}<br>`)
 
-  if (status === 'sorting' && madeChanges(record).some(({ hadBallot }) => hadBallot))
-    return locale.texts.changes.sorting
-  if (status === 'frozen') return t.frozen({ time: timeText(locale, draft.opensAt) })
-  if (status === 'open') return t.open({ time: timeText(locale, closingOf(record)) })
+  if (status === 'sorting' && changes.some(({ hadBallot }) => hadBallot)) return locale.texts.changes.sorting
+  if (status === 'frozen') return t.frozen({ time: timeText(locale, planned.opensAt) })
+  if (status === 'open') return t.open({ time: timeText(locale, closesAt) })
   if (status === 'abandoned')
     return html`${t.abandoned} ${lineHtml(storedCauseText(storedCause(record), locale.changes))}.`
   if (status !== 'tallied' && status !== 'declared') return t[status]

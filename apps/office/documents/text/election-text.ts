@@ -7,6 +7,7 @@ import { isPastMeeting } from '../../../../client/changes/status.ts'
 import { custodyOf, keyHolder } from '../../../../client/custody/holders.ts'
 import { custodyLines, holderText } from '../../../../client/custody/lines.ts'
 import { votesText } from '../../../../client/format/votes.ts'
+import { memberOf } from '../../../../client/group/member.ts'
 import type { CertifiedExchange } from '../../../../client/queries/exchanges.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import {
@@ -28,19 +29,15 @@ import { compact } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { shell } from '../../../../core/base/shell.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
-import { splitDescription } from '../../../../core/election/rules/companion.ts'
 import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
-import { companionOf, publishesBallots, shownDraft } from '../../../../core/ledger/record/companion.ts'
+import { publishesBallots } from '../../../../core/ledger/record/companion.ts'
 import {
   cancellationOf,
-  closingOf,
   eligibleOf,
   madeChanges,
-  openingOf,
   provisionsOf,
 } from '../../../../core/ledger/record/course.ts'
 import { findFatalBallotShortage, missingPieces } from '../../../../core/ledger/record/preconditions.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { countsEveryBallot, isDistrict } from '../../../../core/ledger/record/secrecy.ts'
 import {
   type ElectionStatus,
@@ -48,7 +45,6 @@ import {
   isDraft,
   statusOf,
 } from '../../../../core/ledger/record/status.ts'
-import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
 import { ceremonyText, missingNames, waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { electionCard } from '../../acts/draft/card.ts'
@@ -127,10 +123,9 @@ export function electionJson(
   genesis: CertifiedGenesis,
   exchanges: readonly CertifiedExchange[] = [],
 ): object {
-  const { record, height, time } = read
-  const { draft, roll, board } = record
-  const { rules, timeZone, appearance } = companionOf(record)
-  const waiting = waitingText(read)
+  const member = memberOf(read)
+  const { record, height, time, roll, rules, timeZone, appearance } = member
+  const { draft, board } = record
   const exchange = exchangeIn(draft.questions)
   const registrars = (keys: readonly Uint8Array[]): readonly string[] => namesOf(genesis, 'registrar', keys)
 
@@ -138,23 +133,23 @@ export function electionJson(
     ...(genesis.next.practice && { practice: true }),
     election: draft.uuid,
     name: draft.name,
-    description: splitDescription(draft.description).text,
+    description: member.description,
     exchange: exchange && { election: exchange.election, ...exchangeView(exchange) },
     phase: record.phase,
-    status: statusOf(record),
-    reason: record.reason,
-    waiting,
+    status: member.status,
+    reason: member.reason,
+    waiting: waitingText(read),
     missing: missingNames(read),
     requests: requestsJson(read, genesis),
     height,
     time: isoTime(time),
-    opensAt: isoTime(openingOf(record)),
-    closesAt: isoTime(closingOf(record)),
+    opensAt: isoTime(member.opensAt),
+    closesAt: isoTime(member.closesAt),
     ...changedFields(record),
     ...(countsEveryBallot(record) && !exchange && { countsEveryBallot: true }),
     ...(isDistrict(record) && { isDistrict: true }),
     ...(publishesBallots(record) && { publicBallots: true }),
-    questions: shownDraft(record).questions,
+    questions: member.questions,
     rules,
     ...present({ timeZone }),
     ...(appearance && { appearance, missingPieces: missingPieces(record) }),
@@ -162,7 +157,7 @@ export function electionJson(
     trustees: trusteeViews(read),
     trusteeThreshold: draft.trusteeThreshold,
     custody: custodyOf(read, genesis),
-    registrars: registrars(registrarsOf(record)),
+    registrars: registrars(member.registrars),
     registrarThreshold: draft.registrarThreshold,
     rolls: record.rolls.map(({ hash, chunks, received, signers }) => ({
       hash: toHex(hash),
@@ -209,10 +204,11 @@ export function electionText(
   exchanges: readonly CertifiedExchange[] = [],
   wording: Wording = FOR_SCRIPTS,
 ): string {
-  const { record, height, time, ceremony } = read
+  const member = memberOf(read)
+  const { record, height, time, ceremony, status, closesAt } = member
   const { draft } = record
   const roll = eligibleOf(record)
-  const registrars = namesOf(genesis, 'registrar', registrarsOf(record)).join(', ')
+  const registrars = namesOf(genesis, 'registrar', member.registrars).join(', ')
   // Show the row `ceremony` only after the key ceremony. Until then, the row `waiting` describes it.
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
   const custody = custodyOf(read, genesis)
@@ -222,13 +218,13 @@ export function electionText(
   const rows: readonly (readonly [string, string | undefined])[] = [
     ['uuid', draft.uuid],
     ['name', draft.name],
-    ['organiser', companionOf(record).appearance?.organiser?.name],
+    ['organiser', member.appearance?.organiser?.name],
     ['phase', isPastMeeting(record) ? 'ended' : phaseText(record)],
     ['waiting', waitingText(read)],
     ['files', filesText(record)],
     ['exchange', exchangeText(draft)],
     ['opens', openingText(record)],
-    ['closes', localTime(closingOf(record))],
+    ['closes', localTime(closesAt)],
     ['ceremony', isMade ? ceremonyText(read) : undefined],
     ['key', `${thresholdText(read, genesis)} can decrypt ${custody.alone.length > 0 ? 'alone' : 'together'}`],
     ['registrars', `${registrars} (${draft.registrarThreshold} must sign)`],
@@ -246,7 +242,7 @@ export function electionText(
     ['certified', `at height ${height}, ${localTime(time)}`],
   ]
 
-  const trustees = allTrustees(draft).map((party, i) => [
+  const trustees = member.trustees.map((party, i) => [
     holderText(keyHolder(party, genesis)),
     roleText(read, i),
     partText(read, i),
@@ -263,15 +259,15 @@ export function electionText(
           'These exchanges make the roll, ' +
             'so that registrars do not learn who votes unless the trustees help them (psephos roll exchange).',
           indent(exchangesTable(exchanges)),
-          statusOf(record) === 'abandoned' && roll === undefined && LATE_EXCHANGE,
+          status === 'abandoned' && roll === undefined && LATE_EXCHANGE,
         ])
   const changed = [...requestsText(read, genesis), ...changedLines(record, time)]
 
   if (wording.isForPerson) {
     const timeZone = machineTimeZone()
-    const isMoved = record.course?.awaitsOpening || openingOf(record) !== draft.opensAt
+    const isMoved = member.awaitsOpening || member.opensAt !== draft.opensAt
     const state = known.filter(([name]) => ROWS_OF_STATE.includes(name) || (name === 'opens' && isMoved))
-    const closes = ['closes', briefTime(closingOf(record), timeZone)] as const
+    const closes = ['closes', briefTime(closesAt, timeZone)] as const
     const { companion, reconciliation } = record
     const card = electionCard({ ...draft, ...present({ companion, reconciliation }) }, custody, {
       timeZone,
@@ -279,8 +275,7 @@ export function electionText(
     })
 
     // The trustees' steps matter only while one of them is awaited, or has failed.
-    const isAboutTrustees =
-      waitingText(read) !== undefined || ['abandoned', 'failed'].includes(statusOf(record))
+    const isAboutTrustees = waitingText(read) !== undefined || ['abandoned', 'failed'].includes(status)
     const steps = isAboutTrustees ? ['', indent(people)] : []
     const verdicts = verdictLines(decision).flatMap((lines, i) =>
       lines.length === 0 ? [] : ['', oneLine(decision.questions[i]?.question.question ?? ''), ...lines],
@@ -345,22 +340,20 @@ function describePendingRolls({ rolls }: ElectionRecord): string {
 
 /** Says why an election has no result, and what can be done about it. */
 export function whyNoResult(read: CertifiedElection): string {
-  const { record } = read
-  const { draft, reason, course = {} } = record
+  const { record, uuid, status, reason, successor, isVoided, awaitsOpening, planned, closesAt } =
+    memberOf(read)
   const cancelled = cancellationOf(record)
-  const copy = course.successor === undefined ? '' : ` (its corrected copy is ${course.successor})`
-  const ended = isCancelledAfterCount(record)
-    ? 'was counted, but its result is voided'
-    : 'was cancelled and is not counted'
-  const when = course.awaitsOpening ? 'by hand' : `on ${localTime(draft.opensAt)}`
+  const copy = successor === undefined ? '' : ` (its corrected copy is ${successor})`
+  const ended = isVoided ? 'was counted, but its result is voided' : 'was cancelled and is not counted'
+  const when = awaitsOpening ? 'by hand' : `on ${localTime(planned.opensAt)}`
   const waiting = waitingText(read)
   const opening = `opens ${when}${waiting === undefined ? '' : `; ${waiting}`}`
 
   const reasons: Readonly<Record<ElectionStatus, string>> = {
     draft: opening,
     frozen: opening,
-    open: `is open until ${localTime(closingOf(record))}; there is no result before then`,
-    'on-hold': `is closed, but its count is on hold until ${localTime(course.heldUntil ?? 0)}`,
+    open: `is open until ${localTime(closesAt)}; there is no result before then`,
+    'on-hold': `is closed, but its count is on hold until ${localTime(record.course?.heldUntil ?? 0)}`,
     closed: `is closed. ${waitText(record)}`,
     sorting:
       waiting !== undefined
@@ -373,7 +366,7 @@ export function whyNoResult(read: CertifiedElection): string {
     tallied: 'has no result',
     declared: 'has no result',
   }
-  return `election ${draft.uuid} ${reasons[statusOf(record)]}`
+  return `election ${uuid} ${reasons[status]}`
 }
 
 /** Says why the count of a closed election waits, until when, and how registrars can end the wait. */

@@ -4,7 +4,7 @@ import { courseLines } from '../../../../client/changes/lines.ts'
 import { isPastMeeting } from '../../../../client/changes/status.ts'
 import { custodyOf } from '../../../../client/custody/holders.ts'
 import { loneRegistrarLines } from '../../../../client/custody/lines.ts'
-import type { CertifiedMember } from '../../../../client/group/member.ts'
+import type { CertifiedMember, Member } from '../../../../client/group/member.ts'
 import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
 import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import type { CountedMember, GroupResult } from '../../../../client/queries/group-result.ts'
@@ -18,15 +18,13 @@ import { gapOf } from '../../../../client/queries/results.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { shownCounts } from '../../../../client/result/projects.ts'
 import type { VoteAmounts } from '../../../../client/result/rows.ts'
-import type { CertifiedElection, CertifiedGenesis } from '../../../../client/types.ts'
+import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { compact, unique } from '../../../../core/base/lists.ts'
 import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
 import { addCounts } from '../../../../core/election/tally/result.ts'
 import type { Counts } from '../../../../core/election/types.ts'
-import { closingOf } from '../../../../core/ledger/record/course.ts'
-import { statusOf } from '../../../../core/ledger/record/status.ts'
 import { waitingText } from '../../../../core/ledger/trustee/waiting-text.ts'
 import type { PaperTotals } from '../../../../core/ledger/types.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
@@ -43,7 +41,7 @@ import { requireAddable } from '../../network/queries/other-questions.ts'
 import { descriptionMessages } from '../../network/queries/polls.ts'
 import { statusText } from '../../network/queries/request-status.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
-import { changedLines, courseFields } from './course.ts'
+import { changedLines, statusFields } from './course.ts'
 import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
 import { requestsText } from './requests.ts'
 
@@ -56,26 +54,24 @@ function descriptionWarnings(poll: GroupResult): readonly string[] {
   return descriptionMessages(poll).map((message) => textOf(message))
 }
 
-export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPerson }: Wording): string {
-  const first = poll.members[0]!.read.record
-  const { uuid } = first.draft
-  const closings = setOf(poll.members, ({ read }) => localTime(closingOf(read.record)))
-  const termsOf = ({ record }: CertifiedElection): readonly string[] =>
-    provisionsPreview(record, machineTimeZone())
+export function pollText(counted: GroupResult, genesis: CertifiedGenesis, { isForPerson }: Wording): string {
+  const poll = modelOf(counted)
+  const { members } = poll
+  const first = members[0]!
+  const closings = setOf(members, ({ closesAt }) => localTime(closesAt))
+  const termsOf = ({ record }: Member): readonly string[] => provisionsPreview(record, machineTimeZone())
   // A corrected copy has times and terms of its own.
-  const openings = byElectorate(poll, ({ record }) => [localTime(record.draft.opensAt)])
-  const provisions = new Set(
-    isForPerson ? byElectorate(poll, termsOf) : poll.members.flatMap(({ read }) => termsOf(read)),
-  )
+  const openings = byElectorate(poll, ({ planned }) => [localTime(planned.opensAt)])
+  const provisions = new Set(isForPerson ? byElectorate(poll, termsOf) : members.flatMap(termsOf))
 
-  const rows = poll.members.map(({ name, read: { record } }) => {
+  const rows = members.map(({ name, uuid, record }) => {
     const { electronic, paper, voters } = summariseTurnout(record)
-    return [name, record.draft.uuid, statusText(record), voters, electronic + paper]
+    return [name, uuid, statusText(record), voters, electronic + paper]
   })
-  const waiting = poll.members.flatMap(({ name, read }) => {
-    const text = read.record.reason ?? waitingText(read)
-    const awaited = statusOf(read.record) !== 'cancelled' && text
-    return compact([awaited, ...requestsText(read, genesis), ...changedLines(read.record, read.time)]).map(
+  const waiting = members.flatMap((member) => {
+    const { name, status, reason, record, time } = member
+    const awaited = status !== 'cancelled' && (reason ?? waitingText(member))
+    return compact([awaited, ...requestsText(member, genesis), ...changedLines(record, time)]).map(
       (line) => `${oneLine(name)}: ${line}`,
     )
   })
@@ -91,7 +87,8 @@ export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPe
     ...descriptionWarnings(poll),
     waiting.length > 0 && waiting.join('\n'),
     provisions.size > 0 && [...provisions].join('\n').trim(),
-    !poll.otherQuestions && questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first))),
+    !poll.otherQuestions &&
+      questionsText(first.uuid, decide(pollFigures(poll) ?? recordFigures(first.record))),
     byElectorate(poll, (read) => custodyText(custodyOf(read, genesis))).join('\n'),
   ]).join('\n\n')
 }
@@ -128,10 +125,10 @@ function standingLines(member: CertifiedMember): readonly string[] {
 
 /** Returns each line once. A line that applies to only some electorates begins with their names. */
 function byElectorate(
-  { members }: ElectionGroup,
-  linesOf: (read: CertifiedElection) => readonly string[],
+  { members }: GroupModel,
+  linesOf: (member: CertifiedMember) => readonly string[],
 ): readonly string[] {
-  const electorates = members.map(({ name, read }) => ({ name, lines: linesOf(read) }))
+  const electorates = members.map((member) => ({ name: member.name, lines: linesOf(member) }))
   return unique(electorates.flatMap(({ lines }) => lines)).map((line) => {
     const names = electorates.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
     return names.length === electorates.length ? line : `${oneLine(names.join(', '))}: ${line}`
@@ -182,19 +179,17 @@ export function pollResultJson(poll: GroupResult): object {
     complete: poll.isComplete,
     ...(poll.otherDescriptions && { otherDescriptions: poll.otherDescriptions }),
     ...sumJson(poll),
-    electorates: poll.members.map(({ name, read: { record }, result, paper }) => {
-      const { draft, phase, ballots, voted } = record
-
+    electorates: modelOf(poll).members.map((member) => {
+      const { name, uuid, ballots, voted, result, paper } = member
+      const figures = recordFigures(member.record)
       return {
         name,
-        election: draft.uuid,
-        phase,
-        status: statusOf(record),
-        ...courseFields(record),
+        election: uuid,
+        ...statusFields(member),
         ballots,
         voted,
-        ...resultJson(recordFigures(record), result, paper),
-        ...resultFields(decide(recordFigures(record))),
+        ...resultJson(figures, result, paper),
+        ...resultFields(decide(figures)),
       }
     }),
   }

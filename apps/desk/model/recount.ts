@@ -65,12 +65,12 @@ export async function loadRecountStanding(vote: WholeVote): Promise<RecountStand
   const hasJointReport =
     group === undefined ||
     (callsInJointReport === ((await countCalls(vote)) ?? 0) &&
-      group.lineage.every((member) => statesInJointReport?.[member.uuid] === stateOf(member.record)))
+      group.lineage.every((member) => statesInJointReport?.[member.uuid] === stateOf(member)))
 
   const recounts = collect(steps, ({ record }) => record)
   return {
     recounts,
-    isUpToDate: hasJointReport && counted.every((member, i) => isCurrent(steps[i]!, member.record)),
+    isUpToDate: hasJointReport && counted.every((member, i) => isCurrent(steps[i]!, member)),
     problem: recounts.find(({ problem }) => problem !== undefined)?.problem,
   }
 }
@@ -119,14 +119,14 @@ export async function recountVote(
     await afterwardsFile(folder).change((after) => ({
       ...after,
       record: {
-        state: stateOf(member.record),
+        state: stateOf(member),
         ballots: content.board?.audit.ballots ?? 0,
         problem: content.problem,
         language,
         calls,
       },
       // After corrected paper totals or further calls, the stored dossier is out of date.
-      archivedAt: isCurrent(after, member.record) ? after.archivedAt : undefined,
+      archivedAt: isCurrent(after, member) ? after.archivedAt : undefined,
     }))
   }
   if (group === undefined) return
@@ -140,7 +140,7 @@ export async function recountVote(
     calls,
     audited,
   )
-  const states = Object.fromEntries(group.lineage.map((member) => [member.uuid, stateOf(member.record)]))
+  const states = Object.fromEntries(group.lineage.map((member) => [member.uuid, stateOf(member)]))
   const { statesInJointReport = {}, archivedAt } = await loadAfterwards(home)
   const changed = Object.entries(statesInJointReport).filter(([uuid, state]) => state !== states[uuid])
   // The state of a declared result changes only if the stored report may miscount its quorum.

@@ -107,7 +107,7 @@ async function loadDeletionDay(id: FileGroupId, folder: ElectionFolder, member: 
   const until = await FILE_GROUPS[id].until?.(folder)
   if (until) return until
   if (mayBeContested(member) && FILE_GROUPS[id].isEvidence)
-    return contestDay(await loadAfterwards(folder), member.record)
+    return contestDay(await loadAfterwards(folder), member)
   const end = hasEndedWithoutResult(member) ? (member.cancelledAt ?? member.planned.opensAt) : member.closesAt
   return isoTime(end).slice(0, 10)
 }
@@ -211,7 +211,7 @@ async function drawDeletions(
               label: t.contest,
               hint: t.contestHint,
               type: 'date',
-              value: contestDay(after, member.record),
+              value: contestDay(after, member),
             },
             errors,
           ),

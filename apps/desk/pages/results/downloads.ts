@@ -106,7 +106,7 @@ async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<
   for (const [i, part] of counted.entries()) {
     const own = [
       ...(await listElectionFiles(part)),
-      ...(await tablesOf(await loadFigures(part.folder, part.record), part)),
+      ...(await tablesOf(await loadFigures(part.folder, part), part)),
       ...(group ? await findOnDisk({ 'report.html': fileIn(part.folder.path, 'report.html') }) : []),
     ]
     const number = group?.roster ? part.membership!.number : i + 1
@@ -123,9 +123,7 @@ export async function loadPollFigures(
   { folder }: DeskPageRequest,
   poll: GroupModel,
 ): Promise<ElectionFigures | undefined> {
-  const parts = poll.members.map((member) =>
-    loadFigures(new ElectionFolder(folder, member.uuid), member.record),
-  )
+  const parts = poll.members.map((member) => loadFigures(new ElectionFolder(folder, member.uuid), member))
   const sum = addFigures(await Promise.all(parts))
   return sum && { ...sum, uuid: poll.id, name: poll.name }
 }

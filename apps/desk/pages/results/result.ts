@@ -63,7 +63,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   }
 
   const figures = await mapAsync(members, (paper) =>
-    paper.isCounted ? loadFigures(folderOf(request, paper.uuid), paper.record) : undefined,
+    paper.isCounted ? loadFigures(folderOf(request, paper.uuid), paper) : undefined,
   )
   const voterTexts = await votersTexts(request, election.progress.letters)
   const { page } = await presentSettings(request)

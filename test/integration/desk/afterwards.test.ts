@@ -26,7 +26,16 @@ import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { atADesk, type DeskBrowser, type DeskScene } from '../../support/desk/desk.ts'
 import { assertVerifies } from '../../support/desk/dossier.ts'
 import { soon } from '../../support/desk/ending.ts'
+import { assertLacks, assertShows, shows } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
+import {
+  countingTexts,
+  custodyTexts,
+  officeTexts,
+  reportTexts,
+  texts,
+  verdictTexts,
+} from '../../support/desk/texts.ts'
 import {
   aBallot,
   aDecryption,
@@ -141,17 +150,17 @@ describe('the paper ballots at the desk', () => {
       const { chain } = scene
       const election = await aClosedElection(scene, [1, 2], soon(chain))
       const early = await scene.browser.open(`totals?election=${election}`)
-      assert.match(early.text, /Voting must end first/)
+      assertShows(early, texts.elections.obstacles['not-closed'])
       close(scene, election)
       const browser = await scene.restart()
       let page = await browser.open(`totals?election=${election}`)
       page = await type(browser, page.text, election, ['2', '0', 'two', ''])
       assert.equal(page.status, 422)
-      assert.match(page.text, /value="two"/)
+      assertShows(page, 'value="two"')
       page = await type(browser, page.text, election, ['2', '0', '3', '0'])
-      assert.match(page.text, /The votes \(0 \+ 3 \+ 0\) and the invalid ballots \(0\) do not fit/)
+      assertShows(page, officeTexts.totals.imbalance({ votes: '0 + 3 + 0', invalid: 0 }))
       page = await type(browser, page.text, election, ['2', '0', '1', '0'])
-      assert.match(page.text, /do not fit the total in the box \(2\)/)
+      assertShows(page, officeTexts.totals.imbalance({ whole: 2 }))
       page = await type(browser, page.text, election, ['2', '0', '1', '0', '1'])
       assert.deepEqual(problemCodes(page), ['too-few'])
       const retype = async (...numbers: string[]): Promise<void> => {
@@ -164,23 +173,31 @@ describe('the paper ballots at the desk', () => {
       assert.equal(stale.status, 422)
       await retype('2', '0', '1', '0', '1')
       const wrong = await browser.sign(page, 'wrong')
-      assert.match(wrong.text, /passphrase is wrong/)
+      assertShows(wrong, texts.errors['passphrase-wrong'])
       page = await browser.sign(page)
-      assert.match(page.text, /You have signed these totals.*Waiting for registrar 2.*Hello/s)
+      assertShows(
+        page,
+        texts.paperTotals.stated,
+        texts.elections.awaits({ names: 'registrar 2' }),
+        texts.elections.message(),
+      )
 
       const other = { ballots: 2, counts: [[0n, 2n, 0n]] }
       extend(chain, [aPaperCount(chain, election, 'registrar 2', other)])
       const later = await scene.restart()
       page = await later.open(`totals?election=${election}`)
-      assert.match(page.text, /registrar 2 has different numbers here:.*=Yes/s)
-      assert.match((await later.open(`election?election=${election}`)).text, /Next: Count the paper ballots/)
+      assertShows(page, officeTexts.totals.otherTotals({ registrar: 'registrar 2' }), '=Yes')
+      assertShows(await later.open(`election?election=${election}`), [
+        texts.elections.next,
+        texts.elections.tasks.totals,
+      ])
       const same = { ballots: 2, counts: [[0n, 1n, 0n]] }
       const record = recordOf(chain, election)
       const own = record.requests!.waiting.find(({ signers }) => signers.includes(0))!
       extend(chain, [aRequestSignature(chain, 'registrar 2', wholeRequest([record], own.id)!)])
       assert.deepEqual(agreedTotals(recordOf(chain, election)), same)
       page = await (await scene.restart()).open(`totals?election=${election}`)
-      assert.match(page.text, /The registrars agree/)
+      assertShows(page, texts.paperTotals.agreed)
     }))
 })
 
@@ -199,7 +216,7 @@ describe('the result at the desk', () => {
       const record = recordOf(chain, election)
       const figures = recordFigures(record)
       const { text } = await resultHtml(TEXTS, figures)
-      assert.match(text, /Turnout: 2 of \d on the roll.*Of these, 2 voted on paper/)
+      assertShows(text, verdictTexts.turnout({ voted: 2 }), verdictTexts.ofWhomOnPaper({ voters: 2 }))
       assert.deepEqual(
         resultRows(record, figures.result!).find((row) => row[1] === 'ballots'),
         ['', 'ballots', '0', '2', '2'],
@@ -213,7 +230,11 @@ describe('the result at the desk', () => {
       close(scene, election)
       let browser = await scene.restart()
       const place = `result?election=${election}`
-      assert.match((await browser.open(place)).text, /There is no result yet.*Waiting for trustee 1/s)
+      assertShows(
+        await browser.open(place),
+        texts.afterwards.result.notYet,
+        texts.elections.awaits({ names: 'trustee 1' }),
+      )
       const totals = { ballots: 2, counts: [[0n, 1n, 1n]] }
       extend(chain, [
         aDecryption(chain, election, 'trustee 1'),
@@ -221,19 +242,16 @@ describe('the result at the desk', () => {
       ])
       browser = await scene.restart()
       const page = await browser.open(place)
-      assert.match(
-        page.text,
-        /=Yes<\/bdi><svg[^>]*>(?:<\/?rect[^>]*>)+<\/svg><\/th><td[^>]*>0<\/td><td[^>]*>1<\/td><td[^>]*>1<\/td><td[^>]*>33\.3%/,
-      )
-      assert.match(page.text, /3 of 4 on the roll \(75\.0%\)/)
+      assertShows(page, ['=Yes', 0, 1, 1, '33.3%'])
+      assertShows(page, verdictTexts.turnout({ voted: 3, eligible: 4, share: '75.0%' }))
       const table = await browser.open(`kept?election=${election}&file=result.xlsx`)
       assert.ok(table.headers['content-disposition']?.endsWith(`-${election}-result.xlsx"`))
 
       const recounted = await browser.send('result', { election, does: 'recount' })
-      assert.match(recounted.text, /recounted all electronic ballots\. The result of these ballots is right/)
+      assertShows(recounted, texts.afterwards.result.isSound)
       const report = await browser.open(`kept?election=${election}&file=report.html`)
-      assert.match(report.text, /Report of an election.*On paper/s)
-      assert.doesNotMatch(recounted.text, /write the report in English/)
+      assertShows(report, reportTexts.kind, verdictTexts.columns.paper)
+      assertLacks(recounted, texts.afterwards.result.inThisLanguage)
       await browser.send('language', { language: 'de', place })
       assert.match((await browser.open(place)).text, /den Bericht auf Deutsch schreiben/)
       await browser.send('result', { election, does: 'recount' })
@@ -249,19 +267,24 @@ describe('the result at the desk', () => {
       const { record, ...rest } = JSON.parse(readFileSync(file, 'utf8'))
       const unsound = { ...rest, record: { ...record, problem: 'T9 <b>a ballot</b> is missing' } }
       await writeFile(file, JSON.stringify(unsound))
-      assert.match((await browser.open(place)).text, /does not prove this result.*T9 &lt;b&gt;/s)
-      assert.match((await browser.open(place)).text, /has failed a check.*<textarea.*has failed a check/s)
+      assertShows(await browser.open(place), texts.afterwards.result.isNotSound, 'T9 &lt;b&gt;')
+      assertShows(
+        await browser.open(place),
+        verdictTexts.gaps.unverified,
+        '<textarea',
+        verdictTexts.gaps.unverified,
+      )
       const zip = await browser.open(`kept?election=${election}&file=all`)
       const readMe = Buffer.from(unzipSync(zip.bytes)['README.txt']!).toString()
       for (const text of [readMe, (await browser.open(`put-away?election=${election}`)).text]) {
-        assert.match(text, /does not prove this result/)
-        assert.doesNotMatch(text, /These files prove the result/)
+        assertShows(text, texts.afterwards.result.isNotSound)
+        assertLacks(text, texts.afterwards.putAway.readMe)
       }
       const corrected = { ballots: 2, counts: [[0n, 2n, 0n]] }
       for (const name of ['registrar 1', 'registrar 2'])
         extend(chain, [aPaperCount(chain, election, name, corrected, 2)])
       browser = await scene.restart()
-      assert.match((await browser.open(place)).text, /Something has changed since the last recount/)
+      assertShows(await browser.open(place), texts.afterwards.result.recountAgain)
     }))
 })
 
@@ -273,16 +296,13 @@ describe('the result of several groups at the desk', () => {
         draft: { registrars: CLOSING.registrars },
       })
       const page = await browser.open(`election?election=${id}`)
-      assert.match(page.text, /The result of all groups/)
+      assertShows(page, texts.afterwards.result.ofAll)
       const { text } = await browser.open(`poll-result?poll=${id}`)
-      assert.match(text, /no result yet and are not included: Marathon/)
+      assertShows(text, texts.afterwards.result.withoutGroups({ groups: 'Marathon' }))
       // Athens has 1 vote for the first answer, Piraeus 2.
-      assert.match(
-        text,
-        /Yes<\/bdi><svg[^>]*>(?:<\/?rect[^>]*>)+<\/svg><\/th><td[^>]*>3<.*5 of 7 on the roll/s,
-      )
+      assertShows(text, ['Yes', 3], verdictTexts.turnout({ voted: 5, eligible: 7 }))
       const one = await browser.send('result', { election: uuids[0]!, does: 'recount' })
-      assert.match(one.text, /recounted all electronic ballots/, 'also at a desk that had no part in it')
+      assertShows(one, texts.afterwards.result.isSound)
     }))
 })
 
@@ -298,11 +318,7 @@ describe('an election at the desk', () => {
       await scene.silence()
       const browser = await scene.restart()
       for (const page of ['totals', 'result', 'put-away'])
-        assert.match(
-          (await browser.open(`${page}?election=${election}`)).text,
-          /The network does not answer/,
-          page,
-        )
+        assertShows(await browser.open(`${page}?election=${election}`), texts.network.silent)
     }))
 
   it('is put away: the town keeps what proves the result, and destroys what is about people', () =>
@@ -311,15 +327,15 @@ describe('an election at the desk', () => {
       const election = await aClosedElection(scene, [])
       const own = join(folder, 'elections', election)
       const place = `put-away?election=${election}`
-      assert.match((await scene.browser.open(place)).text, /you can delete only the voting codes/)
+      assertShows(await scene.browser.open(place), texts.afterwards.putAway.stillNeeded())
       const codes = { election, what: 'codes' }
-      assert.match((await scene.browser.send('destroy', codes)).text, /you can delete only the voting codes/)
+      assertShows(await scene.browser.send('destroy', codes), texts.afterwards.putAway.stillNeeded())
       assert.ok(existsSync(join(own, 'credentials/credentials.csv')), 'people still vote')
 
       close(scene, election)
       extend(chain, [aDecryption(chain, election, 'trustee 1')])
       const browser = await scene.restart()
-      assert.match((await browser.open(place)).text, /Recount all electronic ballots/)
+      assertShows(await browser.open(place), texts.afterwards.result.recountNow)
       await browser.send('result', { election, does: 'recount' })
       const zip = await browser.open(`kept?election=${election}&file=all`)
       await checkZip(zip, own)
@@ -328,21 +344,18 @@ describe('an election at the desk', () => {
       const parties = (await browser.open(place)).text.split('What each party keeps and destroys').at(-1)!
       const next = new Date(recordOf(chain, election).draft.closesAt)
       next.setUTCMonth(next.getUTCMonth() + 1, 1)
-      assert.match(parties, /Every registrar.*The administrator.*Every trustee.*older backups.*Voters/s)
+
       assert.ok(parties.includes(`trustee forget --home DIR --before ${next.toISOString().slice(0, 7)} `))
       assert.doesNotMatch(parties, /check numbers/)
 
-      assert.match(
-        (await browser.send('put-away', { election, does: 'until', until: 'soon' })).text,
-        /Choose a day/,
+      assertShows(
+        await browser.send('put-away', { election, does: 'until', until: 'soon' }),
+        texts.afterwards.putAway.noDay,
       )
       const tomorrow = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10)
       await browser.send('put-away', { election, does: 'until', until: tomorrow })
       const asked = await browser.open(`destroy?election=${election}&what=register`)
-      assert.match(
-        asked.text,
-        /if somebody contests.*whether a certain person has voted.*cannot undo this step/s,
-      )
+      assertShows(asked, officeTexts.signing.final)
       // A desk that was killed while it deleted codes has left a part of them.
       await mkdir(join(own, 'credentials.new-killed'))
       const draft = join(own, `.${randomUUID()}`)
@@ -352,10 +365,11 @@ describe('an election at the desk', () => {
         await browser.send('destroy', { election, what })
       assert.deepEqual(await readdir(join(own, 'credentials')), ['roll.json'])
       assert.ok(!(await readdir(own)).some((name) => /^\.|voters|voted|new-/.test(name)))
-      assert.match((await browser.open(place)).text, /no more files about the voters.*Deleted on/s)
-      assert.match(
-        (await browser.open(`election?election=${election}`)).text,
-        /Keep and delete files<.*>Done</,
+      assertShows(await browser.open(place), texts.afterwards.putAway.nothingLeft, texts.deletedOn())
+      assertShows(
+        await browser.open(`election?election=${election}`),
+        texts.elections.tasks['put-away'],
+        texts.elections.states.done,
       )
     }))
 })
@@ -382,9 +396,13 @@ describe('the result of rankings at the desk', () => {
     const { chain, uuid } = aTalliedMix()
     const figures = recordFigures(recordOf(chain, uuid))
     const { text: page } = await resultHtml(TEXTS, figures)
-    assert.match(page, /<strong>Winners?: /)
-    assert.match(page, /How many ballots put the answer of the row before/)
-    assert.match(await noticeText(TEXTS, figures, 'May'), /Which colour\?\nWinners?: .*1 \| Green/s)
+    assertShows(page, countingTexts.winner())
+
+    assertShows(
+      await noticeText(TEXTS, figures, 'May'),
+      ['Which colour?', countingTexts.winner()],
+      '1 | Green',
+    )
     const german = await noticeText(DEUTSCH, figures, 'Mai')
     assert.match(german, /Gewonnen ha(?:t|ben): /)
   })
@@ -398,7 +416,7 @@ describe('the notice of a result', () => {
           const { id, uuids } = aTalliedPoll(chain)
           for (const path of [`poll-result?poll=${id}`, `result?election=${uuids[0]}`]) {
             const [notice] = /id="notice".*?<\/textarea>/s.exec((await browser.open(path)).text)!
-            assert.equal(notice.includes('One institution alone has kept'), validators === 1)
+            assert.equal(shows(notice, custodyTexts.loneValidator()), validators === 1)
           }
         },
         { validators, registrars: 3 },

@@ -6,6 +6,7 @@ import { formOf } from '../../../apps/desk/pages/forms.ts'
 import { atADesk, type DeskBrowser, requestPage } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertShows } from '../../support/desk/shows.ts'
 
 /** Sends a form, and returns the address that the browser's history gets. */
 async function addressAfter(
@@ -39,7 +40,7 @@ describe('the answer to a form', () => {
       const election = await aDraftAtTheDesk(browser)
       await previewList(browser, { election, pasted: 'Name\nAda One\nBen Two\nCy Three' })
       const address = await addressAfter(browser, 'all-voters', { election, offered: 'yes', search: 'Ada' })
-      assert.match((await browser.open(address)).text, /Ada One/)
+      assertShows(await browser.open(address), 'Ada One')
 
       await previewList(browser, { election, pasted: 'Name\nAda Four\nBen Two\nCy Three' })
       const { text } = await browser.open(address)

@@ -11,7 +11,9 @@ import { elections } from '../../../core/ledger/state/state.ts'
 import { atADesk, type DeskScene, type DeskSceneOptions, PASSPHRASE } from '../../support/desk/desk.ts'
 import { dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, anEditor, type DraftEditor } from '../../support/desk/draft-editor.ts'
+import { assertShows, mistakeAt, pathOf } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -38,10 +40,19 @@ async function aPresentedDraft(scene: DeskScene, more: object = {}): Promise<Dra
 async function showsAll({ browser }: DeskScene, page: string): Promise<void> {
   const text = (await browser.open(page)).text.replace(/;base64,[^"]+/g, '')
   assert.match(text, /src="data:image\/png[^>]*><bdi>Town of &lt;Marathon.*fill="#1d4f91"/)
-  assert.match(text, /<li>see .*href="https:\/\/town.example/)
-  assert.match(text, /random order.*>Bo<.*src="data:image\/jpeg.*>Ada<.*<strong>bridge.*&lt;script.*>Cy</s)
+  assertShows(text, '<li>see ', 'href="https://town.example')
+  assertShows(
+    text,
+    officeTexts.terms.randomOrder,
+    '>Bo<',
+    'src="data:image/jpeg',
+    '>Ada<',
+    '<strong>bridge',
+    '&lt;script',
+    '>Cy<',
+  )
   const document = await browser.open(/href="([^"]*document\?[^"]*)"/.exec(text)![1]!.replace('&amp;', '&'))
-  assert.match(document.headers['content-disposition']!, /^attachment/)
+  assertShows(document.headers['content-disposition']!, 'attachment')
   assert.equal(toHex(document.bytes), toHex(aDocument()))
 }
 
@@ -87,7 +98,7 @@ describe('the look of an election at the desk', () => {
       const before = profileOf(stored().questions[0]!.answers[0]!)
       const files = { 'picture-1-1-file': utf8('<svg/>'), 'picture-1-2-file': aPortrait(2) }
       const { text } = await press('down-answer-1-1', { ...files, 'statement-1-1': 'Typed' })
-      assert.match(text, /id="picture-1-1-file-mistake">file: This is no JPEG or PNG/)
+      assertShows(text, mistakeAt('picture-1-1-file', ['file', texts.look.refusals['not-a-picture']]))
       const [first, second] = stored().questions[0]!.answers.map(profileOf)
       assert.deepEqual(first, { ...before, statement: 'Typed' })
       assert.ok(second?.picture)
@@ -108,13 +119,13 @@ describe('the look of an election at the desk', () => {
         await publish()
         if (kind === 'election') {
           const { text } = await first.browser.open(`document?election=${election}&question=1`)
-          assert.match(text, /documents have not reached the network/)
+          assertShows(text, texts.errors['files-missing'])
         }
         line.mend()
         const scene = { ...first, browser: await first.restart() }
         const { browser, chain } = scene
         const { page } = await browser.open(`publish?election=${election}`)
-        assert.match(page, kind === 'election' ? /^publish-files\?/ : /^publish\?/)
+        assert.equal(pathOf({ page }), kind === 'election' ? 'publish-files' : 'publish')
         const tasks = await browser.send(page, { election, name: WRITTEN.name, passphrase: PASSPHRASE })
         const records = [...elections(chain.state)]
         assert.deepEqual(records.map(missingPieces), kind === 'election' ? [0] : [0, 0])
@@ -155,7 +166,11 @@ describe('the look of an election at the desk', () => {
       await browser.send('new-meeting', { ...fields, ...WRITTEN, ...days, passphrase: PASSPHRASE })
       const election = [...elections(chain.state)][0]!.draft.uuid
       line.mend()
-      assert.match((await browser.open(`election?election=${election}`)).text, /Next: .*[Pp]ublish/)
+      assertShows(
+        await browser.open(`election?election=${election}`),
+        texts.elections.next,
+        texts.elections.tasks.publish,
+      )
       const stale = await browser.open(`publish-files?election=${election}`)
       const file = join(folder, 'organiser.json')
       const organiser = readFileSync(file)

@@ -25,6 +25,8 @@ import { beginDraft, formFields, WRITTEN } from '../../support/desk/desk-drafts.
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { changeTexts, officeTexts, reportTexts, texts } from '../../support/desk/texts.ts'
 import { helpVoter } from '../../support/desk/voter-page.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -59,9 +61,9 @@ describe('several ballot papers at the desk', () => {
       const election = first.election!
       const form = { ...first, ...WRITTEN, ...Object.fromEntries(papers), lists: 'papers', 'paper-1': 'City' }
       await browser.send('draft', form)
-      assert.match(
+      assertShows(
         words(await browser.open(`publish?election=${election}`)),
-        /offer at least two, choose a log-in/,
+        officeTexts.draft['papers-choice'],
       )
       const voters = formFields((await browser.open(`draft?election=${election}&step=voters`)).text)
       await browser.send('draft', {
@@ -73,7 +75,7 @@ describe('several ballot papers at the desk', () => {
         does: 'save',
       })
       await bringList(browser, election, WARD_LIST)
-      assert.match(words(await browser.open(`publish?election=${election}`)), /Voters who choose it/)
+      assertShows(words(await browser.open(`publish?election=${election}`)), officeTexts.terms.choosers)
       await browser.send('publish', { election, name: WRITTEN.name, passphrase })
       const companions = elections(chain.state).map(({ draft }) => companionOf(recordOf(chain, draft.uuid)))
       assert.deepEqual(choicesIn(companions[0]?.series), [1, 2])
@@ -107,7 +109,7 @@ describe('several ballot papers at the desk', () => {
         ...heads,
         does: 'check',
       })
-      assert.match(wrong.text, /At question 2, choose one column and its values/)
+      assertShows(wrong, officeTexts.draft['paper-audience']({ number: 2 }))
       await browser.send('draft', {
         ...formFields(wrong.text),
         ...heads,
@@ -118,10 +120,14 @@ describe('several ballot papers at the desk', () => {
       })
       const election = first.election!
       const preview = words(await browser.open(`publish?election=${election}`))
-      assert.doesNotMatch(preview, /This is ballot paper/)
-      assert.match(preview, /Bridge Who gets it: All voters.*North Who gets it: Ward = 1/)
+      assertLacks(preview, changeTexts.origin.paper())
+      assertShows(
+        preview,
+        ['Bridge', officeTexts.terms.audience, officeTexts.terms.allVoters],
+        ['North', officeTexts.terms.audience, 'Ward = 1'],
+      )
       const tasks = await browser.send('publish', { election, name: WRITTEN.name, passphrase })
-      assert.match(tasks.text, /Next: Import the list of voters/)
+      assertShows(tasks, [texts.elections.next, texts.elections.tasks.voters])
       const north = memberUuid(tasks.page.split('=')[1]!, 1)
       assert.deepEqual(
         recordOf(chain, north).draft.questions.map(({ question }) => question),
@@ -139,13 +145,14 @@ describe('several ballot papers at the desk', () => {
       const { id: election, as, save } = scene
       let { browser } = scene
       const refused = await bring(scene, 'Name,Ward\nAda,1\nBen,1')
-      assert.match(refused, /No voter would get these ballot papers/)
-      assert.doesNotMatch(refused, /Import 2 voters/)
-      assert.match(
-        await bring(scene, SWAPPED_LIST),
-        /Mayor All voters 5 &lt;North&gt; Ward = 1 2 South Ward = 2 3/,
-      )
-      assert.match(words(await browser.send('codes', { election, passphrase })), /You have signed the list/)
+      assertShows(refused, officeTexts.papers.noVoters())
+      assertLacks(refused, 'value="take"')
+      assertShows(await bring(scene, SWAPPED_LIST), [
+        'Mayor',
+        officeTexts.terms.allVoters,
+        '5 &lt;North&gt; Ward = 1 2 South Ward = 2 3',
+      ])
+      assertShows(words(await browser.send('codes', { election, passphrase })), texts.compare.done)
       await bring(scene, WARD_LIST)
       const file = await save('registers.zip', (await browser.open(`roll?election=${election}`)).bytes)
       succeeded(
@@ -155,32 +162,44 @@ describe('several ballot papers at the desk', () => {
       const folder = join(scene.folder, 'elections', election)
       await voteOn(scene, plainCodes(scene.folder, election), 2, 1)
       browser = await scene.restart()
-      assert.match((await browser.open(`election?election=${election}`)).text, /Next: Print the letters/)
+      assertShows(await browser.open(`election?election=${election}`), [
+        texts.elections.next,
+        texts.elections.tasks.letters,
+      ])
       const settings = formFields((await browser.open(`letters?election=${election}`)).text)
       await browser.send('letters', { ...settings, language: 'en', page: 'https://vote.example/' })
-      assert.match(words(await browser.open(`letters-file?election=${election}&batch=1`)), /Town day.*Dora/)
-      assert.match(
+      assertShows(words(await browser.open(`letters-file?election=${election}&batch=1`)), 'Town day', 'Dora')
+      assertShows(
         words(await helpVoter(browser, election, 'Ben')),
-        /Mayor This person can vote.*North&gt; A ballot from this person/,
+        ['Mayor', texts.voting.cases['not-voted']],
+        ['North&gt;', texts.voting.cases.voted],
       )
       await choose(browser, 'paper', election, 'Ben')
       countPapers(scene)
       browser = await scene.restart()
-      assert.match(words(await browser.send('paper', { election, does: 'twice' })), /Ben/)
-      assert.match(
+      assertShows(words(await browser.send('paper', { election, does: 'twice' })), 'Ben')
+      assertShows(
         words(await browser.open(`result?election=${election}`)),
-        /Mayor.*Yes 0.*North&gt;.*Yes 1.*South.*Yes 0/,
+        'Mayor',
+        ['Yes', 0],
+        'North&gt;',
+        ['Yes', 1],
+        'South',
+        ['Yes', 0],
       )
       const recounted = await browser.send('destroy', { election, what: 'codes' })
-      assert.match(words(recounted), /The result of these ballots is right/)
+      assertShows(words(recounted), texts.afterwards.result.isSound)
       for (const what of ['register', 'lists']) await browser.send('destroy', { election, what })
       assert.deepEqual(
         (await readdir(folder, { recursive: true })).filter((name) => /\.(?!json)/.test(name)),
         ['series-report.html'],
       )
-      assert.match(
+      assertShows(
         words(await browser.open(`kept?election=${election}&file=report.html`)),
-        /Votes with a result: 3 of 3.*Mayor.*North&gt;.*South/,
+        reportTexts.series.standing({ counted: 3, all: 3 }),
+        'Mayor',
+        'North&gt;',
+        'South',
       )
     }))
 
@@ -192,7 +211,7 @@ describe('several ballot papers at the desk', () => {
       succeeded(await scene.as('registrar 2', 'roll', 'publish', election, file))
       const form = { election, register: await readFile(file), passphrase }
       await bring(scene, SWAPPED_LIST)
-      assert.match(words(await browser.send('compare', form)), /North&gt;: Ben \(13\)/)
+      assertShows(words(await browser.send('compare', form)), 'North&gt;: Ben (13)')
       assert.ok(records().every(({ roll }) => roll === undefined))
       await bring(scene, WARD_LIST)
       await browser.send('compare', form)

@@ -19,8 +19,10 @@ import { formFields } from '../../support/desk/desk-drafts.ts'
 import { paperTotals, replaceRegistrar } from '../../support/desk/ending.ts'
 import { ELECTION, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 import { bringList, SECOND, seenIn } from '../../support/desk/registrar.ts'
+import { assertShows } from '../../support/desk/shows.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
 import { codesIn, withSpares } from '../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { findVoter } from '../../support/desk/voter-page.ts'
 import { agreeOn, succeeding } from '../../support/ledger/endings.ts'
 import {
@@ -82,7 +84,7 @@ async function prepare(
 /** Accepts the warning and the ready text, and sends the mailing. */
 async function sendAll(browser: DeskBrowser, election: string, server: TestMailServer): Promise<DeskReply> {
   await browser.send('mail-server', { ...settingsOf(server), election, replyTo: 'second@athens.example' })
-  assert.match(words(await browser.open(pageOf(election))), /learns that the person has voted/)
+  assertShows(words(await browser.open(pageOf(election))), officeTexts.mail.warnings.cast)
   const { text: form } = await browser.send('mailing', { election, mailing, does: 'agree' })
   const text = /<textarea id="text"[^>]*>([^<]*)</.exec(form)![1]!
   const { subject = '' } = formFields(form)
@@ -93,9 +95,9 @@ async function sendAll(browser: DeskBrowser, election: string, server: TestMailS
     subject,
     text: '{paper}',
   })
-  assert.match(words(mistyped), /You can only use \{voter\} and \{papers\}/)
+  assertShows(words(mistyped), officeTexts.mail.castUnknownField())
   const example = await browser.send('mailing', { election, mailing, does: 'text', subject, text })
-  assert.match(words(example), /has not looked up whether \W*Ada\W* has voted/)
+  assertShows(words(example), officeTexts.mail.castSpecimen({ name: 'Ada' }))
   return browser.send('mailing', { election, mailing, does: 'send', seen: seenIn(example.text) })
 }
 
@@ -143,10 +145,10 @@ describe('the e-mail that a ballot counts in your name', () => {
           vote(codesIn(join(codes, 'spare-codes.csv'))[0]!)
           const own = ['--addresses', await save('own.csv', OWN_LIST), '--out', path('merge.csv')]
           const list = (): ReturnType<typeof as> => as('', 'roll', 'voted', election, ...register, ...own)
-          assert.match((await list()).stderr, /wrong-phase/)
-          assert.match(
+          assertShows((await list()).stderr, 'wrong-phase')
+          assertShows(
             words(await (await restart()).open(`mail?election=${election}`)),
-            /once the count has begun/,
+            texts.mail.cast.notYet,
           )
 
           closeElection(chain, election)
@@ -166,7 +168,7 @@ describe('the e-mail that a ballot counts in your name', () => {
             received(server)['ben@athens.example']!,
             /Good day Ben,.*counts in your name: Club If.*within 4 days.*Ask us: second@athens\.example/,
           )
-          assert.match(words(sent), /no e-mail address in your list: 1 \(Dora \(14\)\)/)
+          assertShows(words(sent), officeTexts.cast.unaddressed({ count: 1, names: 'Dora (14)' }))
           assert.deepEqual(await doubts(), ['cast-recent'])
 
           for (const name of ['Cy', 'Dora']) {
@@ -174,7 +176,7 @@ describe('the e-mail that a ballot counts in your name', () => {
             await browser.send('mail-voter', { election, mailing, voter, address: `${name}@home.example` })
           }
           assert.deepEqual(Object.keys(received(server)).slice(2), ['Dora@home.example'], 'Cy has no ballot')
-          assert.match(await tasks(), /a ballot counts in their name Done/)
+          assertShows(await tasks(), [texts.elections.tasks.cast, texts.elections.states.done])
 
           const book = join(scene.folder, 'elections', election, 'mail.jsonl')
           const entries = readFileSync(book, 'utf8')
@@ -247,11 +249,11 @@ describe('the e-mail that a ballot counts in your name', () => {
 
   it('is not offered at the desk that made the codes, which says who can send it', () =>
     withMail(OWN_LIST, {}, async ({ browser }) => {
-      assert.match(
+      assertShows(
         words(await browser.open(`mail?election=${ELECTION}`)),
-        /The desk that made the codes cannot/,
+        texts.mail.cast.byOthers({ isAlone: false }),
       )
-      assert.match(words(await browser.open(pageOf(ELECTION))), /not found/)
+      assertShows(words(await browser.open(pageOf(ELECTION))), texts.elections.unknown)
     }))
 
   it("is not for the maker's successor", () => {

@@ -10,6 +10,8 @@ import { toHex } from '../../../core/base/bytes.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon, voted } from '../../support/desk/ending.ts'
 import { SECOND } from '../../support/desk/registrar.ts'
+import { assertShows, fieldNamed } from '../../support/desk/shows.ts'
+import { officeTexts } from '../../support/desk/texts.ts'
 import { credentialOf } from '../../support/ledger/changes.ts'
 import { decryptBy, electorateDrafts } from '../../support/ledger/endings.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -51,7 +53,7 @@ function withCountedPoll(use: (poll: Poll) => Promise<void>): Promise<void> {
     const browser = await restart()
     const doubt = async (): Promise<string> => {
       const { text } = await browser.open(`declare?election=${uuids[0]}`)
-      assert.match(text, /name="plan"/)
+      assertShows(text, fieldNamed('plan'))
       return /data-code="([^<]*)/.exec(text)?.[1]?.replace('">', ' ') ?? ''
     }
     await use({ desk, wards, browser, doubt })
@@ -67,15 +69,15 @@ describe('the warning about the e-mail that a ballot counts', () => {
   it('names the electorate that lacks the e-mail, also if another one has just got it', () =>
     withCountedPoll(async ({ wards: [first, second], doubt }) => {
       await noteSent(first!, 'handed')
-      assert.match(await doubt(), new RegExp(`^cast-unsent ${second!.name}: You have not told`))
+      assertShows(await doubt(), ['cast-unsent', second!.name, officeTexts.cast.unsent])
       await noteSent(second!, 'handed')
-      assert.match(await doubt(), /^cast-recent/)
+      assertShows(await doubt(), 'cast-recent')
     }))
 
   it('stays until the clerk has reached a voter whose e-mail was refused', () =>
     withCountedPoll(async ({ wards, browser, doubt }) => {
       for (const ward of wards) await noteSent(ward, 'refused')
-      assert.match(await doubt(), /^cast-unsent/)
+      assertShows(await doubt(), 'cast-unsent')
       for (const { folder } of wards) await browser.send('mail', { election: folder.uuid, voter })
       assert.equal(await doubt(), '')
     }))
@@ -84,7 +86,7 @@ describe('the warning about the e-mail that a ballot counts', () => {
     withCountedPoll(async ({ desk, wards, doubt }) => {
       for (const file of [wards[0]!.register, serverFile(desk).path]) {
         await writeFile(file, '[')
-        assert.match(await doubt(), /^cast-unsent/, file)
+        assertShows(await doubt(), 'cast-unsent')
       }
     }))
 })

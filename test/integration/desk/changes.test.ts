@@ -25,7 +25,9 @@ import {
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertLacks, assertShows, including, mistakeAt } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { changeTexts, officeTexts, texts } from '../../support/desk/texts.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { CANCEL, requestedBy } from '../../support/ledger/endings.ts'
 import { aRequestSignature, extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
@@ -78,7 +80,7 @@ describe('changes of plans at the desk', () => {
       const words = ({ text }: DeskReply): string => text.replace(/<[^>]+>|\n/g, '')
       const preview = await browser.send('change', { election, act: 'cancel', reason: 'A storm' })
       assert.match(words(preview), /Voted online so far\s*Mayor: 0.*South: 0/)
-      assert.match(words(await confirm(browser, preview)), /Applies to: Mayor.*South/)
+      assertShows(words(await confirm(browser, preview)), [texts.plans.appliesTo, 'Mayor'], 'South')
     }))
 
   it('stop if a ballot paper cannot be read, but not if it was never drafted', () =>
@@ -113,23 +115,28 @@ describe('changes of plans at the desk', () => {
       assert.deepEqual(provisionsOf(recordOf(chain, election)), { paper: false, leastBallots: 3 })
       const { text } = await browser.open(`changes?election=${election}`)
       assert.deepEqual(text.match(/(?<=act=)\w+/g), ['draft'])
-      assert.match(text, /Correct a mistake/)
+      assertShows(text, officeTexts.request.acts.correct)
       const withdrawn = await ask(browser, { election, act: 'correct' })
-      assert.match(withdrawn.text, /The administrator withdrew this election.*A &lt;storm&gt;/s)
-      assert.doesNotMatch(withdrawn.text, /Letters stay valid/)
+      assertShows(
+        withdrawn,
+        changeTexts.course.withdrawn(),
+        changeTexts.reason({ reason: including('A &lt;storm&gt;') }),
+      )
+      assertLacks(withdrawn, texts.plans.copyStory)
       const { copy = '' } = formFields(withdrawn.text)
       await browser.send('copy', { election, copy })
       assert.equal(
         formFields((await browser.send('copy', { election, copy: 'X'.repeat(14) })).text).election,
         copy,
       )
-      assert.match(
-        (await browser.open(`rules?election=${copy}`)).text,
-        /corrected copy of.*cannot be extended/s,
+      assertShows(
+        await browser.open(`rules?election=${copy}`),
+        changeTexts.origin.corrects(),
+        texts.provisions.not.latest,
       )
       await publish(browser, copy)
       assert.equal(companionOf(recordOf(chain, copy)).corrects, election)
-      assert.doesNotMatch((await browser.open('elections')).text, new RegExp(`Cancelled|${copy}`))
+      assertLacks((await browser.open('elections')).text, texts.elections.cancelled, copy)
       assert.doesNotMatch(Object.keys((await aCopyOf(scene, copy)).stored()).join(), /trustee|registrar/i)
     }))
 
@@ -141,7 +148,7 @@ describe('changes of plans at the desk', () => {
       let latest = election
       for (const isFirst of [true, false]) {
         const { text } = await ask(browser, { election: latest, act: 'draft' })
-        if (isFirst) assert.match(text, /has withdrawn, but the copy/)
+        if (isFirst) assertShows(text, officeTexts.correction.withdrawn())
         const { copy = '' } = formFields(text)
         await browser.send('copy', { election: latest, copy })
         await publish(browser, copy)
@@ -156,15 +163,19 @@ describe('changes of plans at the desk', () => {
       const preview = await browser.send('change', { election, ...MOVE, reason })
       await browser.send('lock', {})
       for (const [more, message] of [
-        [{ 'end-time': '18:01' }, /end-date-mistake/],
-        [{ reason: '' }, /Give the reason/],
-        [{ reason: `${reason}x` }, /too long/],
-        [{ 'end-time': '17:00' }, /Nothing was signed/],
-        [{ passphrase: 'wrong' }, /passphrase is wrong/],
+        [{ 'end-time': '18:01' }, mistakeAt('end-date')],
+        [{ reason: '' }, texts.plans.noReason],
+        [{ reason: `${reason}x` }, texts.plans.longReason],
+        [{ 'end-time': '17:00' }, texts.signing.changed],
+        [{ passphrase: 'wrong' }, texts.errors['passphrase-wrong']],
       ] as const)
-        assert.match((await confirm(browser, preview, more)).text, message)
+        assertShows((await confirm(browser, preview, more)).text, message)
       assert.deepEqual(waiting(chain, election), [])
-      assert.match((await confirm(browser, preview)).text, /not yet in force.*Waiting for registrar 2/s)
+      assertShows(
+        await confirm(browser, preview),
+        texts.plans.requests,
+        texts.elections.awaits({ names: 'registrar 2' }),
+      )
       const page = `request?election=${election}&request=${requestId(waiting(chain, election)[0]!)}`
       await confirm(browser, await browser.open(page), { does: 'retract' })
       assert.deepEqual(waiting(chain, election), [])
@@ -188,17 +199,17 @@ describe('changes of plans at the desk', () => {
       async ({ browser, chain }, election) => {
         const withoutBallots = (await browser.open(`changes?election=${election}`)).text
         assert.deepEqual(withoutBallots.match(/(?<=act=)\w+/g), ['move', 'draft'])
-        assert.match(withoutBallots, /End the voting now.*Ballots needed before you can close the vote: 3/s)
+        assertShows(withoutBallots, officeTexts.request.acts.close, texts.meeting.tooFew({ count: 3 }))
 
         await ask(browser, { election, ...MOVE, 'end-time': '12:00' })
         cosign(chain, election)
         const { text } = await browser.open(`changes?election=${election}`)
         assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'shorten', 'draft'])
         const proposed = formFields((await browser.open(`change?election=${election}&act=move`)).text)
-        assert.doesNotMatch((await browser.send('change', proposed)).text, /end-date-mistake/)
+        assertLacks(await browser.send('change', proposed), mistakeAt('end-date'))
         for (const wrong of [{ act: 'shorten' }, { 'end-date': dayIn(29) }]) {
           const refused = await browser.send('change', { election, ...MOVE, reason: 'A storm', ...wrong })
-          assert.match(refused.text, /end-date-mistake/)
+          assertShows(refused, mistakeAt('end-date'))
         }
       },
     ))
@@ -210,10 +221,7 @@ describe('changes of plans at the desk', () => {
         await ask(browser, { election, ...MOVE })
         cosign(chain, other)
         assert.equal(closingOf(recordOf(chain, other)), Date.parse(`${dayIn(31)}T18:00Z`))
-        assert.match(
-          (await browser.open(`change?election=${election}&act=withdraw`)).text,
-          /value="all,0,1,"/,
-        )
+        assertShows(await browser.open(`change?election=${election}&act=withdraw`), 'value="all,0,1,"')
         await ask(browser, { election, act: 'withdraw', candidate: 'all,0,1,' })
         cosign(chain, other)
         assert.deepEqual(withdrawalsOf(recordOf(chain, other)), [
@@ -254,8 +262,8 @@ describe('changes of plans at the desk', () => {
         )
         assert.equal(formFields((await browser.send('copy', { election, copy })).text).name, '<North>')
         const { text } = await browser.open(`voters?election=${copy}`)
-        assert.match(text, /2 voters are on the list.*Ben/s)
-        assert.doesNotMatch(text, /Dora/)
+        assertShows(text, texts.voters.taken({ count: 2 }), 'Ben')
+        assertLacks(text, 'Dora')
       },
       { latestClosing: `${dayIn(40)}T00:00:00Z` },
     ))

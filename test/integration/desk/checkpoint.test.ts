@@ -13,6 +13,8 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aBrowser, type DeskBrowser } from '../../support/desk/desk.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 import type { TestChain } from '../../support/ledger/ledger-builders.ts'
 import { aPuppetChain, aTrueChain, checkpointOf } from '../../support/light/old-keys.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
@@ -68,9 +70,9 @@ describe("the desk's checkpoint", () => {
         const invitation = encodeInvitation({ genesis: genesisFile(real.genesis), page, peers: [] })
         return browser.send('invitation', { invitation, id })
       }
-      assert.match((await send(peers[0], idOf(real))).text, /does not match/)
+      assertShows(await send(peers[0], idOf(real)), texts.invitation.otherNetwork())
       const mistyped = idOf(real).replace(/.$/, (last) => (last === '0' ? '1' : '0'))
-      assert.match((await send(peers[1], mistyped)).text, /Group 16 of the id does not match/)
+      assertShows(await send(peers[1], mistyped), texts.invitation.otherNetwork({ group: 16 }))
       assert.equal((await send(peers[1], idOf(real))).page, 'reply')
       assert.equal(await storedId(), idOf(real))
     }))
@@ -80,7 +82,7 @@ describe("the desk's checkpoint", () => {
       const page = `http://127.0.0.1:${await reservePorts(1)}/`
       const invitation = encodeInvitation({ genesis: genesisFile(real.genesis), page, peers: [] })
       const { text } = await browser.send('invitation', { invitation, id: idText(real.networkId) })
-      assert.match(text, /the network does not answer/)
+      assertShows(text, texts.invitation.silent)
       assert.ok(text.includes(`${page}: the port is closed`), text)
     }))
 
@@ -90,7 +92,7 @@ describe("the desk's checkpoint", () => {
         'its id',
         async () => (await browser.open('network')).text.includes(idOf(real)) || undefined,
       )
-      assert.match((await browser.open('network')).text, /the desk has learnt it from the network/)
+      assertShows(await browser.open('network'), texts.network.presentIdSource)
       // The desk writes files only when a form is sent, or when it stops.
       await browser.send('network', {})
       assert.equal(await storedId(), idOf(real))
@@ -98,17 +100,18 @@ describe("the desk's checkpoint", () => {
 
   it('heals a desk that the founder has stopped, once the clerk types the present id', () =>
     beside([forged, real], true, async ({ browser, storedId, folder }) => {
-      assert.match((await browser.open('network')).text, /Check the institutions by telephone/)
-      assert.doesNotMatch((await browser.open('elections')).text, /True|FALSE/)
-      assert.match(
-        (await browser.send('network', { present: idText(real.networkId) })).text,
-        /This is the network id/,
+      assertShows(await browser.open('network'), texts.network.renew)
+      assertLacks(await browser.open('elections'), 'True', 'FALSE')
+      assertShows(
+        await browser.send('network', { present: idText(real.networkId) }),
+        texts.network.needsPresentId,
       )
-      assert.match((await browser.send('network', { present: '12' })).text, /You typed 2/)
+      assertShows(await browser.send('network', { present: '12' }), texts.network.idLength({ count: 2 }))
       assert.ok(!existsSync(join(folder, 'checkpoint.json')))
-      assert.match(
-        (await browser.send('network', { present: idOf(real) })).text,
-        /The network answers\..*validator 4/s,
+      assertShows(
+        await browser.send('network', { present: idOf(real) }),
+        texts.network.reachable(),
+        'validator 4',
       )
       assert.equal(await storedId(), idOf(real))
     }))

@@ -14,6 +14,8 @@ import { startDesk } from '../../../apps/desk/server.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aBrowser, requestPage } from '../../support/desk/desk.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
 describe('a desk', () => {
@@ -113,10 +115,10 @@ describe('a desk', () => {
     inTemporaryDirectory(async (directory) => {
       const desk = await startDesk({ folder: join(directory, 'desk') })
       const browser = await aBrowser(desk.url)
-      assert.match((await browser.open('network')).text, /<form[^>]* action="close"/)
+      assertShows(await browser.open('network'), 'action="close"')
       const last = await browser.send('close', {})
-      assert.match(last.text, /The desk is closed/)
-      assert.doesNotMatch(last.text, /<link rel="stylesheet"|<script/, 'nobody would answer')
+      assertShows(last, texts.closing.closed)
+      assertLacks(last, '<link rel="stylesheet"', '<script')
       await desk.closed
       await desk.stop()
       await assert.rejects(requestPage(desk.url), { code: /^ECONN/ })

@@ -5,6 +5,7 @@ import { strict as assert } from 'node:assert'
 import { attributesOf, facts, list, stack } from '../../../apps/desk/pages/frame/components.ts'
 import { examplesPage } from '../../support/desk/examples-page.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
+import { assertLacks } from '../../support/desk/shows.ts'
 
 describe('the components of the desk', () => {
   it('make a valid page', async () => {
@@ -12,7 +13,7 @@ describe('the components of the desk', () => {
   })
 
   it('escape every text', async () => {
-    assert.doesNotMatch(await examplesPage('en', '"><hostile>'), /<hostile|""/)
+    assertLacks(await examplesPage('en', '"><hostile>'), '<hostile', '""')
   })
 
   it('leave out what is false or undefined, but not the number 0', () => {

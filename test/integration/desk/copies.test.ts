@@ -9,6 +9,7 @@ import { elections } from '../../../core/ledger/state/state.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, allFields, anEditor } from '../../support/desk/draft-editor.ts'
+import { assertShows, mistakeAt } from '../../support/desk/shows.ts'
 import { aPortrait } from '../../support/ledger/appearance.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
@@ -18,7 +19,7 @@ describe('the desk', () => {
     atADesk(async (scene) => {
       const { press, publish, stored, election, path } = await anEditor(scene, 'parties')
       assert.equal(trialElection(stored(), 0, TEXTS).questions.length, 1)
-      assert.match((await press('check')).text, /id="answer-1-2-1-mistake"/)
+      assertShows(await press('check'), mistakeAt('answer-1-2-1'))
       await press('save', {
         'answer-1-1': 'Red',
         'paste-1-1': 'Ada\nBo\nCy',
@@ -29,7 +30,7 @@ describe('the desk', () => {
         'statement-1-1-1': 'Bridges',
         'picture-1-1-1-file': aPortrait(1),
       })
-      assert.match(moved.page, /#down-answer-1-1-2$/)
+      assertShows(moved.page, '#down-answer-1-1-2')
       await press('remove-answer-1-1-3')
       await press('add-answer-1-2', {
         'places-1': '3',
@@ -69,7 +70,7 @@ describe('the desk', () => {
       async (scene) => {
         aTalliedPoll(scene.chain)
         const { draft } = [...elections(scene.chain.state)].find(({ phase }) => phase === 'tallied')!
-        assert.match((await scene.browser.open(`election?election=${draft.uuid}`)).text, /href="new\?from=/)
+        assertShows(await scene.browser.open(`election?election=${draft.uuid}`), 'href="new?from=')
         const copy = await aCopyOf(scene, draft.uuid)
         await copy.press('save', { ...WRITTEN, 'question-1': draft.questions[0]!.question })
         await copy.publish()

@@ -23,7 +23,9 @@ import { aDraftAtTheDesk, DRAFT, dayIn, formFields } from '../../support/desk/de
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { bringList, SECOND, strike } from '../../support/desk/registrar.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows, countShown, including, pathOf } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { changeTexts, officeTexts, texts } from '../../support/desk/texts.ts'
 import { findVoter } from '../../support/desk/voter-page.ts'
 import { aPreparation, aRoll, extend } from '../../support/ledger/ledger-builders.ts'
 
@@ -117,47 +119,75 @@ describe('a correction', () => {
   it('is one task at both desks, shows only the edit, and leaves one vote', () =>
     withTwoDesks(async (first, second) => {
       const { id, chain } = first
-      const difference =
-        /original: 2 Question 1 Yes Aye If plans change – After the closing, the count waits /
+      const difference = including(
+        officeTexts.differences.title({ count: 2 }),
+        ['Yes', 'Aye', changeTexts.headings.provisions],
+        changeTexts.provisions.release(),
+      )
       let pat = await sit(first, id)
       const review = await assertStaleSignsNothing(
         { browser: pat, chain },
         await mend(pat, { 'answer-1-1': 'Ay' }),
         () => mend(pat),
       )
-      assert.match(words(review), difference)
-      assert.match(words(await pat.sign(review)), /Correction: Mayor Step 2 of 4.*Waiting for registrar 2/)
+      assertShows(words(review), difference)
+      assertShows(
+        words(await pat.sign(review)),
+        [texts.correction.title, 'Mayor', texts.correction.stages.cancel],
+        texts.elections.awaits({ names: 'registrar 2' }),
+      )
 
       let sam = await sit(second, id)
-      assert.doesNotMatch(words(sam.tasks), /not yet in force/)
+      assertLacks(words(sam.tasks), texts.plans.requests)
       const cancellation = await sam.next()
-      assert.match(words(cancellation), /Correction: Yes → Aye/)
+      assertShows(words(cancellation), [texts.correction.title, 'Yes → Aye'])
       const waiting = words(await sam.sign(cancellation))
-      assert.match(waiting, /Step 3 of 4.*Waiting for administrator 1/)
-      assert.doesNotMatch(waiting, /nothing to do|Tell the voters/)
+      assertShows(
+        waiting,
+        texts.correction.stages.publish,
+        texts.elections.awaits({ names: 'administrator 1' }),
+      )
+      assertLacks(
+        waiting,
+        texts.elections.nothing,
+        texts.elections.tasks['tell-voters'],
+        officeTexts.request.effects.reopen,
+      )
 
       pat = await sit(first, id)
       const published = await pat.sign(await pat.next())
       const copy = copiesOn(first)[0]!.draft.uuid
       assert.equal(published.page, `codes?election=${copy}`)
-      assert.match(words(await pat.open(`election?election=${copy}`)), /Step 4 of 4.*Get the file to send/)
+      assertShows(
+        words(await pat.open(`election?election=${copy}`)),
+        texts.correction.stages.roll,
+        texts.elections.sendFile,
+      )
 
       sam = await sit(second, id)
       assert.equal((await sam.next()).page, `compare?election=${copy}`)
       const roll = await passRoll(pat, sam, copy)
-      assert.match(words(roll), difference)
+      assertShows(words(roll), difference)
       await sam.sign(roll)
       assert.equal(first.records()[0]!.course?.successor, copy)
 
       for (const desk of [second, first]) {
         pat = await sit(desk, first.records()[0]!.draft.uuid)
         assert.equal(pat.tasks.page, `election?election=${id}`)
-        assert.doesNotMatch(words(pat.tasks), /Step \d|Tell the voters|letters: Mayor|Cancelled/)
+        assertLacks(
+          words(pat.tasks),
+          texts.correction.stages.cancel,
+          texts.correction.stages.publish,
+          texts.correction.stages.roll,
+          texts.elections.tasks['tell-voters'],
+          [texts.elections.tasks.letters, 'Mayor'],
+          texts.elections.cancelled,
+        )
         assert.deepEqual([...new Set((await pat.open('elections')).text.match(/(?<=\?election=)\w+/g))], [id])
       }
       const election = 'N'.repeat(14)
       await pat.send('new', { election, from: id })
-      assert.match((await pat.open(`draft?election=${election}&step=ballot`)).text, /value="Aye"/)
+      assertShows(await pat.open(`draft?election=${election}&step=ballot`), 'value="Aye"')
     }))
 
   it('lets a lost code be one task, and brings it to a copy that has missed it', () =>
@@ -173,22 +203,22 @@ describe('a correction', () => {
           passphrase,
         }
         await pat.send('spares', form)
-        assert.equal(words((await sit(second, election)).tasks).match(/not yet in force/g)?.length, 1)
+        assert.equal(countShown(words((await sit(second, election)).tasks), texts.plans.requests), 1)
         await (await sit(second, election)).send('spares', form)
       }
       await replace('Cy')
-      assert.equal((await sit(first, election)).tasks.text.match(/This is done/g)?.length, 1)
+      assert.equal(countShown((await sit(first, election)).tasks, texts.elections.isDone), 1)
       await cancelForCorrection(first, second)
       await signNext(first, election)
       await replace('Ben')
       const sam = await sit(second, election)
       await sam.sign(await passRoll(await first.restart(), sam, copiesOn(first)[0]!.draft.uuid))
       const tasks = await sam.open(`election?election=${election}`)
-      assert.match(words(tasks), /Next: Revoke a code on the corrected/)
+      assertShows(words(tasks), [texts.elections.next, texts.elections.tasks['finish-change']])
       await sam.sign(await sam.open(nextIn(tasks)))
       await signNext(first, election)
       assert.equal(madeChanges(copiesOn(first)[0]!).length, 1)
-      assert.doesNotMatch(words((await sit(first, election)).tasks), /Revoke a code/)
+      assertLacks(words((await sit(first, election)).tasks), texts.elections.tasks['finish-change'])
     }))
 
   it('returns with its edit if the copy lapses, outlives a lost folder, and can be given up', () =>
@@ -200,10 +230,10 @@ describe('a correction', () => {
       assert.equal(formFields((await edit(await sit(first, id))).text)['answer-1-1'], 'Aye')
       await rm(join(first.folder, 'elections'), { recursive: true })
       const pat = await sit(first, id)
-      assert.match(words(pat.tasks), /Step 3 of 4.*Finish the correction/)
+      assertShows(words(pat.tasks), texts.correction.stages.publish, texts.elections.tasks.correction)
       const left = await pat.send('election', { election: id, cancelled: first.records()[0]!.draft.uuid })
-      assert.doesNotMatch(words(left), /Step 3/)
-      assert.match(words(left), /Tell the voters/)
+      assertLacks(words(left), texts.correction.stages.publish)
+      assertShows(words(left), texts.elections.tasks['tell-voters'])
     }))
 
   it('goes on with the old codes if the desk is lost before it has sent the list of the copy', () =>
@@ -217,13 +247,19 @@ describe('a correction', () => {
 
       const pat = await sit(first, election)
       const review = await pat.next()
-      assert.match(words(review), /unless that desk is lost.*Voters keep their codes/)
+      assertShows(words(review), officeTexts.roll.problems['other-desk'], officeTexts.roll.codes.story.kept)
       await pat.sign(review)
       const copy = copiesOn(first)[0]!.draft.uuid
       const sam = await sit(second, election)
       await sam.sign(await passRoll(pat, sam, copy))
       assert.equal(first.records()[0]!.course?.successor, copy)
-      assert.doesNotMatch(words((await sit(first, election)).tasks), /Step \d|letters: Mayor/)
+      assertLacks(
+        words((await sit(first, election)).tasks),
+        texts.correction.stages.cancel,
+        texts.correction.stages.publish,
+        texts.correction.stages.roll,
+        [texts.elections.tasks.letters, 'Mayor'],
+      )
     }))
 
   it('carries a voter on paper into the copy after both desks were restored', () =>
@@ -237,7 +273,7 @@ describe('a correction', () => {
         const restore = async (desk: DeskScene, file: Uint8Array): Promise<DeskBrowser> => {
           await rm(join(desk.folder, 'elections'), { recursive: true })
           const clerk = await desk.restart()
-          assert.match((await clerk.post('restore', { election, file, passphrase })).page, /^election/)
+          assert.equal(pathOf(await clerk.post('restore', { election, file, passphrase })), 'election')
           return clerk
         }
         const makeKeys = (records: readonly ElectionRecord[]): void => {
@@ -271,8 +307,13 @@ describe('a correction', () => {
         const again = await restore(first, backups[0])
         await again.post('restore', { election, file: await saved(second, 'register'), trust: 'yes' })
         await again.send('paper', { election, does: 'carry' })
-        assert.match(await find(again), /Added already/)
-        assert.doesNotMatch(words(await again.open(`election?election=${election}`)), /counted twice/)
+        assertShows(await find(again), texts.paper.isTicked)
+        assertLacks(
+          words(await again.open(`election?election=${election}`)),
+          texts.unstrike.lapsed,
+          texts.paper.allDone,
+          texts.paper.atRisk(),
+        )
       },
       { ...TERMS, paper: true },
     ))
@@ -283,8 +324,13 @@ describe('a correction', () => {
       const pat = await sit(first, first.id)
       await pat.send('change', { election, act: 'cancel', reason: 'Unopposed → no vote', passphrase })
       const sam = await sit(second, first.id)
-      assert.doesNotMatch(words(sam.tasks), /Step \d/)
-      assert.match(words(await sam.next()), /Unopposed/)
+      assertLacks(
+        words(sam.tasks),
+        texts.correction.stages.cancel,
+        texts.correction.stages.publish,
+        texts.correction.stages.roll,
+      )
+      assertShows(words(await sam.next()), 'Unopposed')
     }))
 
   it('drafts all papers anew with one signature while they have no roll, so that voters get one letter', () =>
@@ -292,13 +338,13 @@ describe('a correction', () => {
       await bringList(scene.browser, scene.id, WARD_LIST)
       const pat = await sit(scene, scene.id)
       const review = await mend(pat)
-      assert.match(words(review), /original: 1 Mayor: Question 1 Yes Aye /)
+      assertShows(words(review), officeTexts.differences.title({ count: 1 }), 'Mayor', 'Yes Aye')
       await pat.sign(review)
       assert.deepEqual(
         elections(scene.chain.state).map((one) => `${statusOf(one)} ${one.rolls.length}`),
         [...Array(3).fill('cancelled 0'), ...Array(3).fill('draft 1')],
       )
-      assert.doesNotMatch(words(await pat.open('elections')), /Correction/)
+      assertLacks(words(await pat.open('elections')), texts.correction.title)
     }, TERMS))
 
   it('of a plain election takes one signature if one registrar is enough, and keeps its first id', () =>
@@ -314,7 +360,7 @@ describe('a correction', () => {
         const { draft, roll } = copiesOn(scene)[0]!
         assert.ok(roll)
         assert.equal((await pat.open(`letters?election=${election}`)).page, `letters?election=${draft.uuid}`)
-        assert.doesNotMatch((await pat.open('elections')).text, new RegExp(`Cancelled|${draft.uuid}`))
+        assertLacks((await pat.open('elections')).text, texts.elections.cancelled, draft.uuid)
       },
       { registrars: 1 },
     ))
@@ -334,6 +380,6 @@ describe('a correction', () => {
     const long = '𠮷'.repeat(200)
     const reason = correctionReason('Исправление', Array(9).fill([`${long}a\n${long}`, `${long}b${long}`]))
     assert.equal(reasonError(reason), undefined)
-    assert.match(reason, /a .* → .*b/)
+    assertShows(reason, 'a ', ' → ', 'b')
   })
 })

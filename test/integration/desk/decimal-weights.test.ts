@@ -5,7 +5,9 @@ import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertShows } from '../../support/desk/shows.ts'
 import { withSpares } from '../../support/desk/spares.ts'
+import { texts } from '../../support/desk/texts.ts'
 import { QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 async function bring(browser: DeskBrowser, election: string): Promise<string> {
@@ -29,12 +31,15 @@ describe('decimal weights at the desk', () => {
         assert.equal(companionOf(recordOf(chain, election)).rules?.weightScale, scale)
         await browser.send('codes', { election, passphrase })
         assert.equal(recordOf(chain, election).rolls.length, 1)
-        assert.match((await browser.open(`roll?election=${election}`)).text, new RegExp(`,${1.5 * scale}"`))
+        assertShows((await browser.open(`roll?election=${election}`)).text, `,${1.5 * scale}"`)
       }))
 
   it('get no codes if the published election counts whole votes on paper', () =>
     withSpares(async ({ browser, uuid: election, record }) => {
-      assert.match(await bring(browser, election), /enter 10 under &quot;Parts of one vote/)
+      assertShows(
+        await bring(browser, election),
+        texts.columns.votes.tooFine({ field: texts.decision.weightScale.label, scale: 10 }),
+      )
       await browser.send('codes', { election, passphrase })
       assert.deepEqual(record().rolls, [])
     }))

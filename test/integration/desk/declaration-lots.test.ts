@@ -3,6 +3,8 @@ import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { soon } from '../../support/desk/ending.ts'
+import { assertShows } from '../../support/desk/shows.ts'
+import { officeTexts } from '../../support/desk/texts.ts'
 import { aBudget } from '../../support/election/budgets.ts'
 import { frozenPoll } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
@@ -72,7 +74,7 @@ describe('two ties of a budget, of which a lot brings about the second', () => {
       let { text } = await browser.open(`declare?election=${count(chain)}`)
       for (const first of ['1', '3'])
         ({ text } = await browser.post('declare', { ...formFields(text), 'place-1': first }))
-      assert.match(text, /Order by lot:.*Project 2.*Project 1.*Project 4.*Project 3/)
+      assertShows(text, officeTexts.declaration.lot, 'Project 2', 'Project 1', 'Project 4', 'Project 3')
     }))
 
   it('make the command suggest the whole lot', () => {
@@ -82,11 +84,11 @@ describe('two ties of a budget, of which a lot brings about the second', () => {
       const signer = ['--key', await key('registrar 1'), '--yes']
       const declare = (...projects: readonly number[]) =>
         run('election', 'declare', uuid, ...signer, '--lot', ...projects.map((k) => `Project ${k}`))
-      const whole = /--lot "Project 2" "Project 1" "Project 3" "Project 4"/
+      const whole = '--lot "Project 2" "Project 1" "Project 3" "Project 4"'
       const { stderr } = await declare(2, 1)
       assert.match(stderr, /your lot fits/)
-      assert.match(stderr, whole)
-      assert.match((await declare(2, 1, 3)).stderr, whole)
+      assertShows(stderr, whole)
+      assertShows((await declare(2, 1, 3)).stderr, whole)
       assert.equal((await declare(2, 1, 4, 3)).exitCode, 0)
     })
   })

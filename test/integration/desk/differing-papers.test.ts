@@ -7,7 +7,9 @@ import { formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
+import { changeTexts, officeTexts, texts, verdictTexts } from '../../support/desk/texts.ts'
 import { agreeOn, decryptBy } from '../../support/ledger/endings.ts'
 import { closeElection, extend, QUESTIONS } from '../../support/ledger/ledger-builders.ts'
 
@@ -39,7 +41,7 @@ describe('ballot papers whose figures all differ', () => {
       const { id: election, chain, folder, records, restart } = scene
       await bringList(scene.browser, election, WARD_LIST + ABSENT.join(''))
       const made = await scene.browser.send('codes', { election, passphrase: PASSPHRASE })
-      assert.match(shown(made), /You have signed the list/)
+      assertShows(shown(made), texts.compare.done)
       openPapers(scene)
       const codes = dirname(plainCodes(folder, election, 'credentials.csv'))
       for (const paper of [1, 2]) await voteOn(scene, codes, 1, paper)
@@ -49,12 +51,16 @@ describe('ballot papers whose figures all differ', () => {
 
       let clerk = await restart()
       const tasks = shown(await clerk.open(`election?election=${election}`))
-      assert.match(tasks, /stay sealed[^.]*: 1 \(Class\), 1 \(Start\)\./)
-      assert.doesNotMatch(tasks, /Print the letters/)
+      assertShows(tasks, changeTexts.reconciliation.staysSealed({ ballots: '1 (Class), 1 (Start)' }))
+      assertLacks(tasks, texts.elections.tasks.letters)
       const release = await clerk.open(`release?election=${election}`)
-      assert.match(
+      assertShows(
         shown(release),
-        /\(0 of 41\), plus unmatched paper ballots: 2.*"Head", "Class", "Start": the/,
+        verdictTexts.overview.unmatched({
+          turnout: verdictTexts.overview.turnout({ voted: 0, all: 41 }),
+          number: 2,
+        }),
+        officeTexts.ending.severalDiffer({ names: '"Head", "Class", "Start"' }),
       )
       assert.equal(release.text.match(/href="totals/g)?.length, 1)
       await clerk.sign(await clerk.post('release', formFields(release.text)))
@@ -65,7 +71,7 @@ describe('ballot papers whose figures all differ', () => {
       clerk = await restart()
       const asking = await clerk.open(`declare?election=${election}`)
       assert.equal(shown(asking).match(/without a struck-off voter/g)?.length, 3)
-      assert.match(shown(asking), /to vote again Head Class Start/)
+      assertShows(shown(asking), [texts.ending.difference.void, 'Head Class Start'])
       const preview = await clerk.post('declare', { ...formFields(asking.text), acceptance: 'A lost list' })
       assert.deepEqual(problemCodes(preview), ['declares-difference'])
     }, FILE))

@@ -7,6 +7,8 @@ import type { BudgetRule } from '../../../core/election/rules/types.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { wholeForm } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, allFields, anEditor, wrongFields } from '../../support/desk/draft-editor.ts'
+import { assertShows, mistakeAt } from '../../support/desk/shows.ts'
+import { changeTexts, officeTexts, ruleTexts, texts } from '../../support/desk/texts.ts'
 import { aPortrait } from '../../support/ledger/appearance.ts'
 
 const MONEY = { 'budget-1': '1000', 'currency-1': 'EUR' }
@@ -44,11 +46,11 @@ describe("a city's budget at the desk", () => {
         { name: 'Sport', projects: [0, 2], choices: { max: 1 } },
         { name: 'Green', projects: [1], amount: 450 },
       ])
-      assert.match(
-        (await scene.browser.open(`publish?election=${election}`)).text,
-        /may cost at most 1,000 EUR/,
+      assertShows(
+        await scene.browser.open(`publish?election=${election}`),
+        ruleTexts.budgets.spending.max({ amount: '1,000 EUR' }),
       )
-      assert.match((await publish()).text, /Upcoming/)
+      assertShows(await publish(), changeTexts.stages.coming)
       const copy = await aCopyOf(scene, election)
       await copy.press('save')
       assert.deepEqual(ruleOf(copy.stored()), ruleOf(stored()))
@@ -96,7 +98,7 @@ describe("a city's budget at the desk", () => {
 
       await press('save', { 'public-1': 'yes' })
       assert.deepEqual([ruleOf(stored()).amount, ruleOf(stored()).ballot?.projects.length], [5000, 240])
-      assert.match((await publish()).text, /Upcoming/)
+      assertShows(await publish(), changeTexts.stages.coming)
     }))
 
   it("applies a file's rules beside a typed amount, and says if it does not, or replaces typed ones", () =>
@@ -105,11 +107,17 @@ describe("a city's budget at the desk", () => {
       assert.equal(noteIn(await press('', { ...MONEY, 'projects-1': PABULIB })), '')
       const { amount, currency, spending } = ruleOf(stored())
       assert.deepEqual([amount, currency, spending], [1000, 'EUR', { max: 800 }])
-      assert.match(noteIn(await press('', { 'spendingMax-1': '700', 'projects-1': PABULIB })), /not applied/)
+      assertShows(
+        noteIn(await press('', { 'spendingMax-1': '700', 'projects-1': PABULIB })),
+        texts.budgets.file.rulesUnused,
+      )
       assert.deepEqual(ruleOf(stored()).spending, { max: 700 })
 
       const other = await anEditor(scene, 'budget')
-      assert.match(noteIn(await other.press('', { 'ballot-1': 'points', 'projects-1': PABULIB })), /replaced/)
+      assertShows(
+        noteIn(await other.press('', { 'ballot-1': 'points', 'projects-1': PABULIB })),
+        texts.budgets.file.rulesReplaced,
+      )
       assert.equal(ruleOf(other.stored()).ballot, undefined)
     }))
 
@@ -126,7 +134,7 @@ describe("a city's budget at the desk", () => {
       await press('', { 'projects-1': utf8('Name,Cost,Category\nPool,500,Water\n') })
       await press('save')
       const { text } = await scene.browser.open(`draft?election=${election}&check=yes`)
-      assert.match(text, /id="categories-1-mistake">[^<]*“Sports” has no projects/)
+      assertShows(text, mistakeAt('categories-1', officeTexts.draft['category-empty']({ name: 'Sports' })))
       await press('save', { 'categoriesBudget-1-3': '' })
       assert.deepEqual(wrongFields(stored()), [])
     }))
@@ -137,10 +145,7 @@ describe("a city's budget at the desk", () => {
       const send = (rows: string) => press('', { ...MONEY, 'projects-1': utf8(`Name,Cost\n${rows}`) })
       await send('Bench,100\nBench,200\nPark,300\n')
       await send('Pool,50\nBench,100\nBench,200\nPark,300\n')
-      assert.match(
-        noteIn(await send('Bench,70\nBench,100\nBench,200\n')),
-        /Nothing.*Bench \(2\), Bench \(3\)/,
-      )
+      assertShows(noteIn(await send('Bench,70\nBench,100\nBench,200\n')), 'Bench (2), Bench (3)')
       assert.deepEqual(ruleOf(stored()).costs, [100, 200, 300, 50])
     }))
 
@@ -154,9 +159,9 @@ describe("a city's budget at the desk", () => {
       ]
       const fields = allFields(await wholeForm(scene.browser, election))
       await scene.browser.send('draft', { ...fields, 'projects-1': files })
-      assert.match(
+      assertShows(
         noteIn(await scene.browser.open(`draft?election=${election}&step=ballot`)),
-        /park\/a.jpg, pool\/a.jpg/,
+        'park/a.jpg, pool/a.jpg',
       )
       assert.deepEqual(
         stored().questions[0]!.answers!.map((answer) => typeof answer),
@@ -168,7 +173,7 @@ describe("a city's budget at the desk", () => {
     atADesk(async (scene) => {
       const { press, stored } = await anEditor(scene, 'budget')
       const { text } = await press('', { ...MONEY, 'projects-1': utf8('Name,Cost\nPark,much\n') })
-      assert.match(text, /id="projects-1-mistake">[^<]*Row 2 needs a name/)
+      assertShows(text, mistakeAt('projects-1', officeTexts.projects.incomplete({ line: 2 })))
       assert.ok(JSON.stringify(stored()).includes('"budget":1000'))
     }))
 })

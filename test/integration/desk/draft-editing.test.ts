@@ -19,6 +19,8 @@ import { atADesk } from '../../support/desk/desk.ts'
 import { DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, anEditor, editorOf, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../support/office/publication.ts'
 
@@ -70,20 +72,20 @@ describe('pasted answers', () => {
 
   it('stay in their box if they are unclear or too many', () => {
     for (const [typed, reason] of [
-      [box('Bo\n\nCy\tLee'), /Line 3 has two columns/],
-      [box('\tLee', 'statement'), /Line 1 must have the answer/],
-      [box('Bo\ta\tb', 'statement'), /at most one more column/],
-      [box('"Bo\nLee"\nCy'), /quotation mark/],
-      [box('Bo\t"a\nCy\tb"', 'statement'), /quotation mark/],
-      [box('Bo\vLee\ta', 'statement'), /Line 1 must have the answer/],
-      [box('Bo\ta\vCy\tb', 'statement'), /at most one more column/],
-      [box('Bo\t4', 'cost'), /with a budget/],
-      [box('Bo\t1.500 €\nCy\t700 €\n\nSum\t2.200 €', 'cost'), /Line 4 looks like a total/],
-      [box('All\t0.30\nBo\t0.10\nCy\t0.20', 'cost'), /Line 1 looks like a total/],
-      [box('Bo\n'.repeat(256)), /at most 256/],
+      [box('Bo\n\nCy\tLee'), texts.editor.paste.unclear({ line: 3 })],
+      [box('\tLee', 'statement'), texts.editor.paste.columns({ line: 1 })],
+      [box('Bo\ta\tb', 'statement'), texts.editor.paste.columns()],
+      [box('"Bo\nLee"\nCy'), texts.editor.paste.quotes],
+      [box('Bo\t"a\nCy\tb"', 'statement'), texts.editor.paste.quotes],
+      [box('Bo\vLee\ta', 'statement'), texts.editor.paste.columns({ line: 1 })],
+      [box('Bo\ta\vCy\tb', 'statement'), texts.editor.paste.columns()],
+      [box('Bo\t4', 'cost'), texts.editor.paste.noBudget],
+      [box('Bo\t1.500 €\nCy\t700 €\n\nSum\t2.200 €', 'cost'), texts.editor.paste.total({ line: 4 })],
+      [box('All\t0.30\nBo\t0.10\nCy\t0.20', 'cost'), texts.editor.paste.total({ line: 1 })],
+      [box('Bo\n'.repeat(256)), 256],
     ] as const) {
       const { form, errors } = addPastedAnswers(formFor(draft, typed), TEXTS)
-      assert.match(errors['paste-1']!, reason)
+      assertShows(errors['paste-1']!, reason)
       assert.deepEqual([form.exact('paste-1'), form.text('answer-1-2')], [typed['paste-1'], ''])
     }
     assert.deepEqual(addPastedAnswers(formFor(draft, box('Bo\n'.repeat(255))), TEXTS).errors, {})
@@ -179,11 +181,11 @@ describe('editing a draft', () => {
       assert.equal(stored().questions.length, 1)
 
       const later = { ...scene, browser: await scene.restart() }
-      assert.match(await wholeForm(later.browser, election), /value="restore".*Money/)
+      assertShows(await wholeForm(later.browser, election), 'value="restore"', 'Money')
       for (const _ of removals) await editorOf(later, election).press('restore')
       assert.deepEqual(stored().questions, questions.with(2, { ...RANKED, question: 'Edited' }))
       assert.deepEqual(stored().paperHeads, paperHeads)
-      assert.doesNotMatch(await wholeForm(later.browser, election), /value="restore"/)
+      assertLacks(await wholeForm(later.browser, election), 'value="restore"')
     }))
 
   it('never moves a question to the voters of another ballot paper', () => {
@@ -248,7 +250,7 @@ describe('drafts at the desk', () => {
         rmSync(join(scene.folder, 'elections'), { recursive: true })
         const copy = await aCopyOf(scene, id)
         assert.deepEqual([outline(copy.stored()), copy.stored().opensAt], [original, ''])
-        assert.match((await copy.press('check', WRITTEN)).text, /an election with this name and these times/)
+        assertShows(await copy.press('check', WRITTEN), officeTexts.publish.draftedTwice)
       }))
 
   it('do not copy the name of the administrator from the network', () =>
@@ -281,7 +283,7 @@ describe('drafts at the desk', () => {
         join(path, 'draft.json'),
         JSON.stringify({ ...stored(), opensAt: '', electorates: undefined }),
       )
-      assert.match((await scene.browser.send('delete-draft', { election })).text, /cannot be deleted now/)
+      assertShows(await scene.browser.send('delete-draft', { election }), texts.editor.delete.refused)
     }))
 
   it('are deleted with their lists after a preview, but never once they are published', () =>
@@ -290,10 +292,7 @@ describe('drafts at the desk', () => {
       const { election, path } = await anEditor(scene)
       const stale = formFields(await wholeForm(browser, election))
       await previewList(browser, { election, list: utf8('Name\nAda\nBo\n') })
-      assert.match(
-        (await browser.open(`delete-draft?election=${election}`)).text,
-        /lists of voters<\/dt><dd>1/,
-      )
+      assertShows(await browser.open(`delete-draft?election=${election}`), [texts.editor.delete.lists, 1])
       await browser.send('delete-draft', { election })
       await browser.send('draft', { ...stale, does: 'quietly' })
       assert.equal(existsSync(path), false)
@@ -302,7 +301,7 @@ describe('drafts at the desk', () => {
       assert.equal(recordOf(scene.chain, other.election).draft.name, WRITTEN.name)
       await scene.silence()
       const refused = await (await scene.restart()).send('delete-draft', { election: other.election })
-      assert.match(refused.text, /cannot be deleted now/)
+      assertShows(refused, texts.editor.delete.refused)
       assert.ok(existsSync(other.path))
     }))
 })

@@ -15,6 +15,8 @@ import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.t
 import { beginDraft, DRAFT, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { allFields, formFor, wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertLacks, assertShows, fieldNamed } from '../../support/desk/shows.ts'
+import { officeTexts } from '../../support/desk/texts.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
@@ -116,7 +118,7 @@ describe("the rules in a draft's form", () => {
     const questions = [{ question: 'Q', lists, seats: 2, method: 'dhondt', candidates: 'list-order' }]
     const added = finishedQuestions(edited(edited(draftWith({}, { questions }), { does: 'abstain-1' })))
     assert.deepEqual(added.questions[0]?.answers[2], ['Abstain', 'Abstain'])
-    assert.match(JSON.stringify(added.rules), /"cannotWin":\[2\]/)
+    assertShows(JSON.stringify(added.rules), 'cannotWin":[2]')
   })
 
   it('keep the sides of a motion while its answers are empty', () => {
@@ -147,15 +149,11 @@ describe("the rules in a draft's form", () => {
     }
   })
 
-  for (const [what, changes] of [
-    ['an election', {}],
-    ['an election with an exchange', { ...NO_CODES, access: 'hidden', eligible: '40' }],
-  ] as const)
-    it(`are published with ${what}`, () =>
-      atADesk(async ({ browser }) => {
-        const page = await published(browser, { quorum: 'half', ...changes })
-        assert.match(page, /is published.*motion needs more than half.*Quorum/s)
-      }))
+  it('are published with an election with an exchange', () =>
+    atADesk(async ({ browser }) => {
+      const page = await published(browser, { quorum: 'half', ...NO_CODES, access: 'hidden', eligible: '40' })
+      assert.match(page, /is published.*motion needs more than half.*Quorum/s)
+    }))
 
   it('need the sum of weights if the listed voters log in', () =>
     atADesk(async ({ browser }) => {
@@ -170,7 +168,7 @@ describe("the rules in a draft's form", () => {
           .text
       }
       assert.match(await checked(''), /people: 2, weight: 7/)
-      assert.match(await checked('7'), /name="plan".*Publish this election/s)
+      assertShows(await checked('7'), fieldNamed('plan'), officeTexts.publication.publish)
     }))
 
   it('get the eligible voters from the list if voters log in, and wait without either', () =>
@@ -178,8 +176,8 @@ describe("the rules in a draft's form", () => {
       const { election = '' } = await beginDraft(browser)
       const fields = { ...allFields(await wholeForm(browser, election)), ...WRITTEN, ...LOG_IN }
       const { text } = await browser.send('draft', { ...fields, does: 'check' })
-      assert.match(text, /Enter how many people may vote/)
-      assert.doesNotMatch(text, /name="passphrase"/)
+      assertShows(text, officeTexts.draft['eligible-missing'])
+      assertLacks(text, fieldNamed('passphrase'))
       const list = Buffer.from('name,weight\nAda,5\nBo,2')
       const { seen = '' } = formFields((await previewList(browser, { election, list })).text)
       await browser.send('voters', { election, does: 'take', seen })

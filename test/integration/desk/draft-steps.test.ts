@@ -15,6 +15,8 @@ import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, editorOf, saveStep } from '../../support/desk/draft-editor.ts'
 import { pressButton } from '../../support/desk/lists.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, including, linkToPage, pathOf } from '../../support/desk/shows.ts'
+import { letterTexts, officeTexts, texts } from '../../support/desk/texts.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 type Typed = Readonly<Record<string, string>>
@@ -46,18 +48,22 @@ describe('the steps of a draft', () => {
         const voters = await press(browser, wrong, 'check', { telephone: TELEPHONE })
         const pasted = ['Name', ...Array.from({ length: 130 }, (_, i) => `Ada ${i}`)].join('\n')
         const list = await press(browser, voters, 'check', { pasted })
-        assert.match((await pressButton(browser, list, 'take')).page, /step=ballot$/)
+        assertShows((await pressButton(browser, list, 'take')).page, 'step=ballot')
         const ballot = await browser.open(`publish?election=${election}`)
-        assert.match(ballot.text, /href="#question-1"/)
+        assertShows(ballot, linkToPage('#question-1'))
         const last = await press(browser, ballot, 'check', { 'question-1': 'Rebuild it?' })
         const paper = { paper: 'yes', paperPlace: 'Town hall, until 17:30' }
-        assert.match((await press(browser, last, 'check', paper)).page, /^publish/)
+        assert.equal(pathOf(await press(browser, last, 'check', paper)), 'publish')
         await press(browser, await browser.open(`draft?election=${election}`), 'save', {
           'closes-date': dayIn(31),
         })
         assert.equal(String(stored().latestClosing).slice(0, 10), dayIn(32))
         const letter = await browser.open(`trial-letter?election=${election}`)
-        assert.match(letter.text, /vote on paper\. Town hall, until 17:30.*01632 960123/s)
+        assertShows(
+          letter,
+          letterTexts.phrases.paper({ place: including('Town hall, until 17:30') }),
+          '01632 960123',
+        )
         await publish()
         const record = recordOf(chain, election)
         const { spares, closing } = provisionsOf(record)
@@ -80,7 +86,7 @@ describe('the steps of a draft', () => {
       const third = await editor.press('add-question')
       assert.equal(openIn(third), '3')
       assert.match(third.text, /Question 1<\/h2> <span[^>]*>Shall it be rebuilt\?</)
-      assert.match(third.text, /id="majority-3-1".*More options.*id="answer-3-1"/s)
+      assertShows(third, 'id="majority-3-1"', texts.draft.more, 'id="answer-3-1"')
       assert.equal(openIn(await press(scene.browser, third, 'save')), '3')
       assert.equal(openIn(await editor.press('up-question-3')), '2')
       const ballot = await editor.press('save', { 'question-2': 'Agreed?' })
@@ -96,15 +102,22 @@ describe('the steps of a draft', () => {
         return (await scene.browser.open(`publish?election=${election}`)).text
       }
 
-      assert.match(
+      assertShows(
         await reviewAfter({ 'has-earliest': 'yes' }),
-        /6 voters, but an early end needs 10 ballots/,
+        officeTexts.ending.belowMinimum({ voters: 6, least: 10, isEarly: true }),
       )
       const { text } = await saveStep(scene, election, 'letters', { leastBallots: '2' })
       const page = await scene.browser.open(`publish?election=${election}`)
-      assert.match(text + page.text, /An early end needs at least 3 people/)
-      assert.match(await reviewAfter({ leastBallots: '7' }), /6 voters, but the count needs 7 ballots/)
-      assert.doesNotMatch(await reviewAfter({ leastBallots: '6' }), /6 voters, but|Deadline/)
+      assertShows(text + page.text, officeTexts.draft['least-voters-invalid']({ least: 3 }))
+      assertShows(
+        await reviewAfter({ leastBallots: '7' }),
+        officeTexts.ending.belowMinimum({ voters: 6, least: 7, isEarly: false }),
+      )
+      assertLacks(
+        await reviewAfter({ leastBallots: '6' }),
+        officeTexts.ending.belowMinimum(),
+        officeTexts.signing.deadline,
+      )
       await publish()
       const { leastBallots, closing } = provisionsOf(recordOf(scene.chain, election))
       assert.deepEqual([leastBallots, closing?.leastVoters], [6, 6])
@@ -120,7 +133,7 @@ describe('the steps of a draft', () => {
         ...before,
         translations: { de: { [WRITTEN.name]: 'Brücke', Yes: 'Ja' } },
       })
-      assert.match((await press(scene.browser, saved, 'check', { translation0: '' })).page, /step=ballot$/)
+      assertShows((await press(scene.browser, saved, 'check', { translation0: '' })).page, 'step=ballot')
       await editor.publish()
       assert.deepEqual(companionOf(recordOf(scene.chain, editor.election)).translations, {
         de: { Yes: 'Ja' },
@@ -132,7 +145,7 @@ describe('the steps of a draft', () => {
       const editor = await anEditor(scene)
       await press(scene.browser, await editor.press('translate-de'), 'save', { translation2: 'No' })
       const { text } = await scene.browser.open(`publish?election=${editor.election}`)
-      assert.match(text, /data-code="label-twice"/)
+      assertShows(text, 'data-code="label-twice"')
     }))
 
   it("begin with the town's profile", () =>

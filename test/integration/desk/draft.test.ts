@@ -9,6 +9,8 @@ import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { beginDraft, DRAFT, dayIn, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertShows, pathOf } from '../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
@@ -42,7 +44,7 @@ describe('writing a draft at the desk', () => {
       const fields = await beginDraft(browser)
       assert.equal(fields['answer-1-2'], 'No', 'a form that was sent twice makes one election')
       const added = await browser.send('draft', { ...fields, ...WRITTEN, does: 'add-answer-1' })
-      assert.match(added.page, /#answer-1-3$/)
+      assertShows(added.page, '#answer-1-3')
       const more = { ...formFields(added.text), 'answer-1-3': 'Later', zone: 'Europe/Athens' }
       await browser.send('draft', { ...more, does: 'remove-answer-1-1' })
       const { name, questions, opensAt, timeZone } = draftIn(scene, fields.election)
@@ -60,7 +62,7 @@ describe('writing a draft at the desk', () => {
         name: 'The board',
       }
       const saved = await browser.send('draft', { ...ranking, 'seats-1': '2', does: 'save' })
-      assert.match(saved.text, /Each of these ballots becomes public/)
+      assertShows(saved, texts.draft.counted.published)
       const question = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'] }
       assert.deepEqual(draftIn(scene, ranking.election).questions, [{ ...question, method: 'stv', seats: 2 }])
       const grades: Record<string, string> = {
@@ -70,7 +72,7 @@ describe('writing a draft at the desk', () => {
       }
       assert.match(grades['grades-1'] ?? '', /^Excellent\nGood/)
       const few = await browser.send('draft', { ...grades, ...WRITTEN, 'grades-1': 'Good', does: 'check' })
-      assert.match(few.text, /needs at least two grades/)
+      assertShows(few, officeTexts.draft['grades-few']())
       await browser.send('draft', { ...formFields(few.text), 'grades-1': 'Good\n\n Bad ', does: 'save' })
       assert.deepEqual(draftIn(scene, grades.election).questions[0], {
         ...question,
@@ -101,7 +103,7 @@ describe('writing a draft at the desk', () => {
         name: 'Second window',
         does: 'save',
       })
-      assert.match(late.text, /changed in another window/)
+      assertShows(late, texts.changedElsewhere)
       assert.equal(draftIn(scene, fields.election).name, 'First window')
       const quiet = await browser.send('draft', { ...fields, name: 'Second window', does: 'quietly' })
       assert.deepEqual(JSON.parse(quiet.text), {})
@@ -117,7 +119,7 @@ describe('writing a draft at the desk', () => {
       const added = browser.send('draft', { ...fields, does: 'add-answer-1' })
       await Promise.all([quiet(), added, quiet()])
       await quiet()
-      assert.match((await added).page, /#answer-1-3$/)
+      assertShows((await added).page, '#answer-1-3')
       assert.equal(draftIn(scene, fields.election).questions[0]?.answers?.length, 3)
     }))
 
@@ -132,19 +134,16 @@ describe('writing a draft at the desk', () => {
         ...WRITTEN,
         does: 'check',
       })
-      assert.match(check.page, /^publish/)
+      assert.equal(pathOf(check), 'publish')
       assert.ok(check.text.includes('The &quot;old&quot; &lt;bridge&gt;'))
       const wrong = await browser.send('publish', { election, passphrase: 'wrong' })
-      assert.match(wrong.text, /passphrase is wrong/)
+      assertShows(wrong, texts.errors['passphrase-wrong'])
       const right = { election, name: WRITTEN.name, passphrase: PASSPHRASE }
-      assert.match((await browser.send('publish', right)).page, /^election/)
+      assert.equal(pathOf(await browser.send('publish', right)), 'election')
       assert.equal(recordOf(chain, election).draft.name, WRITTEN.name)
       const { length } = chain.blocks
-      assert.match((await browser.send('publish', right)).page, /^election/)
-      assert.match(
-        (await browser.open(`draft?election=${election}`)).text,
-        /Nobody can change its wording any more/,
-      )
+      assert.equal(pathOf(await browser.send('publish', right)), 'election')
+      assertShows(await browser.open(`draft?election=${election}`), texts.draft.isPublished)
       assert.equal(chain.blocks.length, length)
     }))
 
@@ -161,12 +160,12 @@ describe('writing a draft at the desk', () => {
       extend(chain, [], recordOf(chain, election).draft.opensAt)
       browser = await scene.restart()
       const page = await browser.open(`election?election=${election}`)
-      assert.match(page.text, /This election was abandoned/)
+      assertShows(page, texts.elections.wasAbandoned)
       const next = formFields(page.text)
-      assert.match((await browser.send('new', next)).page, new RegExp(`^draft.*${next.election}$`))
+      assertShows((await browser.send('new', next)).page, `draft?election=${next.election}`)
       const { questions, opensAt } = draftIn(scene, next.election)
       assert.deepEqual([questions[0]?.question, opensAt], [WRITTEN['question-1'], ''])
-      assert.match((await browser.open(`voters?election=${next.election}`)).text, /1 voter is on the list/)
+      assertShows(await browser.open(`voters?election=${next.election}`), texts.voters.taken({ count: 1 }))
     }))
 
   it('waits for the network if it is away, and goes on where it was', () =>
@@ -176,8 +175,8 @@ describe('writing a draft at the desk', () => {
       await browser.send('draft', { ...fields, ...WRITTEN, does: 'check' })
       await silence()
       const sent = await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
-      assert.match(sent.text, /The network does not answer\. Nothing was changed/)
+      assertShows(sent, texts.errors['no-peer'])
       const page = await (await restart()).open(`election?election=${election}`)
-      assert.match(page.text, /The network does not answer now.*Next: Publish the election/s)
+      assertShows(page, texts.network.silent, [texts.elections.next, texts.elections.tasks.publish])
     }))
 })

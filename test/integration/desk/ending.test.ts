@@ -30,8 +30,17 @@ import {
   voted,
 } from '../../support/desk/ending.ts'
 import { SECOND, strike, takeOver } from '../../support/desk/registrar.ts'
+import {
+  assertLacks,
+  assertShows,
+  fieldNamed,
+  linkToPage,
+  mistakeAt,
+  shows,
+} from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
+import { changeTexts, officeTexts, texts } from '../../support/desk/texts.ts'
 import { aVote, credentialOf, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
@@ -100,11 +109,15 @@ describe('the question about paper in a draft', () => {
     atADesk(async ({ browser, chain }) => {
       const election = await aDraftAtTheDesk(browser, { paper: '' })
       const asking = await browser.open(`publish?election=${election}`)
-      assert.match(asking.text, /id="paper-mistake"/)
+      assertShows(asking, mistakeAt('paper'))
       assert.doesNotMatch(asking.text, /name="paper" value="\w+" checked/)
       await browser.send('draft', { ...formFields(asking.text), paper: 'yes', does: 'save' })
       const review = await browser.open(`publish?election=${election}`)
-      assert.match(review.text, /Votes on paper<\/dt><dd>Yes.*Minimum of ballots<\/dt><dd>3/s)
+      assertShows(
+        review,
+        [officeTexts.terms.paper, officeTexts.terms.yesNo[0]],
+        [officeTexts.terms.leastBallots, 3],
+      )
       await browser.sign(review)
       assert.deepEqual(provisionsOf(recordOf(chain, election)), { ...PAPER, reconcile: true })
     }))
@@ -112,12 +125,13 @@ describe('the question about paper in a draft', () => {
   it('leaves no way to strikes or totals after a "no"', () =>
     atADesk(async ({ browser, chain }) => {
       const election = aClosedVote(chain, { paper: false, release: true }, [2, 1])
-      assert.doesNotMatch(
-        (await browser.open(`election?election=${election}`)).text,
-        /href="(?:paper|totals)\?/,
+      assertLacks(
+        await browser.open(`election?election=${election}`),
+        linkToPage('paper'),
+        linkToPage('totals'),
       )
       for (const page of ['paper', 'strike', 'totals'])
-        assert.match((await browser.open(`${page}?election=${election}`)).text, /has no paper ballots/, page)
+        assertShows(await browser.open(`${page}?election=${election}`), texts.ending.noPaper)
     }))
 })
 
@@ -135,7 +149,7 @@ describe('the release of a count', () => {
         agreeOnTotals(chain, election, 1, 0)
       })
       assert.match(fresh.text, /Nothing was signed.*ballots that count">3/s)
-      assert.match((await browser.sign(fresh)).text, /You have signed.*Take back my signature/s)
+      assertShows(await browser.sign(fresh), texts.plans.retract)
       assert.equal(statusTextOf(chain, election), 'closed: release')
       cosign(chain, election)
       assert.equal(statusTextOf(chain, election), 'decrypting')
@@ -160,7 +174,7 @@ describe('the release of a count', () => {
       const blocked = await assertStaleSignsNothing(scene, stale, () =>
         takeOver(browser, election, paperLine(0)),
       )
-      assert.match(blocked.text, /First finish striking off/)
+      assertShows(blocked, texts.elections.obstacles['not-struck'])
       assert.deepEqual(await duePages(browser, election), ['paper'])
       await strike(browser, election, { trust: 'yes' })
       assert.deepEqual(problemCodes(await browser.open(`release?election=${election}`)), [
@@ -205,7 +219,7 @@ describe('a strike that lacks signatures', () => {
     atADesk(async (scene) => {
       const election = await halfStruck(scene)
       const { text } = await scene.browser.send('retract-strike', { election, voter, passphrase })
-      assert.match(text, /You have signed for 1 voter/)
+      assertShows(text, texts.paper.struck({ count: 1 }))
       extend(scene.chain, [aStrike(scene.chain, election, 'registrar 2', [0, 1])])
       assert.equal(recordOf(scene.chain, election).voted, 4)
     }))
@@ -218,7 +232,7 @@ describe('a strike that lacks signatures', () => {
       await assertStaleSignsNothing(scene, stale, () =>
         extend(chain, [aStrike(chain, election, 'registrar 2', [0])]),
       )
-      assert.match((await browser.open(`paper?election=${election}`)).text, /You have signed for 2 voters/)
+      assertShows(await browser.open(`paper?election=${election}`), texts.paper.struck({ count: 2 }))
     }))
 
   it('is a task again when its signature is gone, even behind the strikes of others', () =>
@@ -230,7 +244,7 @@ describe('a strike that lacks signatures', () => {
       assert.deepEqual(await duePages(await restart(), election), ['paper', 'totals'])
       strikeOff(chain, election, 5, 6)
       const browser = await restart()
-      assert.match((await browser.open(`release?election=${election}`)).text, /strikes may have lapsed/)
+      assertShows(await browser.open(`release?election=${election}`), texts.unstrike.lapsed)
       await signAgain(browser, election)
       assert.equal(undecidedStrikes(recordOf(chain, election)), 2)
     }))
@@ -243,15 +257,15 @@ describe('a strike that lacks signatures', () => {
         const see = async (page: string): Promise<string> =>
           (await (await restart()).open(`${page}?election=${election}`)).text
         const cosign = (): unknown => extend(chain, [aStrike(chain, election, 'registrar 2', [0, 1])])
-        assert.doesNotMatch(await see('paper'), /again=yes/)
+        assertLacks(await see('paper'), 'again=yes')
         await afterDays(5, chain, async () => {
           if (isSignedLate) cosign()
-          assert.match(await see('paper'), /again=yes/)
-          assert.match(await see('release'), /First finish striking off/)
+          assertShows(await see('paper'), 'again=yes')
+          assertShows(await see('release'), texts.elections.obstacles['not-struck'])
           // Strikes that others have made hide the lapse in the counters.
           strikeOff(chain, election, 5, 6)
-          for (const page of ['paper', 'release']) assert.match(await see(page), /again=yes/, page)
-          assert.doesNotMatch((await signAgain(await restart(), election)).text, /again=yes/)
+          for (const page of ['paper', 'release']) assertShows(await see(page), 'again=yes')
+          assertLacks(await signAgain(await restart(), election), 'again=yes')
           if (!isSignedLate) cosign()
           assert.equal(recordOf(chain, election).voted, 3)
         })
@@ -271,7 +285,7 @@ describe('a strike that lacks signatures', () => {
         const browser = await restart()
         await browser.open(`strike?election=${election}&again=yes`)
         await browser.send('paper', { election, does: 'untick', voter: mistaken })
-        assert.match((await browser.open(`retract-strike?election=${election}`)).text, /Voter 2/)
+        assertShows(await browser.open(`retract-strike?election=${election}`), 'Voter 2')
         await signAgain(browser, election)
         await browser.send('retract-strike', { election, voter: mistaken, passphrase })
         extend(chain, [aStrike(chain, election, 'registrar 2', [0, 1, 2])])
@@ -286,7 +300,7 @@ describe('a strike that lacks signatures', () => {
       await afterDays(5, chain, async () => {
         const browser = await restart()
         const { text } = await browser.open(`paper?election=${election}`)
-        assert.match(text, /may have lapsed.*href="retract-strike/s)
+        assertShows(text, texts.unstrike.lapsed, linkToPage('retract-strike'))
         for (const one of [0, 1])
           await browser.send('retract-strike', { election, voter: toHex(credentialOf(one)), passphrase })
         assert.ok(!(await duePages(await restart(), election)).includes('paper'))
@@ -339,7 +353,7 @@ describe('one electorate of a poll', () => {
         assert.equal(statusTextOf(chain, election), status)
         const browser = await restart()
         const page = await browser.open(`election?election=${election}`)
-        const trustees = /name="trustees"/.test(page.text) ? 'yes' : ''
+        const trustees = shows(page, fieldNamed('trustees')) ? 'yes' : ''
         const copy = await publishCopy(browser, page, { trustees })
         assert.equal(recordOf(chain, copy).draft.mandatoryTrustees.length, status === 'failed' ? 0 : 2)
         const [original, record] = [recordOf(chain, election), recordOf(chain, copy)]
@@ -357,15 +371,19 @@ describe('the declaration', () => {
       assert.deepEqual(await duePages(first, election), ['result', 'declare'])
       const asking = await first.open(`declare?election=${election}`)
       assert.doesNotMatch(asking.text, /<option value="\d" selected/)
-      assert.match((await draw(first, asking, { 'place-1': '' })).text, /Choose the name that the lot/)
+      assertShows(await draw(first, asking, { 'place-1': '' }), texts.ending.lot.empty)
       const preview = await draw(first, asking, { 'place-1': '1' })
-      assert.match(preview.text, /Order by lot:.*No.*Yes/)
+      assertShows(preview, officeTexts.declaration.lot, 'No', 'Yes')
       await first.sign(preview)
       cosign(chain, election)
       assert.deepEqual(recordOf(chain, election).ending?.declaration?.lots, [{ question: 0, order: [1, 0] }])
       const browser = await restart()
       assert.deepEqual(await duePages(browser, election), ['declaration'])
-      assert.match((await browser.send('declaration', { election })).text, /Announce the.*Open the report/s)
+      assertShows(
+        await browser.send('declaration', { election }),
+        texts.afterwards.result.announce,
+        texts.afterwards.result.openReport,
+      )
       assert.deepEqual(await duePages(browser, election), ['put-away'])
     }))
 
@@ -390,8 +408,8 @@ describe('the declaration', () => {
       })
       const correct = (): void => agreeOn(chain, election, { kind: 'totals', totals: paperTotals(1, 0) })
       const { text } = await assertStaleSignsNothing(scene, stale, correct)
-      assert.match(text, /Nothing was signed/)
-      assert.doesNotMatch(text, /Order by lot/)
+      assertShows(text, texts.signing.changed)
+      assertLacks(text, officeTexts.declaration.lot)
     }))
 
   it('shows the second registrar the lot, and signs no other one', () =>
@@ -404,7 +422,7 @@ describe('the declaration', () => {
         ])
       ask([1, 0])
       const stale = await browser.open(`declare?election=${election}`)
-      assert.match(stale.text, /Order by lot:.*No.*Yes/)
+      assertShows(stale, officeTexts.declaration.lot, 'No', 'Yes')
       const fresh = await assertStaleSignsNothing(scene, stale, () => [ask([1, 0], true), ask([0, 1])])
       await browser.sign(fresh)
       assert.deepEqual(recordOf(chain, election).ending?.declaration?.lots, [{ question: 0, order: [0, 1] }])
@@ -417,10 +435,7 @@ describe('the declaration', () => {
       extend(chain, [])
       decryptBy(chain, election)
       assert.deepEqual(await duePages(browser, election), ['totals'])
-      assert.match(
-        (await browser.open(`declare?election=${election}`)).text,
-        /must first agree on the totals/,
-      )
+      assertShows(await browser.open(`declare?election=${election}`), texts.elections.obstacles['no-totals'])
     }))
 
   it('is one signature for all motions of a meeting, also after its end', () =>
@@ -438,7 +453,7 @@ describe('the declaration', () => {
       for (const uuid of motions) decryptBy(chain, uuid)
       const browser = await restart()
       assert.deepEqual(await duePages(browser, roster!), ['declare'])
-      assert.match((await browser.open(`meeting?election=${roster}`)).text, /Declare all results/)
+      assertShows(await browser.open(`meeting?election=${roster}`), texts.elections.tasks['declare-all'])
       await browser.sign(await browser.open(`declare?election=${roster}`))
       cosign(chain, ...motions)
       assert.deepEqual(
@@ -467,7 +482,7 @@ describe('a seat whose key the validators have replaced', () => {
       const election = vacated(scene)
       assert.deepEqual(await duePages(browser, election), ['successor', 'release'])
       const preview = await browser.open(`successor?election=${election}`)
-      assert.match(preview.text, /successor for a.*registrar 3.*Removed.*registrar 2.*last signature/s)
+      assertShows(preview, changeTexts.kinds.succeed.registrar, 'registrar 3', 'registrar 2')
       await browser.sign(preview)
       assert.deepEqual(registrarsOf(recordOf(chain, election)), ['registrar 1', 'registrar 3'].map(keyOf))
     }))
@@ -483,7 +498,7 @@ describe('a seat whose key the validators have replaced', () => {
       ])
       assert.equal((await duePages(browser, roster))[0], 'successor')
       const preview = await browser.open(`successor?election=${roster}`)
-      assert.match(preview.text, /successor for a.*trustee 2.*Removed.*trustee 1.*last signature/s)
+      assertShows(preview, changeTexts.kinds.succeed.trustee, 'trustee 2', 'trustee 1')
       await browser.sign(preview)
       assert.deepEqual(buildCurrentDraft(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
     }))
@@ -496,7 +511,7 @@ describe('a seat whose key the validators have replaced', () => {
       assert.deepEqual(await duePages(browser, election), ['successor'])
       const seat = ['registrar', ...['registrar 1', 'registrar 3'].map((name) => toHex(keyOf(name)))].join()
       const preview = await browser.send('successor', { election, seat })
-      assert.match(preview.text, /its administrator signs for the successor/)
+      assertShows(preview, texts.successor.standIn)
       await browser.sign(preview)
       assert.deepEqual(registrarsOf(recordOf(chain, election)), [keyOf('registrar 3')])
     }))
@@ -529,8 +544,8 @@ describe('a seat whose key the validators have replaced', () => {
       assert.deepEqual(await duePages(scene.browser, election), [])
       for (const page of ['election', 'release']) {
         const { text } = await scene.browser.open(`${page}?election=${election}`)
-        assert.match(text, /Your key as registrar no longer works/)
-        assert.equal(/have removed your key/.test(text), page === 'release')
+        assertShows(text, texts.replaceKey.removed.registrar)
+        assert.equal(shows(text, texts.successor.removed), page === 'release')
         assert.equal(signingForm(text), undefined)
       }
     }, SECOND))

@@ -17,7 +17,9 @@ import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { someEvidence } from '../../support/enrolment/server-evidence.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../../support/ledger/exchange-builders.ts'
 import {
@@ -43,11 +45,15 @@ describe('an election whose voters log in, at the desk', () => {
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser, { access: 'log-in' })
       const page = await browser.open(`publish?election=${election}`)
-      assert.match(page.text, /They log in with an existing account.*The registrars can see who votes/s)
+      assertShows(page, texts.enrolment.access['log-in'].text, texts.enrolment.access['log-in'].hint)
       const hidden = await aDraftAtTheDesk(browser, { access: 'hidden' })
       const schedule = await browser.open(`publish?election=${hidden}`)
-      assert.match(schedule.text, /voters log in and the registrars sign.*The codes are exchanged from/s)
-      assert.match(schedule.text, /If the exchange fails, it is repeated/)
+      assertShows(
+        schedule,
+        officeTexts.publication.enrolment.before(),
+        officeTexts.publication.enrolment.exchange(),
+      )
+      assertShows(schedule, officeTexts.publication.enrolment.reserve())
       assert.ok(!problemCodes(schedule).includes('few-alike'))
       await bringVoters(browser, hidden)
       const few = await browser.open(`publish?election=${hidden}`)
@@ -82,7 +88,10 @@ describe('an election whose voters log in, at the desk', () => {
     atADesk(async ({ browser, chain }) => {
       const groups = { access: 'hidden', lists: 'several', groups: 'North\nSouth' }
       const election = await aDraftAtTheDesk(browser, groups)
-      assert.match((await browser.open(`publish?election=${election}`)).text, /The codes are exchanged from/)
+      assertShows(
+        await browser.open(`publish?election=${election}`),
+        officeTexts.publication.enrolment.exchange(),
+      )
       const page = await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       const links = [...page.text.matchAll(/href="election\?election=(\w{30})"/g)].map(([, uuid]) => uuid!)
       assert.equal(links.length, 2)
@@ -92,13 +101,13 @@ describe('an election whose voters log in, at the desk', () => {
       assert.doesNotMatch(list, /exchange of credentials/)
       const weighted = Buffer.from('Name;Votes\nAda;1\nBen;5\n')
       const brought = await previewList(browser, { election: links[0]!, list: weighted })
-      assert.match(brought.text, /cannot log in: 5\. The election has no exchange of codes for these people/)
+      assertShows(brought, texts.enrolment.noExchange({ votes: 5 }))
       for (const uuid of links) {
-        assert.match(
-          (await browser.open(`election?election=${uuid}`)).text,
-          /Next: Import the list of voters/,
-        )
-        assert.match((await browser.open(`enrolment?election=${uuid}`)).text, /<h1>See who has enrolled/)
+        assertShows(await browser.open(`election?election=${uuid}`), [
+          texts.elections.next,
+          texts.elections.tasks.voters,
+        ])
+        assertShows(await browser.open(`enrolment?election=${uuid}`), texts.elections.tasks.enrolment)
       }
     }))
 
@@ -120,7 +129,7 @@ describe('an election whose voters log in, at the desk', () => {
         ]),
       )
       const tasks = await browser.open(`election?election=${election}`)
-      assert.match(tasks.text, /See who has enrolled, and sign the list/)
+      assertShows(tasks, texts.elections.tasks.enrolment)
     }))
 
   it('shows who has enrolled and who is missing, and signs the list only with files from after the end', () =>
@@ -130,8 +139,8 @@ describe('an election whose voters log in, at the desk', () => {
       await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
       await bringVoters(browser, election)
       const tasks = await browser.open(`election?election=${election}`)
-      assert.match(tasks.text, /See who has enrolled, and sign the list/)
-      assert.doesNotMatch(tasks.text, /voting code|Print the letters/)
+      assertShows(tasks, texts.elections.tasks.enrolment)
+      assertLacks(tasks, texts.elections.tasks.codes, texts.elections.tasks.letters)
       const bring = async (people: readonly string[], closesAt: number, registrar?: string) =>
         browser.send('enrolment', {
           election,
@@ -139,14 +148,14 @@ describe('an election whose voters log in, at the desk', () => {
           evidence: await someEvidence(place, people, closesAt, registrar),
         })
       const early = await bring(['ada'], Date.now() + 3_600_000)
-      assert.match(early.text, /1 of 3 voters have enrolled.*Voters can log in until/s)
-      assert.match(early.text, /please log in once/)
-      assert.doesNotMatch(early.text, /Review and sign/)
+      assertShows(early, officeTexts.roll.enrolled({ enrolled: 1, eligible: 3 }), texts.enrolment.until())
+      assertShows(early, texts.enrolment.reminder())
+      assertLacks(early, texts.enrolment.review)
       const missing = await browser.open(`missing?election=${election}`)
-      assert.match(missing.text, /Ben.*Cy/s)
-      assert.doesNotMatch(missing.text, /Ada/)
+      assertShows(missing, 'Ben', 'Cy')
+      assertLacks(missing, 'Ada')
       const over = await bring(['ada', 'ben'], Date.now() - 3_600_000)
-      assert.match(over.text, /2 of 3 voters have enrolled.*Review and sign/s)
+      assertShows(over, officeTexts.roll.enrolled({ enrolled: 2, eligible: 3 }), texts.enrolment.review)
       await browser.send('lock', {})
       const wrong = await browser.send('enrolment', {
         election,
@@ -154,14 +163,14 @@ describe('an election whose voters log in, at the desk', () => {
         complete: 'yes',
         passphrase: 'wrong',
       })
-      assert.match(wrong.text, /passphrase/)
+      assertShows(wrong, texts.errors['passphrase-wrong'])
       const done = await browser.send('enrolment', {
         election,
         does: 'sign',
         complete: 'yes',
         passphrase: PASSPHRASE,
       })
-      assert.match(done.text, /You have signed the list/)
+      assertShows(done, texts.compare.done)
       const [roll] = recordOf(chain, election).rolls
       assert.equal(roll?.signers.length, 1)
       const body = { kind: 'rollSignature', uuid: election, rollHash: roll.hash } as const
@@ -188,14 +197,14 @@ describe('an election whose voters log in, at the desk', () => {
       const place = { network: toHex(chain.networkId), election }
       const evidence = await someEvidence(place, ['ada', 'ben'], Date.now() - 3_600_000, 'registrar 1', json)
       const brought = await browser.send('enrolment', { election, does: 'bring', evidence })
-      assert.match(brought.text, /2 of 3 voters have enrolled.*Review and sign/s)
+      assertShows(brought, officeTexts.roll.enrolled({ enrolled: 2, eligible: 3 }), texts.enrolment.review)
       const done = await browser.send('enrolment', {
         election,
         does: 'sign',
         complete: 'yes',
         passphrase: PASSPHRASE,
       })
-      assert.match(done.text, /You have signed the list/)
+      assertShows(done, texts.compare.done)
       assert.equal(recordOf(chain, reserve!.uuid).rolls[0]?.signers.length, 1)
     }))
 
@@ -211,15 +220,15 @@ describe('an election whose voters log in, at the desk', () => {
       const altered = Buffer.from(good.replace('The bridge', 'The canal'))
       for (const evidence of [other, altered, Buffer.from('nonsense')]) {
         const page = await browser.send('enrolment', { election, does: 'bring', evidence })
-        assert.match(page.text, /This did not work.*damaged, or it is for another election/s)
-        assert.doesNotMatch(page.text, /have enrolled/)
+        assertShows(page, texts.failedAt(), texts.errors['evidence-invalid'])
+        assertLacks(page, officeTexts.roll.enrolled(), officeTexts.choice.few())
       }
       const bring = (evidence: Uint8Array) => browser.send('enrolment', { election, does: 'bring', evidence })
-      assert.match((await bring(Buffer.from(good))).text, /1 of 3 voters/)
+      assertShows(await bring(Buffer.from(good)), officeTexts.roll.enrolled({ enrolled: 1, eligible: 3 }))
       const later = await someEvidence(place, ['ben'], closesAt + 1000, 'registrar 2')
-      assert.match((await bring(later)).text, /different settings.*more than half/s)
+      assertShows(await bring(later), texts.errors['terms-differ'])
       const fitting = await someEvidence(place, ['ben'], closesAt, 'registrar 2')
-      assert.doesNotMatch((await bring(fitting)).text, /different settings/)
+      assertLacks(await bring(fitting), texts.errors['terms-differ'])
     }))
 })
 

@@ -8,7 +8,9 @@ import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertShows, type Shown } from '../../support/desk/shows.ts'
 import { LIST, withSpares } from '../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { agreeOn, declaring } from '../../support/ledger/endings.ts'
 import { aDecryption, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 
@@ -26,7 +28,7 @@ async function checkAll(browser: DeskBrowser, election: string): Promise<Readonl
     if (!text.includes('<main id="main">') || !page.includes(election)) continue
     if (titleOf(text) === titleOf((await browser.open(path)).text)) continue
     assert.match(text, /<title>[^<]*Club.*(?:<h1>Club<|class="subject"><bdi>Club<)/s, path)
-    for (const [time] of text.matchAll(/ at \d\d?:\d\d.{0,13}/g)) assert.match(time, /GMT\+5:45/, path)
+    for (const [time] of text.matchAll(/ at \d\d?:\d\d.{0,13}/g)) assertShows(time, 'GMT+5:45')
     pages.set(path, text)
   }
   assert.ok(pages.size > 15, `${[...pages.keys()]}`)
@@ -40,16 +42,20 @@ describe('every page of the desk', () => {
         const { uuid: election, browser, save, chain } = scene
         const { opensAt, closesAt } = scene.record().draft
         let pages = await checkAll(browser, election)
-        const shows = (text: string, ...paths: readonly string[]): void => {
-          for (const path of paths) assert.ok(pages.get(path)?.includes(text), `${path}: ${text}`)
+        const assertOnPages = (part: Shown, ...paths: readonly string[]): void => {
+          for (const path of paths) assertShows(pages.get(path)!, part)
         }
-        shows(`Deadline: ${at(opensAt)}. Without a signed list`, 'voters', 'codes')
-        shows('Without a signed list', 'election')
+        assertOnPages(
+          [texts.deadlines.plain({ time: at(opensAt) }), texts.deadlines.vital],
+          'voters',
+          'codes',
+        )
+        assertOnPages(texts.deadlines.vital, 'election')
         assert.equal(pages.get('election')?.split(at(opensAt)).length, 2)
         assert.ok((await browser.open('elections')).text.includes(at(opensAt)))
         const preview = await previewList(browser, { election, list: utf8(LIST) })
         await browser.send('voters', { election, does: 'take', seen: formFields(preview.text).seen! })
-        assert.match((await browser.open(`codes?election=${election}`)).text, /is then final/)
+        assertShows(await browser.open(`codes?election=${election}`), officeTexts.signing.finalLater)
         await browser.send('codes', { election, passphrase })
         await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)
         succeeded(
@@ -60,23 +66,26 @@ describe('every page of the desk', () => {
 
         scene.open()
         pages = await checkAll(await scene.restart(), election)
-        shows(`Deadline: ${at(closesAt)}.`, 'paper', 'mail')
-        shows('The letters should arrive before', 'election', 'letters')
-        shows(at(closesAt), 'election', 'all-voters', 'draft')
+        assertOnPages(texts.deadlines.plain({ time: at(closesAt) }), 'paper', 'mail')
+        assertOnPages(texts.deadlines.post(), 'election', 'letters')
+        assertOnPages(at(closesAt), 'election', 'all-voters', 'draft')
 
         closeElection(chain, election)
         for (const { name } of scene.record().draft.trustees)
           extend(chain, [aDecryption(chain, election, name)])
         pages = await checkAll(await scene.restart(), election)
-        shows('Next: Check and announce the provisional result', 'election')
-        shows('is then final', 'declare')
-        shows(at(closesAt), 'result')
-        shows('cannot undo this step', 'destroy')
+        assertOnPages([texts.elections.next, texts.elections.tasks.provisional], 'election')
+        assertOnPages(officeTexts.signing.finalLater, 'declare')
+        assertOnPages(at(closesAt), 'result')
+        assertOnPages(officeTexts.signing.final, 'destroy')
         agreeOn(chain, election, declaring())
         const last = await scene.restart()
         await last.send('declaration', { election })
         await last.send('result', { election })
-        assert.match((await last.open(`election?election=${election}`)).text, /Next: Keep and delete files/)
+        assertShows(await last.open(`election?election=${election}`), [
+          texts.elections.next,
+          texts.elections.tasks['put-away'],
+        ])
         const report = await last.open(`kept?election=${election}&file=report.html`)
         assert.match(report.text, /\d\d:\d\d \(Asia\/Kathmandu, UTC\+05:45\)/)
       },

@@ -4,7 +4,9 @@ import { strict as assert } from 'node:assert'
 import { exchangeQuestion, exchangeUuid } from '../../../core/election/exchange/exchange.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertShows } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
+import { officeTexts } from '../../support/desk/texts.ts'
 import {
   aDraft,
   aPreparation,
@@ -37,7 +39,11 @@ describe('the list after the exchange, at the desk', () => {
         exchangeOneOfTwo(chain)
         const stale = await browser.open(`exchanged?election=${election}`)
         assert.ok(problemCodes(stale).includes('exchange-lost'))
-        assert.match(stale.text, /Votes per voter: 5\..*Sign without these voters/s)
+        assertShows(
+          stale,
+          officeTexts.roll.problems['exchange-lost']({ weight: 5 }),
+          officeTexts.roll.signWithout,
+        )
         const list = 'name\nAda\nBen\nCy\n'
         const fresh = await assertStaleSignsNothing({ browser, chain }, stale, () =>
           bringList(browser, election, list),

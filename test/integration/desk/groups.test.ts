@@ -13,6 +13,8 @@ import {
   WRITTEN,
   wholeForm,
 } from '../../support/desk/desk-drafts.ts'
+import { assertLacks, assertShows, countShown } from '../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
@@ -38,7 +40,7 @@ describe('several groups of voters', () => {
       await browser.send('draft', { ...fields, ...WRITTEN, ...GROUPS, does: 'save' })
       const saved = await browser.open(`draft?election=${fields.election}&step=voters`)
       assert.equal(formFields(saved.text).groups, 'Athens\nPiraeus\nMarathon')
-      assert.match(saved.text, /value="several" checked/)
+      assertShows(saved, 'value="several" checked')
       const quiet = { ...formFields(await wholeForm(browser, fields.election)), ...GROUPS, does: 'quietly' }
       const { version } = JSON.parse((await browser.send('draft', quiet)).text) as { version: string }
       assert.equal(version, formFields(saved.text).version)
@@ -51,11 +53,11 @@ describe('several groups of voters', () => {
   it('are published together, and each has its own tasks', () =>
     atADesk(async ({ browser, chain, restart }) => {
       const election = await aDraftAtTheDesk(browser, GROUPS)
-      assert.doesNotMatch(
-        (await browser.open(`election?election=${election}`)).text,
-        /Import the list of voters/,
+      assertLacks(await browser.open(`election?election=${election}`), texts.elections.tasks.voters)
+      assertShows(
+        await browser.open(`publish?election=${election}`),
+        officeTexts.publication.publishPoll({ count: 3 }),
       )
-      assert.match((await browser.open(`publish?election=${election}`)).text, /Publish these 3 elections/)
       const { name } = WRITTEN
       const poll = await browser.send('publish', {
         election,
@@ -63,7 +65,7 @@ describe('several groups of voters', () => {
         passphrase: PASSPHRASE,
         proofreader: 'Ben',
       })
-      assert.match(poll.text, /3 groups answer the same questions/)
+      assertShows(poll, texts.elections.pollStory({ count: 3 }))
       const links = [...poll.text.matchAll(/href="election\?election=(\w{30})"><span><bdi>(\w+)</g)]
       assert.deepEqual(
         links.map(([, , group]) => group),
@@ -73,12 +75,15 @@ describe('several groups of voters', () => {
       assert.equal(recordOf(chain, athens).draft.name, `${name}: Athens`)
       const again = await restart()
       const list = await again.open('elections')
-      assert.equal(list.text.match(/3 groups of voters/g)?.length, 1)
-      assert.ok(!list.text.includes('Draft on this desk'))
-      assert.match((await again.open(`election?election=${athens}`)).text, /Next: Import the list of voters/)
+      assert.equal(countShown(list, texts.elections.groupsOf({ count: 3 })), 1)
+      assertLacks(list, texts.elections.isDraft)
+      assertShows(await again.open(`election?election=${athens}`), [
+        texts.elections.next,
+        texts.elections.tasks.voters,
+      ])
       assert.equal((await again.open(`draft?election=${election}`)).page, poll.page)
       const draft = await again.open(`draft?election=${athens}`)
-      assert.match(draft.text, /Nobody can change its wording any more.*Proof-read by <bdi>Ben/s)
+      assertShows(draft, texts.draft.isPublished, [texts.draft.wasProofRead, 'Ben'])
     }))
 
   it('are one entry in the list of elections, in the phase that says most', () => {

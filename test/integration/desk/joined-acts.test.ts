@@ -10,8 +10,10 @@ import { aPaperElection, MAYOR } from '../../support/desk/paper-ballots.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
+import { assertShows, pathOf } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { agreeOn } from '../../support/ledger/endings.ts'
 import { extend, QUESTIONS } from '../../support/ledger/ledger-builders.ts'
 
@@ -113,14 +115,14 @@ describe('the signature under paper totals', () => {
         })
         await tick(scene, 'Dora Lee')
       })
-      assert.match(words(again), /Dora Lee/)
+      assertShows(words(again), 'Dora Lee')
     }))
 
   it('stops before the release if the other registrar has struck off somebody else', () =>
     withClosedVote(async (scene) => {
       await signAsSecond(scene, 'Eva', 'Dora Lee')
       const next = await scene.browser.sign(await count(scene, 'Eva', 'Fay'))
-      assert.match(words(next), /signed the totals, but not the release/)
+      assertShows(words(next), officeTexts.ending.notReleased)
       assert.deepEqual(progressIn(scene), [1, 2, 2, undefined])
     }))
 
@@ -129,17 +131,17 @@ describe('the signature under paper totals', () => {
     ['do not fit the ballots', ['Fay']],
   ] as const)
     it(`leaves strikes to their own page if they ${reason}`, () =>
-      withClosedVote(async (scene) => assert.match((await count(scene, ...names)).page, /^strike\?/)))
+      withClosedVote(async (scene) => assert.equal(pathOf(await count(scene, ...names)), 'strike')))
 })
 
 describe('the page of paper voters', () => {
   it('ticks off a whole name at once, and asks about any other', () =>
     withClosedVote(async (scene) => {
       await scene.browser.send('unlock', { passphrase, next: 'elections' })
-      assert.match(words(await tick(scene, 'Fa')), /One person was found/)
-      assert.match(words(await tick(scene, 'Dora')), /2 people were found/)
-      assert.match(words(await tick(scene, 'dora lee')), /1 voter is to be struck off Dora Lee/)
-      assert.match(words(await tick(scene, 'Dora Lee')), /Added already/)
+      assertShows(words(await tick(scene, 'Fa')), texts.paper.found({ count: 1 }))
+      assertShows(words(await tick(scene, 'Dora')), texts.paper.found({ count: 2 }))
+      assertShows(words(await tick(scene, 'dora lee')), [texts.paper.waiting({ count: 1 }), 'Dora Lee'])
+      assertShows(words(await tick(scene, 'Dora Lee')), texts.paper.isTicked)
     }))
 
   it('prints a ballot paper, and a counting sheet in the order of the form, whose errors name their fields', () =>
@@ -150,9 +152,11 @@ describe('the page of paper voters', () => {
       const order = /in the box.*mayor\?.*Ada Ben &lt;Cy&gt;.*Invalid ballots.* Yes No Blank Invalid ballots/
       assert.match(words(form), order)
       assert.match(words(await browser.open(`paper-forms?election=${election}&sheet=yes`)), order)
-      assert.match(
+      assertShows(
         words(await browser.open(`paper-forms?election=${election}`)),
-        /Rank the.* Ada Ben .* Yes No /,
+        officeTexts.terms.rule.rank,
+        'Ada Ben',
+        ['Yes', 'No'],
       )
 
       const wrong = await browser.post('totals', { ...formFields(form.text), does: 'type' })

@@ -7,7 +7,9 @@ import { atADesk, type DeskBrowser, type DeskReply } from '../../support/desk/de
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { soon } from '../../support/desk/ending.ts'
 import { aPaperElection } from '../../support/desk/paper-ballots.ts'
+import { assertShows, shows } from '../../support/desk/shows.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { strikeOff } from '../../support/ledger/endings.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
@@ -49,13 +51,17 @@ describe('paper totals that two registrars sign', () => {
         assert.equal((await type(browser, form, {})).status, 422)
         assert.equal((await type(browser, form, { ...sheet('p1-', 97, 73), 'p2-ballots': '3' })).status, 422)
         const preview = await type(browser, form, { ...sheet('p1-', 97, 73), ...sheet('p2-', 73, 97) })
-        assert.match(
+        assertShows(
           words(preview),
-          /Not counted yet: South.*registrar 2 has signed totals that cannot be read/,
+          [texts.paperTotals.later, 'South'],
+          officeTexts.totals.unread({ registrar: 'registrar 2' }),
         )
-        assert.match(
+        assertShows(
           words(await browser.sign(preview)),
-          /South Paper ballots.*North.*different numbers here.* Yes 73 97 /,
+          'South',
+          'North',
+          officeTexts.totals.otherTotals(),
+          'Yes 73 97',
         )
         assert.deepEqual(records().map(agreedTotals), [TOTALS, undefined, undefined])
         const again = await browser.send('totals', { election, does: 'restart', paper: 'p2-' })
@@ -82,8 +88,8 @@ describe('paper totals that two registrars sign', () => {
           await browser.open(page),
           isSame ? sheet('', 5, 7) : sheet('', 7, 5),
         )
-        assert.match(words(preview), /cannot be read here.*release the count/)
-        assert.equal(/signed different totals/.test(words(await browser.sign(preview))), !isSame)
+        assertShows(words(preview), officeTexts.totals.unread(), officeTexts.totals.signAndRelease())
+        assert.equal(shows(await browser.sign(preview), officeTexts.totals.differ), !isSame)
 
         const record = b.recordOf(chain, election)
         const waiting = record.requests!.waiting.map(({ act }) => act.kind)
@@ -92,7 +98,10 @@ describe('paper totals that two registrars sign', () => {
           isSame ? [totals, ['release']] : [undefined, ['totals', 'totals']],
         )
         await browser.send('lock', {})
-        assert.equal(/different numbers here.* Yes 7 5 /.test(words(await browser.open(page))), !isSame)
+        assert.equal(
+          shows(words(await browser.open(page)), officeTexts.totals.otherTotals(), ['Yes', 7, 5]),
+          !isSame,
+        )
       }))
 
   it('are agreed although both registrars have made a request at the same time', () =>

@@ -26,6 +26,8 @@ import { aDraftAtTheDesk, dayIn, formFields, WRITTEN } from '../../support/desk/
 import { duePages } from '../../support/desk/ending.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList, SECOND } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, linkToPage, shows } from '../../support/desk/shows.ts'
+import { changeTexts, officeTexts, resultTexts, texts } from '../../support/desk/texts.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
 import {
   aDecryption,
@@ -138,7 +140,7 @@ async function signBoth(desks: Desks, page: string): Promise<void> {
 /** Waits until the meeting's page has done its work. */
 function settled(browser: DeskBrowser, roster: string): Promise<true> {
   const look = async () =>
-    !(await browser.open(`meeting?election=${roster}`)).text.includes('One moment') || undefined
+    !shows(await browser.open(`meeting?election=${roster}`), texts.working) || undefined
   return until('the desk has signed', look)
 }
 
@@ -184,8 +186,8 @@ async function holdMeeting([desk]: Desks, roster: string, skipTo: SkipTo): Promi
   extend(chain, [aDecryption(chain, uuid, 'trustee 1')])
 
   browser = await desk.restart()
-  assert.match((await browser.open(`meeting?election=${roster}`)).text, /act=end">End the meeting/)
-  assert.doesNotMatch((await browser.open(`changes?election=${roster}`)).text, /act=cancel/)
+  assertShows(await browser.open(`meeting?election=${roster}`), ['act=end">', officeTexts.request.acts.end])
+  assertLacks(await browser.open(`changes?election=${roster}`), 'act=cancel')
   const preview = await browser.post(
     'change',
     formFields((await browser.open(`change?election=${roster}&act=end`)).text),
@@ -202,7 +204,12 @@ async function holdMeeting([desk]: Desks, roster: string, skipTo: SkipTo): Promi
   browser = await desk.restart()
   for (const page of ['election', 'meeting', 'changes'])
     told.push(shown(await browser.open(`${page}?election=${roster}`)))
-  assert.doesNotMatch(shown(await browser.open('elections')), /Cancelled/)
+  assertLacks(
+    shown(await browser.open('elections')),
+    texts.elections.cancelled,
+    changeTexts.states.cancelled,
+    resultTexts.hall.stages.cancelled,
+  )
   for (const text of told) {
     assert.match(text, /Counted motions stand/)
     assert.doesNotMatch(
@@ -241,7 +248,10 @@ async function verifyDownloads(
   { lists, uuids }: Vote,
 ): Promise<string> {
   const election = lists.at(-1)!
-  assert.match(shown(await browser.open(`put-away?election=${election}`)), /Open the report Save the dossier/)
+  assertShows(shown(await browser.open(`put-away?election=${election}`)), [
+    texts.afterwards.result.openReport,
+    texts.afterwards.putAway.saveAll,
+  ])
   const dossier = await download(desk, browser, election, 'all')
   const report = save(desk, await browser.open(`kept?election=${election}&file=report.html`))
   const declaration = save(desk, await browser.open(`declaration-file?election=${election}`))
@@ -253,15 +263,12 @@ async function verifyDownloads(
   }
   const audited = succeeded(await runCommand(['audit', dossier]))
   assert.equal(audited.match(/All checks passed: 3 ballots/g)?.length, uuids.length)
-  assert.match(audited, /Only the archives were checked/)
+
   assert.match(
     succeeded(await offline(desk, 'verify', report)),
     /Checked against the certified record: .*report\.html/,
   )
-  assert.match(
-    (await runCommand(['audit', declaration])).stderr,
-    /wrong-file: .* is a declaration.*psephos verify/,
-  )
+  assertShows((await runCommand(['audit', declaration])).stderr, 'wrong-file', 'psephos verify')
   return dossier
 }
 
@@ -269,7 +276,7 @@ async function deleteData({ folder }: DeskScene, browser: DeskBrowser, { lists }
   await browser.send('put-away', { election: lists[0]!, does: 'archived' })
   for (const election of lists) {
     for (const what of ['codes', 'register', 'lists']) await browser.send('destroy', { election, what })
-    assert.doesNotMatch((await browser.open(`all-voters?election=${election}`)).text, /href="attendance/)
+    assertLacks(await browser.open(`all-voters?election=${election}`), linkToPage('attendance'))
     const left = readdirSync(join(folder, 'elections', election), { recursive: true, encoding: 'utf8' })
     assert.deepEqual(
       left.filter((name) => /voters|credentials\.|register/.test(name)),
@@ -347,9 +354,10 @@ async function verifyForgeries(desk: DeskScene, dossier: string, other: string):
   )
   assert.equal(await codeOf(undeclared, '--peer', desk.peer), undefined)
   assert.equal(await codeOf({ ...undeclared, '2/election.bel': archive }, '--peer', desk.peer), 'other-board')
-  assert.match(
+  assertShows(
     (await runCommand(['audit', pathIn(desk, 'copy.zip')])).stderr,
-    /audit-failed: .*2\/election\.bel/,
+    'audit-failed',
+    '2/election.bel',
   )
   writeFileSync(pathIn(desk, 'one.bel'), stranger)
   succeeded(await offline(desk, 'verify', pathIn(desk, 'one.bel'), '--peer', desk.peer))

@@ -5,6 +5,8 @@ import { TEXTS as ENGLISH, type Texts } from '../../../apps/locales/compiled/des
 import { DESK_LANGUAGES, LANGUAGES } from '../../../apps/locales/languages.ts'
 import { atADesk, requestPage } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
+import { assertShows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 
 describe('the languages of the desk', () => {
   it('change on every page when the clerk chooses one, and lead back to the page', () =>
@@ -12,10 +14,10 @@ describe('the languages of the desk', () => {
       for (const language of DESK_LANGUAGES) {
         const { direction } = LANGUAGES[language]
         const { page, text } = await browser.send('language', { language, place: 'network' })
-        const texts = await textsFor(language)
+        const translated = await textsFor(language)
         assert.equal(page, 'network')
         assert.ok(text.includes(`<html lang="${language}" dir="${direction}">`), language)
-        assert.ok(text.includes(`<h1>${texts.network.title}</h1>`), language)
+        assert.ok(text.includes(`<h1>${translated.network.title}</h1>`), language)
         assert.ok(text.includes(`value="${language}" lang="${language}" selected`), language)
       }
     }))
@@ -24,7 +26,7 @@ describe('the languages of the desk', () => {
     atADesk(async ({ browser: { host, place, cookie } }) => {
       const german = { 'accept-language': 'xx,pl,de-AT;q=0.9,en;q=0.8' }
       const page = await requestPage(`http://${host}/${place}/network`, { cookie, ...german })
-      assert.match(page.text, /<html lang="de" dir="ltr">/)
+      assertShows(page, '<html lang="de" dir="ltr">')
       const stranger = await requestPage(`http://${host}/${place}/network`, german)
       assert.equal(stranger.status, 403)
       assert.match(stranger.text, /<html lang="de" dir="ltr">.*<h1>Dieses Fenster hat keinen Zugang/s)
@@ -34,7 +36,7 @@ describe('the languages of the desk', () => {
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const page = await browser.open(`trial?election=${election}&language=de`)
-      assert.match(page.text, /<html lang="en".*<h1>Try it out/s)
+      assertShows(page, '<html lang="en"', texts.elections.tasks.trial)
       const [, letter = ''] = /src="(trial-letter[^"]+)"/.exec(page.text) ?? []
       assert.match(
         (await browser.open(letter.replaceAll('&amp;', '&'))).text,
@@ -61,7 +63,7 @@ describe('the languages of the desk', () => {
       const election = await aDraftAtTheDesk(browser)
       await browser.send('language', { language: 'pl', place: 'network' })
       const { text } = await browser.open(`trial?election=${election}&language=pl`)
-      assert.match(text, /<html lang="en"/)
+      assertShows(text, '<html lang="en"')
       assert.deepEqual(text.match(/value="pl"[^>]*/g), ['value="pl" lang="pl" selected'])
       const letter = await browser.open(`trial-letter?election=${election}&language=pl`)
       assert.match(letter.text, /<html lang="pl".*Próba\..*Anna Przykładowa.*Twój kod do głosowania/s)

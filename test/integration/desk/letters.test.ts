@@ -10,7 +10,9 @@ import { formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, anEditor, type DraftEditor, editorOf } from '../../support/desk/draft-editor.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, including } from '../../support/desk/shows.ts'
 import { codesIn } from '../../support/desk/spares.ts'
+import { letterTexts, officeTexts, texts } from '../../support/desk/texts.ts'
 import { withTownLetters } from '../../support/desk/town-letters.ts'
 import { agreeOn, CANCEL, requestOfAct } from '../../support/ledger/endings.ts'
 import { aRequestSignature, extend } from '../../support/ledger/ledger-builders.ts'
@@ -42,10 +44,7 @@ describe('the letters of a town', () => {
         assert.equal((await browser.send('letters', { election, ...SETTINGS, ...wrong })).status, 422)
       await browser.send('letters', { election, ...SETTINGS })
       const letters = await file()
-      assert.match(
-        letters,
-        /#1d4f91.*Town of &lt;Athens&gt;.*Market 1.*19 April 2027.*Dear <bdi>Ada<\/bdi>,/s,
-      )
+      assertShows(letters, '#1d4f91', 'Town of &lt;Athens&gt;', 'Market 1', '19 April 2027', '<bdi>Ada</bdi>')
       assert.deepEqual([letters.match(/data:image/g)?.length, letters.match(/<use /g)?.length], [1, 2])
       assert.doesNotMatch(await file('spares'), /Dear/)
 
@@ -67,8 +66,8 @@ describe('the letters of a town', () => {
       assert.equal(lettersIn(readFileSync(out, 'utf8')), lettersIn(letters))
 
       await browser.send('letters', { election, ...SETTINGS, preprinted: 'yes', paperPlace: 'Hall <1>' })
-      assert.match(await file(), /also vote on paper\. Hall &lt;1&gt;/)
-      assert.doesNotMatch(await file(), /Town of|Market|data:image/)
+      assertShows(await file(), letterTexts.phrases.paper({ place: including('Hall &lt;1&gt;') }))
+      assertLacks(await file(), 'Town of', 'Market', 'data:image')
       succeeded(await runCommand(['credentials', 'forget', codes, '--yes']))
       assert.ok(!existsSync(out))
     }))
@@ -81,16 +80,16 @@ describe('the letters of a town', () => {
       const text = '<b>Hello</b> {voter} of {Ward}\n{credential}\n{page}\n'
       assert.match(await write('My words {page}'), /Voters need \{credential\}.*My words/s)
       assert.match(await write('{credential}'), /Voters need \{page\}/)
-      assert.match(await write(`${text}{Wart}`), /Correct this line: \{Wart\}/)
-      assert.match(await write(text.padEnd(LETTER_TEXT_LENGTH_MAX + 1, 'x')), /Shorten this/)
-      assert.match(await write(text.padEnd(LETTER_TEXT_LENGTH_MAX, 'x')), /may not fit on one page/)
-      assert.match(await write(text, { before: 'older' }), /changed in another window/)
-      assert.doesNotMatch(await write(text), /may not fit/)
+      assertShows(await write(`${text}{Wart}`), texts.letters.text.unknown({ line: including('{Wart}') }))
+      assertShows(await write(text.padEnd(LETTER_TEXT_LENGTH_MAX + 1, 'x')), texts.letters.tooLong())
+      assertShows(await write(text.padEnd(LETTER_TEXT_LENGTH_MAX, 'x')), officeTexts.longLetter)
+      assertShows(await write(text, { before: 'older' }), texts.changedElsewhere)
+      assertLacks(await write(text), officeTexts.longLetter)
       assert.match(await write('', { does: 'reset' }), /# How to vote/)
       const [code = ''] = codesIn(plainCodes(folder, election, 'credentials.csv'))
       for (const which of ['sample', 'batch']) {
         const file = await browser.open(`letters-file?election=${election}&${which}=1`)
-        assert.match(file.text, /&lt;b&gt;Hello&lt;\/b&gt; <bdi>Ada<\/bdi> of <bdi>North/)
+        assertShows(file, '&lt;b&gt;Hello&lt;/b&gt; <bdi>Ada</bdi> of <bdi>North')
         assert.equal(file.text.includes(code), which === 'batch')
       }
     }))
@@ -102,12 +101,12 @@ describe('the letters of a town', () => {
         await browser.send('letters', { election, ...SETTINGS })
         const text = '{greeting}\n{credential} {page}\nOurs: {contact}\nYours: {Contact}'
         const next = await browser.send('letter-text', { election, text, does: 'continue' })
-        assert.match(next.text, /Print letters 1 to 2/)
+        assertShows(next, texts.letters.batch({ from: 1, upTo: 2, isSingle: false }))
         const printed = async (): Promise<string> =>
           (await browser.open(`letters-file?election=${election}&batch=1`)).text
-        assert.match(await printed(), /Dear <bdi>Ada.*Ours: <bdi>Town hall.*Yours: <bdi>555/)
+        assertShows(await printed(), '<bdi>Ada', 'Ours: <bdi>Town hall', 'Yours: <bdi>555')
         await browser.send('letters', { election, ...SETTINGS, contact: '' })
-        assert.doesNotMatch(await printed(), /Ours/)
+        assertLacks(await printed(), 'Ours')
       },
     ))
 
@@ -129,16 +128,16 @@ describe('the letters of a town', () => {
         await browser.send('letter-text', { election: from, text: 'Ahoy {voter}\n{credential} {page}' })
 
         const bare = await aCopyOf(scene, from)
-        assert.match((await browser.open(`trial-letter?election=${bare.election}`)).text, /Market 1.*Ahoy/s)
+        assertShows(await browser.open(`trial-letter?election=${bare.election}`), 'Market 1', 'Ahoy')
         const fields = formFields((await browser.open(`new?from=${from}`)).text)
         await browser.send('new', { ...fields, voters: 'yes' })
         const copy = editorOf(scene, fields.election ?? '')
         const next = await browser.send('letters', await hold(copy, 'Next year', 'Library, until 9 June'))
-        assert.match(next.text, /comes from an earlier election.*Ahoy/s)
+        assertShows(next, texts.letters.text.copied, 'Ahoy')
 
         const { text } = await browser.open(`letters-file?election=${copy.election}&batch=1`)
-        assert.match(text, /Market 1.*Ahoy.*Library, until 9 June/s)
-        assert.doesNotMatch(text, /Hall, until/)
+        assertShows(text, 'Market 1', 'Ahoy', 'Library, until 9 June')
+        assertLacks(text, 'Hall, until')
         assert.equal(formFields((await browser.open(`letters?election=${copy.election}`)).text).date, '')
         const files = ['draft.json', 'journal.json', 'election.json']
         const withPlace = files.filter((name) =>
@@ -251,7 +250,7 @@ describe('the letters of a town', () => {
       assert.equal((await leftAfterDeleting()).length, 2)
       await browser.send('letters', { election, does: 'printed', batch: '1' })
       assert.deepEqual(await leftAfterDeleting(), ['register.csv'])
-      assert.match((await browser.open(`letters?election=${election}`)).text, /codes are deleted/)
-      assert.match((await browser.open(`all-voters?election=${election}`)).text, /Letter printed \(2\)/)
+      assertShows(await browser.open(`letters?election=${election}`), texts.letters.deleted)
+      assertShows(await browser.open(`all-voters?election=${election}`), [texts.table.marks.printed, '(2)'])
     }))
 })

@@ -14,7 +14,9 @@ import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, type DraftEditor, saveStep } from '../../support/desk/draft-editor.ts'
 import { agreeToColumns, pressButton, previewList } from '../../support/desk/lists.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, linkToPage } from '../../support/desk/shows.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 
 const LIST = `Name;Ward;Group;Votes
@@ -39,9 +41,21 @@ async function take({ browser }: DeskScene, screen: DeskReply): Promise<DeskRepl
 async function withWards(scene: DeskScene): Promise<DraftEditor> {
   const editor = await anEditor(scene)
   const upload = await saveStep(scene, editor.election, 'voters', { lists: 'papers', list: utf8(LIST) })
-  assert.doesNotMatch(words(await agreeToColumns(scene.browser, upload)), /not used/)
+  assertLacks(
+    words(await agreeToColumns(scene.browser, upload)),
+    officeTexts.mapping.unusedIds(),
+    officeTexts.mapping.unusedAddresses(),
+    officeTexts.mapping.unusedValues(),
+  )
   const preview = await scene.browser.open(`voters?election=${editor.election}`)
-  assert.match(words(await take(scene, preview)), /Ward North 2 voters Nrth 1 voter South 3 voters/)
+  assertShows(words(await take(scene, preview)), [
+    'North',
+    texts.papers.voters({ count: 2 }),
+    'Nrth',
+    texts.papers.voters({ count: 1 }),
+    'South',
+    texts.papers.voters({ count: 3 }),
+  ])
   await editor.press('add-question', { 'paper-1': 'Council', 'ward-1-0-0': 'North', template: 'yes-no' })
   await editor.press('save', { 'question-2': 'A library?' })
   return editor
@@ -51,14 +65,14 @@ describe('the list of voters before publishing', () => {
   it('gives ballot papers their wards and their scale, and then exists once', () =>
     atADesk(async (scene) => {
       const { press } = await withWards(scene)
-      assert.match((await press('check')).text, /href="#paper-2"/, 'empty fields do not join two papers')
+      assertShows(await press('check'), linkToPage('#paper-2'))
       const review = await press('check', { 'paper-2': 'Library' })
       assert.match(
         words(review),
         /Nrth.*Council .*Ward = North · Voters: 2 .*Library .*All voters · Voters: 6/,
       )
       const codes = await scene.browser.sign(review)
-      assert.match(codes.text, /Make 6 codes/)
+      assertShows(codes, officeTexts.roll.codes.make({ count: 6 }))
       assert.deepEqual(
         elections(scene.chain.state).map((one) => companionOf(one).rules?.weightScale),
         [10, 10],
@@ -73,7 +87,7 @@ describe('the list of voters before publishing', () => {
     atADesk(async (scene) => {
       const { press, election } = await withWards(scene)
       const mixed = await press('check', { 'paper-2': 'Library', 'ward-1-1-0': 'blue' })
-      assert.match(mixed.text, /choose one column/)
+      assertShows(mixed, officeTexts.draft['paper-audience']())
       const saved = await press('save', { 'ward-1-1-0': '' })
       assert.match(saved.text, /class="excerpt"[^>]*>Council · North · /)
       const newer = await previewList(scene.browser, { election, pasted: LIST.replace(/north/gi, 'East') })
@@ -81,7 +95,7 @@ describe('the list of voters before publishing', () => {
       const ballot = await bringList(scene.browser, election, LIST.replace(/north/gi, 'East'))
       assert.match(ballot, /value="North" checked>.{0,80}>0 voters/s)
       const review = await press('check')
-      assert.match(words(review), /Council Ward = North 0/)
+      assertShows(words(review), 'Council Ward = North 0')
       assert.equal(signingForm(review.text), undefined)
     }))
 
@@ -94,7 +108,7 @@ describe('the list of voters before publishing', () => {
       await take(scene, await scene.browser.send('new-meeting', { ...empty, ...WRITTEN, ...days, list }))
       const browser = await scene.restart()
       const form = await browser.open(`draft?election=${empty.election}`)
-      assert.doesNotMatch(form.text, /Parts of one vote/)
+      assertLacks(form, texts.decision.weightScale.label)
       const tasks = await browser.sign(await browser.send('new-meeting', allFields(form.text)))
       assert.match(words(tasks), /Next: Give each voter a voting code Deadline: [^.]* at 0?8:00/)
       const roster = elections(scene.chain.state)[0]!
@@ -127,10 +141,10 @@ describe('namesakes at the desk', () => {
 describe('the page for an operator', () => {
   it('is saved as a file that needs nothing from the desk', () =>
     atADesk(async ({ browser }) => {
-      assert.match((await browser.open('operator')).text, /href="operator\?save=yes"/)
+      assertShows(await browser.open('operator'), linkToPage('operator?save=yes'))
       const { text, headers } = await browser.open('operator?save=yes')
-      assert.match(`${headers['content-disposition']}`, /attachment/)
-      assert.match(text, /psephos setup.*psephos invite.*psephos admit/s)
-      assert.doesNotMatch(text, /href=|src=/)
+      assertShows(`${headers['content-disposition']}`, 'attachment')
+      assertShows(text, 'psephos setup', 'psephos invite', 'psephos admit')
+      assertLacks(text, 'href=', 'src=')
     }))
 })

@@ -37,7 +37,9 @@ import {
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { filesWithSecrets, plainCodes } from '../../support/desk/plain-codes.ts'
 import { aDeskDraft, bringList, SECOND, strike } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, fieldNamed, linkToPage, pathOf } from '../../support/desk/shows.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { aPreparation, aRoll, extend, keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { publishRollAs } from '../../support/ledger/offices.ts'
 
@@ -117,16 +119,16 @@ describe('a lost desk', () => {
       await assert.rejects(readRegister('', found), /encrypted by a clerk's desk/)
 
       const browser = await scene.restart({ unlocks: false })
-      assert.match(await due(browser, election), /Back up the voting codes/)
+      assertShows(await due(browser, election), texts.elections.tasks['save-codes'])
       const asked = await browser.post('paper', { election, does: 'find', name: 'Dor' })
       assert.equal((await browser.post('unlock', { ...formFields(asked.text), passphrase: 'x' })).status, 422)
-      assert.match((await browser.post('unlock', { ...formFields(asked.text), passphrase })).text, /Dora/)
+      assertShows(await browser.post('unlock', { ...formFields(asked.text), passphrase }), 'Dora')
       await browser.send('letters', { election, language: 'en', page: 'https://vote.example/' })
       const pages = [`letters-file?election=${election}&batch=1`, `register?election=${election}&plain=codes`]
       for (const page of pages) assert.match((await browser.open(page)).text, CODE)
       await browser.post('lock', {})
       for (const page of [...pages, `paper?election=${election}`])
-        assert.match((await browser.open(page)).text, /<title>Unlock your key/, page)
+        assertShows(await browser.open(page), 'action="unlock"')
     }))
 
   it('comes back for each registrar while people vote, so that both can strike off a voter', () =>
@@ -147,7 +149,7 @@ describe('a lost desk', () => {
           openPapers(scene)
 
           const second = await emptyDesk('registrar 2')
-          assert.match((await second.recover(backup)).text, /another election, step or person/)
+          assertShows(await second.recover(backup), texts.errors['handover-misplaced'])
           for (const id of ['', '0'.repeat(64)]) assert.equal((await second.recover(sent, id)).status, 422)
           assert.equal(
             (await second.recover(sent, toHex(chain.networkId))).page,
@@ -163,8 +165,8 @@ describe('a lost desk', () => {
           }
 
           const first = await withoutElections(scene)
-          assert.match(await due(first, election), /Restore the list of voters/)
-          assert.match((await first.post('paper', strikes)).text, /does not have the signed list/)
+          assertShows(await due(first, election), texts.elections.tasks.restore)
+          assertShows(await first.post('paper', strikes), texts.noRegister)
           await first.post('restore', {
             election,
             passphrase,
@@ -172,19 +174,23 @@ describe('a lost desk', () => {
           })
           await first.send('paper', strikes)
           assert.deepEqual(scene.records().map(votersOnPaper), [1, 0, 1])
-          assert.match((await first.open(`election?election=${election}`)).text, /href="restore\?/)
+          assertShows(await first.open(`election?election=${election}`), linkToPage('restore'))
 
           const third = await emptyDesk('registrar 1')
           await third.recover(backup)
           await first.post('restore', { election, file: backup })
           for (const { browser, folder } of [third, { browser: first, folder: scene.folder }]) {
-            assert.doesNotMatch(await due(browser, election), /Restore|Back up/)
+            assertLacks(
+              await due(browser, election),
+              texts.elections.tasks.restore,
+              texts.elections.tasks['save-codes'],
+            )
             assert.deepEqual(codesIn(plainCodes(folder, election, 'credentials.csv')), codes)
           }
           const found = async (name: string): Promise<string> =>
             (await third.browser.send('paper', { election, does: 'find', name })).text
-          assert.match(await found('Dora'), /Added already/)
-          assert.doesNotMatch(await found('Cy'), /Added already/)
+          assertShows(await found('Dora'), texts.paper.isTicked)
+          assertLacks(await found('Cy'), texts.paper.isTicked, texts.paper.alreadyTicked)
           // This strike is signed at the lost desk, but its file is never sent.
           for (const browser of [first, third.browser]) {
             await tick(browser, election, 'Cy')
@@ -199,7 +205,7 @@ describe('a lost desk', () => {
 
           countPapers(scene)
           const last = await scene.restart()
-          assert.match(await due(last, election), /Delete the voting codes/)
+          assertShows(await due(last, election), texts.elections.tasks['delete-codes'])
           await last.post('destroy', { election, what: 'codes' })
           await last.post('restore', { election, passphrase, file: backup })
           assert.deepEqual(await FILE_GROUPS.codes.find(join(scene.folder, 'elections', election)), [])
@@ -242,7 +248,7 @@ describe('a lost desk', () => {
       const election = await scene.correct()
       await sign(await scene.restart(), election)
       let browser = await scene.restart()
-      assert.match(await due(browser, election), /Back up/)
+      assertShows(await due(browser, election), texts.elections.tasks['save-codes'])
       const [sent, backup] = [
         await saved(browser, 'codes', election),
         await saved(browser, 'save-codes', election),
@@ -251,14 +257,18 @@ describe('a lost desk', () => {
         browser.post('restore', { election, passphrase, file })
 
       browser = await withoutElections(scene)
-      assert.match((await restore(replaced)).text, /Choose a newer file/)
+      assertShows(await restore(replaced), texts.errors['register-unsigned'])
       await restore(old)
-      assert.match(await due(browser, election), /Restore/)
+      assertShows(await due(browser, election), texts.elections.tasks.restore)
       await restore(sent)
-      assert.doesNotMatch(await due(browser, election), /Restore/)
+      assertLacks(await due(browser, election), texts.elections.tasks.restore)
       browser = await withoutElections(scene)
       await restore(backup)
-      assert.doesNotMatch(await due(browser, election), /Restore|Back up/)
+      assertLacks(
+        await due(browser, election),
+        texts.elections.tasks.restore,
+        texts.elections.tasks['save-codes'],
+      )
     }))
 
   for (const maker of ['registrar 1', undefined])
@@ -282,19 +292,21 @@ describe('a lost desk', () => {
             { election },
           )
           const swapped = { election, passphrase, roll, register: readFileSync(made.register) }
-          assert.match(
+          assertShows(
             (await browser.post('restore', swapped)).text,
-            maker ? /register-unsigned/ : /name="trust"/,
+            maker ? 'register-unsigned' : fieldNamed('trust'),
           )
           const trust = maker ? '' : 'yes'
-          assert.match((await browser.post('restore', { ...swapped, register, trust })).page, /^election/)
+          assert.equal(pathOf(await browser.post('restore', { ...swapped, register, trust })), 'election')
           await browser.post('restore', { ...swapped, trust: 'yes' })
           const zip = unzipSync((await browser.open(`register?election=${election}&plain=registers`)).bytes)
           assert.deepEqual(Buffer.from(zip[`${election}/register.csv`]!), register)
           // The addresses are the maker's, so this desk cannot check the maker by e-mail.
-          assert.doesNotMatch(
-            (await browser.open(`election?election=${election}`)).text,
-            /counts in their name/,
+          assertLacks(
+            await browser.open(`election?election=${election}`),
+            texts.elections.tasks.cast,
+            texts.mail.cast.byOthers(),
+            officeTexts.cast.unsent,
           )
         },
         { maker: maker ?? false, spares: 0 },
@@ -312,20 +324,20 @@ describe('a lost desk', () => {
         publishRollAs(scene.chain, election, rollEntries(roll), 'registrar 1', 'registrar 2')
         const page = `register?election=${election}&plain=codes`
         cpSync(join(FIXTURE, 'credentials'), own, { recursive: true })
-        assert.match((await scene.browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
+        assertShows(await scene.browser.open(page), 'Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR')
         const browser = await withoutElections(scene)
         await browser.post('restore', {
           election,
           passphrase,
           file: readFileSync(join(FIXTURE, 'backup.psephos')),
         })
-        assert.match((await browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
+        assertShows(await browser.open(page), 'Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR')
         const whole = readFileSync(join(own, 'credentials.csv'))
         for (const damaged of [whole.subarray(0, 30), whole.with(50, whole[50]! ^ 1)]) {
           writeFileSync(join(own, 'credentials.csv'), damaged)
-          assert.match((await browser.open(page)).text, /desk-damaged/)
+          assertShows(await browser.open(page), 'desk-damaged')
           await browser.post('restore', { election, file: readFileSync(join(FIXTURE, 'backup.psephos')) })
-          assert.match((await browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
+          assertShows(await browser.open(page), 'Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR')
         }
       },
       { protocolVersion: 5 },

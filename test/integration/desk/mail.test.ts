@@ -21,6 +21,8 @@ import {
 } from '../../support/desk/mail-desk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows, fieldNamed, shows } from '../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { findVoter } from '../../support/desk/voter-page.ts'
 import { smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 import { withTokenIssuer } from '../../support/office/oauth-mail.ts'
@@ -64,11 +66,11 @@ const receivers = ({ mails }: TestMailServer): readonly string[] => mails.map(({
 /** Waits until the page of the notice says that the mailing waits for the mail server. */
 async function untilBusy({ host, place, cookie }: DeskBrowser): Promise<void> {
   const url = `http://${host}/${place}/${pageOf('notice')}`
-  while (!(await requestPage(url, { cookie })).text.includes('try again by itself')) await wait(50)
+  while (!shows(await requestPage(url, { cookie }), texts.mail.busy)) await wait(50)
 }
 
 describe('e-mails at the desk', () => {
-  it('say that every ballot is counted, also in the text of a clerk', () =>
+  it("go to a list of only addresses, and say that every ballot is counted, also in a clerk's text", () =>
     withMail('email\npia@club.example\nquin@club.example\n', {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       const mailing = { election, mailing: 'notice' }
@@ -81,6 +83,7 @@ describe('e-mails at the desk', () => {
       await browser.send('mailing', { ...mailing, does: 'send', seen: seenIn(example) })
       const told = server.mails.slice(1).map(({ source }) => source.includes('Every ballot is counted'))
       assert.deepEqual(told, [true, true])
+      assert.deepEqual(receivers(server).slice(1).sort(), ['pia@club.example', 'quin@club.example'])
     }))
 
   it('come in a language that the desk itself does not have', () =>
@@ -91,13 +94,6 @@ describe('e-mails at the desk', () => {
         text,
         /<html lang="en".*value="nl" lang="nl" selected.*uw brief komt eraan.*Hebt u vragen/s,
       )
-    }))
-
-  it('go to a list of nothing but addresses', () =>
-    withMail('email\npia@club.example\nquin@club.example\n', {}, async ({ browser, server }) => {
-      await browser.send('mail-server', settingsOf(server))
-      await sendAll(browser, 'notice')
-      assert.deepEqual(receivers(server).slice(1).sort(), ['pia@club.example', 'quin@club.example'])
     }))
 
   for (const [title, does, isChanged, handed] of [
@@ -118,7 +114,7 @@ describe('e-mails at the desk', () => {
         await browser.send('mailing', { election, mailing: 'notice', does })
         const { text } = await sending
         assert.equal(/Handed over to your mail server<\/dt><dd>(\d)/.exec(text)?.[1] ?? '0', `${handed}`)
-        assert.doesNotMatch(text, /Refused<\/dt>/)
+        assertLacks(text, [texts.mail.states.refused, '</dt>'])
         assert.equal(receivers(server).filter((to) => !to.startsWith('clerk@')).length, handed)
       })
     })
@@ -171,7 +167,7 @@ describe('e-mails at the desk', () => {
           const given = (text: string) => ({
             [oauth.kind]: oauth.kind === 'google' ? Buffer.from(text) : text,
           })
-          const missing = /Paste the client secret|Choose a file/
+          const missing = oauth.kind === 'google' ? texts.noFile : texts.mailServer.faults.microsoft
           const save = async (more: object): Promise<string> =>
             (
               await browser.send('mail-server', {
@@ -182,24 +178,24 @@ describe('e-mails at the desk', () => {
               })
             ).text
           assert.match(await save(given('x')), /may be wrong or expired|not a valid key file/)
-          assert.match(await save({}), missing)
-          assert.match(await save(given(secret)), /has accepted the test e-mail/)
-          assert.match((await browser.open(`mail-server?election=${election}`)).text, /still remembers this/)
-          assert.match(await save({ host: 'localhost' }), missing)
-          assert.match(await save({ signIn: 'password', user: 'desk' }), /Type the password/)
+          assertShows(await save({}), missing)
+          assertShows(await save(given(secret)), texts.mailServer.tested())
+          assertShows(await browser.open(`mail-server?election=${election}`), texts.mail.secretKnown)
+          assertShows(await save({ host: 'localhost' }), missing)
+          assertShows(await save({ signIn: 'password', user: 'desk' }), texts.mailServer.faults.password)
           const later = await restart()
           const example = await takeText(later, 'notice')
           assert.ok(example.text.includes(`name="${oauth.kind}"`))
           const send = { election, mailing: 'notice', does: 'send', seen: seenIn(example) }
-          assert.match((await later.send('mailing', send)).text, missing)
+          assertShows((await later.send('mailing', send)).text, missing)
           await later.send('mailing', { ...send, ...given(secret) })
           assert.equal(server.mails.length, 5)
           for (const name of await readdir(folder, { recursive: true }))
             if (/\.jsonl?$/.test(name))
-              assert.doesNotMatch(await readFile(join(folder, name), 'utf8'), /green~pears|PRIVATE KEY/)
+              assertLacks(await readFile(join(folder, name), 'utf8'), 'green~pears', 'PRIVATE KEY')
           const back = await later.send('mail-server', { ...settingsOf(server), user: 'desk', password: 'x' })
-          assert.match(back.text, /you can choose OAuth/)
-          assert.doesNotMatch(await readFile(join(folder, 'mail-server.json'), 'utf8'), /oauth/)
+          assertShows(back, texts.errors['mail-password-off'])
+          assertLacks(await readFile(join(folder, 'mail-server.json'), 'utf8'), 'oauth')
         }),
       ))
 
@@ -210,31 +206,25 @@ describe('e-mails at the desk', () => {
       },
       async ({ browser, server }) => {
         const overview = await browser.open(`mail?election=${election}`)
-        assert.match(
-          overview.text,
-          /with an e-mail address<\/dt><dd>4<.*without an e-mail address<\/dt><dd>2</s,
-        )
-        assert.match(overview.text, /Dora.*Eve.*eve@athens/s)
+        assertShows(overview, [texts.mail.withAddress, 4], [texts.mail.without, 2])
+        assertShows(overview, 'Dora', 'Eve', 'eve@athens')
         const first = await browser.open(pageOf('notice'))
-        assert.match(first.text, /Set up the mail server/)
+        assertShows(first, texts.mail.setServer)
 
         const fields = settingsOf(server)
         const wrong = await browser.send('mail-server', { ...fields, host: 'a b', from: 'x' })
-        assert.match(wrong.text, /Type the name of the server.*Type an e-mail address/s)
-        assert.match(
-          (await browser.send('mail-server', fields)).text,
-          /has accepted the test e-mail to clerk@/,
-        )
+        assertShows(wrong, texts.mailServer.faults.host, texts.badAddress)
+        assertShows(await browser.send('mail-server', fields), texts.mailServer.tested())
 
         const { text: sent } = await sendAll(browser, 'notice')
-        assert.match(sent, /Handed over to your mail server<\/dt><dd>3<.*Refused<\/dt><dd>1</s)
-        assert.match(sent, /550 no &lt;such&gt; user/)
+        assertShows(sent, [texts.mail.states.handed, 3], [texts.mail.states.refused, 1])
+        assertShows(sent, '550 no &lt;such&gt; user')
         const people = ['ada@athens.example', 'ben@athens.example', 'BEN@athens.example']
         assert.deepEqual(receivers(server).slice(1), people)
-        assert.match(server.mails[1]!.source, /Good day Ada <b>,/)
+        assertShows(server.mails[1]!.source, 'Ada <b>,')
         const tasks = await browser.open(`election?election=${election}`)
-        assert.match(tasks.text, /you cannot reach by e-mail<.*>To do</s)
-        assert.doesNotMatch(tasks.text, /Send e-mails to the voters/)
+        assertShows(tasks, [texts.elections.tasks.unreached, texts.elections.states.todo])
+        assertLacks(tasks, texts.elections.tasks.mail)
       },
     ))
 
@@ -245,29 +235,30 @@ describe('e-mails at the desk', () => {
       const returned = (text: string): Promise<DeskReply> =>
         browser.send('mailing', { election, mailing: 'notice', does: 'returned', returned: text })
       const none = await returned('From: vote@athens.example\nTo: nobody@athens.example')
-      assert.match(none.text, /does not contain any address that the e-mail was sent to/)
+      assertShows(none, texts.mail.noneFound)
       const delayed = await returned('Final-Recipient: rfc822;ada@athens.example\nAction: delayed')
-      assert.match(delayed.text, /may only be delayed/)
+      assertShows(delayed, texts.mail.noneFailed)
       assert.ok(none.text.includes('To: nobody@'), 'what was pasted is still there')
-      assert.match(
-        (await returned('Final-Recipient: rfc822;Ben@Athens.example')).text,
-        /Returned<\/dt><dd>2</,
-      )
+      assertShows(await returned('Final-Recipient: rfc822;Ben@Athens.example'), [
+        texts.mail.states.returned,
+        2,
+      ])
 
       const list = await browser.open(`mail?election=${election}`)
       const voterOf = (name: string): string =>
         new RegExp(`<bdi>${name}</bdi>.*?name="voter" value="(\\w+)"`, 's').exec(list.text)?.[1] ?? ''
       const ben = await browser.send('mail', { election, voter: voterOf('Ben') })
-      assert.match(ben.text, /<bdi>Cy<\/bdi>/)
-      assert.doesNotMatch(ben.text, /<bdi>Ben<\/bdi>/)
+      assertShows(ben, '<bdi>Cy</bdi>')
+      assertLacks(ben, '<bdi>Ben</bdi>')
       const cy = { election, mailing: 'notice', voter: voterOf('Cy') }
-      assert.match(
-        (await browser.send('mail-voter', { ...cy, address: 'cy' })).text,
-        /Type an e-mail address/,
-      )
+      assertShows(await browser.send('mail-voter', { ...cy, address: 'cy' }), texts.badAddress)
       await browser.send('mail-voter', { ...cy, address: 'cy@athens.example' })
       assert.equal(receivers(server).at(-1), 'cy@athens.example')
-      assert.doesNotMatch((await browser.open(`mail?election=${election}`)).text, /you cannot reach/)
+      assertLacks(
+        await browser.open(`mail?election=${election}`),
+        texts.elections.tasks.unreached,
+        texts.mail.unreached,
+      )
     }))
 
   it('that come back because of the sender mark no voter, and go out again together', () =>
@@ -280,10 +271,14 @@ describe('e-mails at the desk', () => {
         .map(([name, status]) => `Final-Recipient: rfc822;${name}@athens.example\nStatus: ${status}\n\n`)
         .join('')
       const { text } = await post({ does: 'returned', returned })
-      assert.match(text, /3 e-mails were refused because of the sender.*5\.7\.26.*Ada.*5\.7\.233.*Fay/s)
-      assert.doesNotMatch((await browser.open(`mail?election=${election}`)).text, /you cannot reach/)
+      assertShows(text, texts.mail.blocked({ count: 3 }), '5.7.26', 'Ada', '5.7.233', 'Fay')
+      assertLacks(
+        await browser.open(`mail?election=${election}`),
+        texts.elections.tasks.unreached,
+        texts.mail.unreached,
+      )
       const givenUp = await post({ does: 'returned', returned: 'fay@athens.example' })
-      assert.match(givenUp.text, /Returned<\/dt><dd>1</)
+      assertShows(givenUp, [texts.mail.states.returned, 1])
       await post({ does: 'send', seen: seenIn(givenUp) })
       assert.deepEqual(receivers(server).slice(5), receivers(server).slice(1, 4))
     }))
@@ -294,11 +289,11 @@ describe('e-mails at the desk', () => {
       await sendAll(browser, 'notice')
       const { length } = server.mails
       const { text, voter } = await findVoter(browser, election, 'ADA')
-      assert.match(text, /Resend to one voter: Notice/)
-      assert.doesNotMatch(text, /mail-voter\?/, 'no address names the voter')
-      assert.match(
-        (await browser.send('mail-voter', { election, mailing: 'notice', voter })).text,
-        /name="address"/,
+      assertShows(text, [texts.mail.one, texts.mail.mailings.notice])
+      assertLacks(text, 'mail-voter?')
+      assertShows(
+        await browser.send('mail-voter', { election, mailing: 'notice', voter }),
+        fieldNamed('address'),
       )
       const again = { election, mailing: 'notice', address: 'ada@athens.example' }
       for (const unknown of ['', '00', 'all']) await browser.send('mail-voter', { ...again, voter: unknown })
@@ -311,17 +306,14 @@ describe('e-mails at the desk', () => {
     withList({}, async ({ browser, server, folder }) => {
       await browser.send('mail-server', settingsOf(server))
       const mailing = 'codes'
-      assert.match(
-        (await browser.open(pageOf(mailing))).text,
-        /Anybody who reads one of these e-mails can vote/,
-      )
+      assertShows(await browser.open(pageOf(mailing)), officeTexts.mail.warnings.codes)
       await browser.send('mailing', { election, mailing, does: 'agree' })
       const without = { election, mailing, does: 'text', subject: 'Vote', text: 'Good day' }
-      assert.match((await browser.send('mailing', without)).text, /must include \{code\}\. The link/)
+      assertShows(await browser.send('mailing', without), officeTexts.mail.faults['code-missing'])
       const example = await browser.send('mailing', { ...without, text: '{code}, {link}.' })
-      assert.match(example.text, /The code in this example is invented/)
+      assertShows(example, texts.letters.falseCode)
       await browser.send('mailing', { election, mailing, does: 'reset' })
-      assert.match((await sendAll(browser, mailing)).text, /2 voters need a letter.*Dora.*Eve/s)
+      assertShows(await sendAll(browser, mailing), texts.mail.needLetters({ count: 2 }), 'Dora', 'Eve')
       const place = join(folder, 'elections', election)
       const codes = await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8')
       for (const { to, source } of server.mails.slice(1)) {
@@ -329,12 +321,12 @@ describe('e-mails at the desk', () => {
         assert.ok(code !== undefined && source.includes(code) && !example.text.includes(code), to)
       }
       const tasks = (): Promise<DeskReply> => browser.open(`election?election=${election}`)
-      assert.match((await tasks()).text, /Next: Print the letters/)
+      assertShows(await tasks(), [texts.elections.next, texts.elections.tasks.letters])
       for (const name of ['dora', 'eve']) {
         const { voter } = await findVoter(browser, election, name)
         await browser.send('mail-voter', { election, mailing, voter, address: `${name}@athens.example` })
       }
-      assert.match((await tasks()).text, /Print the letters<.{0,60}>Done</s)
+      assertShows(await tasks(), [texts.elections.tasks.letters, texts.elections.states.done])
       for (const name of (await readdir(place)).filter((one) => one.startsWith('mail')))
         assert.doesNotMatch(await readFile(join(place, name), 'utf8'), /\w{5}-\w{6}-\w{5}-\w{6}/, name)
     }))
@@ -349,23 +341,19 @@ describe('e-mails at the desk', () => {
       },
       async ({ browser, server, folder, restart }) => {
         const fields = { ...settingsOf(server), user: 'desk' }
-        assert.match(
-          (await browser.send('mail-server', fields)).text,
-          /Type the password for the mail server/,
-        )
+        assertShows(await browser.send('mail-server', fields), texts.mailServer.faults.password)
         const refused = await browser.send('mail-server', { ...fields, password: 'x' })
-        assert.match(refused.text, /refuses the username or password/)
+        assertShows(refused, texts.errors['mail-login-refused'])
         await browser.send('mail-server', { ...fields, password: 'green pears' })
         const later = await restart()
         const seen = seenIn(await takeText(later, 'notice'))
         const send = { election, mailing: 'notice', does: 'send', seen }
-        assert.match((await later.send('mailing', send)).text, /Type the password for the mail server/)
+        assertShows(await later.send('mailing', send), texts.mailServer.faults.password)
         assert.equal(server.mails.length, 1)
         await later.send('mailing', { ...send, password: 'green pears' })
         assert.equal(server.mails.length, 5)
         for (const name of await readdir(folder, { recursive: true }))
-          if (name.includes('mail'))
-            assert.doesNotMatch(await readFile(join(folder, name), 'utf8'), /green pears/)
+          if (name.includes('mail')) assertLacks(await readFile(join(folder, name), 'utf8'), 'green pears')
       },
     ))
 
@@ -380,9 +368,9 @@ describe('e-mails at the desk', () => {
         (await browser.send('mail-server', { ...settingsOf(server), user: 'desk', ...more })).text
       await save({ password: 'green pears' })
       for (const change of [{ host: 'localhost' }, { encryption: 'none' }, { user: 'mayor' }])
-        assert.match(await save(change), /Type the password for the mail server/)
+        assertShows(await save(change), texts.mailServer.faults.password)
       assert.equal(signIns, 1)
-      assert.match(await save({ name: 'Clerk' }), /has accepted the test e-mail/)
+      assertShows(await save({ name: 'Clerk' }), texts.mailServer.tested())
     })
   })
 
@@ -396,7 +384,7 @@ describe('e-mails at the desk', () => {
         const tasks = (): Promise<DeskReply> => browser.open(`election?election=${election}`)
         assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}><\/span>/s)
         await browser.send('mailing', { election, mailing: 'notice', does: 'was-sent' })
-        assert.match((await tasks()).text, /Send e-mails to the voters<.{0,60}>Done</s)
+        assertShows(await tasks(), [texts.elections.tasks.mail, texts.elections.states.done])
         assert.equal(server.mails.length, 5)
       },
     ))
@@ -404,16 +392,16 @@ describe('e-mails at the desk', () => {
   it('are no task of reminding if the list has no addresses', () =>
     withMail('name\nAda\nBen\nCy\n', {}, async ({ open }) => {
       const { text } = await (await open()).open(`election?election=${election}`)
-      assert.match(text, /Voting now/)
-      assert.doesNotMatch(text, /Remind the voters/)
+      assertShows(text, texts.elections.groups.open)
+      assertLacks(text, texts.elections.tasks.remind)
     }))
 
   it('remind everybody, or only those who have not voted, while people vote', () =>
     withList({}, async ({ browser, server, open }) => {
       await browser.send('mail-server', settingsOf(server))
-      assert.match((await browser.open(pageOf('reminder'))).text, /once voting has begun/)
+      assertShows(await browser.open(pageOf('reminder')), texts.mail.notYet)
       const later = await open(1)
-      assert.match((await later.open(`election?election=${election}`)).text, /Send e-mails to the voters/)
+      assertShows(await later.open(`election?election=${election}`), texts.elections.tasks.mail)
       await sendAll(later, 'reminder')
       assert.equal(server.mails.length, 5)
       const again = await later.open(pageOf('reminder'))

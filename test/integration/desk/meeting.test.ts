@@ -16,6 +16,8 @@ import { elections } from '../../../core/ledger/state/state.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { atADesk, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
+import { assertLacks, assertShows, including, type Shown, shows } from '../../support/desk/shows.ts'
+import { officeTexts, resultTexts, ruleTexts, texts, verdictTexts } from '../../support/desk/texts.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
 import { extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting, type TestMeeting } from '../../support/office/meeting.ts'
@@ -25,8 +27,8 @@ interface Scene extends TestMeeting {
   readonly browser: DeskBrowser
   readonly chain: TestChain
   press(does: string, more?: Readonly<Record<string, string | Uint8Array>>): Promise<DeskReply>
-  /** Waits until the meeting's page shows a text, and returns the page. */
-  sees(text: RegExp): Promise<string>
+  /** Waits until the meeting's page shows these parts, and returns the page. */
+  sees(...parts: readonly Shown[]): Promise<string>
 }
 
 /** Returns the fields of the form with this button. */
@@ -51,10 +53,10 @@ function atAMeeting(use: (scene: Scene) => Promise<void>): () => Promise<void> {
         ...more,
       })
     },
-    sees: (pattern) =>
-      until(`the desk shows ${pattern}`, async () => {
+    sees: (...parts) =>
+      until(`the desk shows ${JSON.stringify(parts)}`, async () => {
         const { text } = await browser.open(`meeting?election=${meeting.roster}`)
-        return pattern.test(text) && !text.includes('One moment') ? text : undefined
+        return shows(text, ...parts) && !shows(text, texts.working) ? text : undefined
       }),
   })
   const options = { registrar: 'registrar 2' }
@@ -75,19 +77,19 @@ describe('a meeting at the desk', () => {
     atADesk(async ({ browser, chain }) => {
       extend(chain, [], Date.now())
       const empty = formFields((await browser.open('new-meeting')).text)
-      assert.match(
-        (await browser.send('new-meeting', { ...empty, leastVoters: '2' })).text,
-        /a number from 3/,
+      assertShows(
+        await browser.send('new-meeting', { ...empty, leastVoters: '2' }),
+        texts.numberRange({ min: 3 }),
       )
       const day = new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10)
       const times = { 'opens-date': day, 'opens-time': '18:00', 'closes-date': day, 'closes-time': '23:00' }
       const fields = { ...empty, ...times, name: 'Club', spares: '0', passphrase: PASSPHRASE }
       await browser.send('new-meeting', fields)
       const { text } = await browser.send('new-meeting', fields)
-      assert.match(text, /Next: Import the list of voters/)
-      assert.doesNotMatch(text, /The other registrars must sign/)
+      assertShows(text, [texts.elections.next, texts.elections.tasks.voters])
+      assertLacks(text, texts.elections.obstacles['roll-not-accepted'])
       assert.equal(elections(chain.state).length, 1)
-      assert.match((await browser.open('elections')).text, /only when the registrars open it/)
+      assertShows(await browser.open('elections'), texts.elections.byHand)
     }))
 
   it(
@@ -98,7 +100,7 @@ describe('a meeting at the desk', () => {
         visit as unknown as DeskPageRequest,
         memberFor(recordOf(chain, roster)),
       )
-      assert.doesNotMatch(drawn.text, /People who have voted/)
+      assertLacks(drawn, texts.practice.voted())
     }),
   )
 
@@ -113,10 +115,10 @@ describe('a meeting at the desk', () => {
       const fields = { ...empty, ...share, ...base, question: 'Raise the dues?' }
       const quorum = { quorum: 'typedNumber', 'quorum-amount': '5' }
       const refused = await browser.send('motion', { ...fields, ...quorum })
-      assert.match(refused.text, /The quorum is 5, but all voters together reach only 4/)
+      assertShows(refused, officeTexts.publish.highQuorum({ needs: 5, all: 4 }))
       const { status, text } = await browser.send('motion', fields)
       assert.notEqual(status, 422, /<main.*/s.exec(text)?.[0])
-      await sees(/also counting abstentions/)
+      await sees(ruleTexts.plus({ parts: ruleTexts.parts.abstentions }))
     }),
   )
 
@@ -128,20 +130,20 @@ describe('a meeting at the desk', () => {
       await word('Raise the dues?')
       await end('Early')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
-      assert.doesNotMatch((await browser.open('elections')).text, /In preparation/)
-      assert.doesNotMatch((await browser.open(`election?election=${id}`)).text, /Election not found/)
+      assertLacks(await browser.open('elections'), texts.elections.groups.coming)
+      assertLacks(await browser.open(`election?election=${id}`), texts.elections.unknown)
       const request = idOf(waitingActs([record(0)])[0]!)
       const late = await run('change', 'sign', id, request, '--key', path('registrar 2.key'), '--yes')
-      assert.match(late.stderr, /change-invalid: .*Raise the dues.* is open/)
+      assertShows(late.stderr, 'change-invalid', 'Raise the dues')
 
       for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'Fire')
       await word('Sell the boat?')
       const asked = await end('Fire')
       assert.equal(asked.exitCode, 0, asked.stderr)
-      await sees(/not yet in force: <a [^>]*>End the meeting/)
+      await sees([texts.plans.requests, officeTexts.request.acts.end])
       await press('unlock', { passphrase: PASSPHRASE })
       const preview = await browser.send('change', { election: roster, act: 'end', reason: 'Fire' })
-      assert.match(preview.text, /Applies to.*Sell the boat/s)
+      assertShows(preview, texts.plans.appliesTo, 'Sell the boat')
       const { text } = await browser.sign(preview, '')
       assert.ok(record(0).course?.cancelledAt && record(2).course?.cancelledAt, /<main.*/s.exec(text)![0])
       await until(
@@ -157,28 +159,43 @@ describe('a meeting at the desk', () => {
       const { press, sees, word, act, record, vote, count } = scene
       await word('Raise the <b>dues</b>?', '--quorum', 'at least 3 voters')
       await act(1, 'sign', 1)
-      assert.match((await scene.browser.open('elections')).text, /To do.*Hold the meeting: /)
-      assert.match((await press('bring', { motions: Buffer.from('[]') })).text, /not the sealed file/)
+      assertShows(
+        await scene.browser.open('elections'),
+        texts.elections.states.todo,
+        texts.elections.tasks.meeting,
+      )
+      assertShows(await press('bring', { motions: Buffer.from('[]') }), texts.errors['motions-unfit'])
       assert.equal((await press('unlock', { passphrase: 'wrong' })).status, 422)
       await takeSeat(scene)
-      const shown = fieldsFor(await sees(/value="sign"/), 'sign')
+      const shown = fieldsFor(await sees('value="sign"'), 'sign')
       await press('lock')
       await press('sign', shown)
-      await sees(/Unlock for this meeting/)
+      await sees(texts.meeting.unlock)
       assert.equal(record(1).roll, undefined)
       await takeSeat(scene)
-      await sees(/Raise the &#60;b|Raise the &lt;b/)
+      await sees('Raise the &lt;b')
       await press('open')
-      await sees(/For opening the vote: (?:<[^>]*>)*registrar 2.*You have signed/s)
+      await sees(officeTexts.motion.asks.open({ names: including('registrar 2') }), texts.meeting.waits)
       await act(1, 'open', 1)
-      assert.doesNotMatch(await sees(/0 of 4 have voted.*Quorum: 3\. Still needed: 3\./s), /value="close"/)
+      assertLacks(
+        await sees(
+          resultTexts.hall.voted({ voted: 0, all: 4 }),
+          texts.elections.quorum.missing({ missing: 3 }),
+        ),
+        'value="close"',
+      )
       for (const member of [0, 1, 2]) vote(1, member)
       await act(1, 'close', 1)
-      await sees(/3 of 4 have voted.*It is reached.*For closing.*value="close"/s)
+      await sees(
+        resultTexts.hall.voted({ voted: 3, all: 4 }),
+        texts.elections.quorum.reached,
+        officeTexts.motion.asks.close(),
+        'value="close"',
+      )
       await press('close')
-      await sees(/being counted/)
+      await sees(resultTexts.hall.stages.counting)
       count(1)
-      await sees(/The motion is carried/)
+      await sees(verdictTexts.carried)
     }),
   )
 
@@ -214,10 +231,10 @@ describe('a meeting at the desk', () => {
       for (const key of ['registrar 1.key', 'registrar 2.key']) {
         const { exitCode, stderr } = await change('remove', 'Member 0', key, '--motions', path('moved.json'))
         assert.equal(exitCode, 0, stderr)
-        assert.doesNotMatch(stderr, /stays valid/)
+        assertLacks(stderr, officeTexts.consequences['code-stays-valid']())
       }
       assert.deepEqual([record(1).voted, vote(1, 0), vote(1, 2), vote(1, 3)], [1, false, true, true])
-      assert.doesNotMatch((await act(1, 'close', 1)).stderr, /stays valid/)
+      assertLacks((await act(1, 'close', 1)).stderr, officeTexts.consequences['code-stays-valid']())
     }),
   )
 
@@ -230,7 +247,7 @@ describe('a meeting at the desk', () => {
       for (const member of [0, 1, 3]) vote(1, member)
       await act(1, 'close', 1, '--accept-disclosure', '--reason', 'Statutes')
       await takeSeat(scene)
-      await sees(/For closing.*value="close"/s)
+      await sees(officeTexts.motion.asks.close(), 'value="close"')
 
       const fields = formFields((await press('close')).text)
       assert.equal((await browser.send('meeting', fields)).status, 422)
@@ -246,12 +263,12 @@ describe('a meeting at the desk', () => {
       const { press, sees, word, record, replaceCode } = scene
       await word('Treasurer')
       await takeSeat(scene)
-      const stale = fieldsFor(await sees(/value="sign"/), 'sign')
+      const stale = fieldsFor(await sees('value="sign"'), 'sign')
       await press('sign', { plan: '' })
-      await sees(/Nothing was signed/)
+      await sees(texts.signing.changed)
       replaceCode()
       await press('sign', stale)
-      await sees(/Nothing was signed/)
+      await sees(texts.signing.changed)
       assert.equal(record(1).rolls.length, 0)
     }),
   )
@@ -266,15 +283,12 @@ describe('a meeting at the desk', () => {
       await press('unlock', { passphrase: PASSPHRASE })
       await press('bring', { motions: encryptHandover(parts, step, maker) })
       assert.deepEqual(openHandover((await press('handover')).bytes, step, maker), parts)
-      assert.match(
-        (await browser.open(`publish?election=${await aDraftAtTheDesk(browser)}`)).text,
-        /type="password"/,
-      )
+      assertShows(await browser.open(`publish?election=${await aDraftAtTheDesk(browser)}`), 'type="password"')
       const end = () => browser.post('change', { election: roster, act: 'end', reason: 'Done' })
-      assert.doesNotMatch((await end()).text, /type="password"/)
+      assertLacks(await end(), 'type="password"')
       await browser.send('lock', {})
-      assert.match((await end()).text, /type="password"/)
-      await sees(/Unlock for this meeting/)
+      assertShows(await end(), 'type="password"')
+      await sees(texts.meeting.unlock)
     }),
   )
 
@@ -292,18 +306,19 @@ describe('a meeting at the desk', () => {
       await word('Raise the dues?')
       for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
       await takeSeat(scene)
-      const earlier = formFields((await sees(/value="open"/)).split('value="open"')[0]!)
+      const earlier = formFields((await sees('value="open"')).split('value="open"')[0]!)
       ask('open')
       await press('open', earlier)
       await until('the desk has signed', async () => record(1).changes?.acts[1] || undefined)
       assert.equal(record(1).phase, 'frozen')
-      await press('open', formFields((await sees(/No debate.*value="open"/s)).split('value="open"')[0]!))
-      await sees(/0 of 4 have voted/)
+      await press('open', formFields((await sees('No debate', 'value="open"')).split('value="open"')[0]!))
+      await sees(resultTexts.hall.voted({ voted: 0, all: 4 }))
       for (const member of [0, 1, 2]) vote(1, member)
       ask('close')
-      assert.match(
+      assertShows(
         (await act(2, 'close', 1, '--timeout', '1')).stderr,
-        /closing the vote: registrar 1 .*No debate/,
+        officeTexts.motion.asks.close({ names: including('registrar 1') }),
+        'No debate',
       )
       assert.deepEqual(
         record(1).changes?.made.map(({ request }) => request.reason),
@@ -334,7 +349,7 @@ describe('a meeting at the desk', () => {
       for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
       await takeSeat(scene)
       replaceCode()
-      assert.doesNotMatch(await sees(/A replaced code may still vote/), /value="open"/)
+      assertLacks(await sees(texts.errors['motion-outdated']), 'value="open"')
       const fields = {
         election: roster,
         number: '2',
@@ -342,23 +357,23 @@ describe('a meeting at the desk', () => {
         'places-1': '1',
         candidates: 'Ada',
       }
-      assert.match(
-        (await browser.send('motion', { ...fields, candidates: 'Ada\nada' })).text,
-        /no name twice/,
+      assertShows(
+        await browser.send('motion', { ...fields, candidates: 'Ada\nada' }),
+        texts.meeting.fewCandidates,
       )
       await browser.send('motion', fields)
-      await sees(/For cancelling the motion/)
+      await sees(officeTexts.motion.asks.cancel())
       await browser.send('motion', fields)
-      await sees(/Nothing was signed/)
+      await sees(texts.signing.changed)
       assert.equal(elections(chain.state).length, 3)
       await act(1, 'cancel', 1, '--reason', 'Reworded')
       await act(1, 'sign', 2)
       assert.deepEqual([record(1).phase, record(2).roll?.voters], ['abandoned', 4])
       extend(chain, [], record(0).draft.closesAt)
-      await sees(/The meeting is over/)
+      await sees(resultTexts.hall.over)
       const { text } = await browser.open('elections')
-      assert.match(text, /Club/)
-      assert.doesNotMatch(text, /Treasurer|bandoned/)
+      assertShows(text, 'Club')
+      assertLacks(text, 'Treasurer', texts.elections.abandoned)
     }),
   )
 })

@@ -9,6 +9,8 @@ import { toHex } from '../../../core/base/bytes.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aBrowser, atADesk, type DeskBrowser } from '../../support/desk/desk.ts'
+import { assertShows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 
 const GENESIS = genesisFile(aGenesis())
@@ -40,7 +42,7 @@ describe("the desk's network", () => {
       assert.equal((await browser.open('elections')).page, 'network')
       const sent = await browser.send('network', { address, id: idText(ID) })
       assert.equal(sent.page, 'keys')
-      assert.match((await browser.open('network')).text, new RegExp(`test network.*${address}/`, 's'))
+      assertShows((await browser.open('network')).text, 'test network', `${address}/`)
     }))
 
   it('can come from a file', () =>
@@ -54,7 +56,7 @@ describe("the desk's network", () => {
       const id = idText(ID).replace(/\w{4}$/, (end) => (end === '0000' ? '1111' : '0000'))
       const sent = await browser.send('network', { address, id })
       assert.equal(sent.status, 422)
-      assert.match(sent.text, /group 16 is different/)
+      assertShows(sent, texts.network.otherNetwork({ group: 16 }))
       assert.ok(sent.text.includes(address), 'what was typed is still there')
       assert.equal((await browser.open('elections')).page, 'network')
     }))
@@ -62,31 +64,31 @@ describe("the desk's network", () => {
   it('says what is wrong with an address, a file and an id', () =>
     withASite(async (browser, address) => {
       const id = idText(ID)
-      for (const [fields, text] of [
-        [{}, /Type the address.*Type the network id/s],
-        [{ address, id: '12' }, /You typed 2/],
-        [{ address: `${address}/town`, id }, /not a psephos voting page/],
-        [{ address: 'http://127.0.0.1:1', id }, /does not answer/],
-        [{ address: 'a b', id }, /cannot use this web address/],
-        [{ genesis: Buffer.from('{}'), id }, /not the genesis file/],
+      for (const [fields, first, ...more] of [
+        [{}, texts.network.nothingChosen, texts.network.noId],
+        [{ address, id: '12' }, texts.network.idLength({ count: 2 })],
+        [{ address: `${address}/town`, id }, texts.network.siteErrors['site-invalid']],
+        [{ address: 'http://127.0.0.1:1', id }, texts.network.siteErrors['site-unreachable']],
+        [{ address: 'a b', id }, texts.network.siteErrors['page-invalid']],
+        [{ genesis: Buffer.from('{}'), id }, texts.network.genesisInvalid],
       ] as const) {
         const sent = await browser.send('network', fields)
         assert.equal(sent.status, 422)
-        assert.match(sent.text, text)
+        assertShows(sent, first, ...more)
       }
     }))
 
   it('may be away: each page says so, and since when', () =>
     atADesk(async ({ browser, silence, restart }) => {
       const page = await browser.open('network')
-      assert.match(page.text, /id="silence" hidden.*The network answers\. /s)
+      assertShows(page, 'id="silence" hidden', texts.network.reachable())
       await silence()
       assert.match(
         (await browser.open('elections')).text,
         /id="silence">The network has not answered since \d\d?:\d\d [A-Z]/,
       )
-      assert.match((await browser.open('backup')).text, /The network has not answered since/)
+      assertShows(await browser.open('backup'), texts.network.silentSince())
       const again = await restart()
-      assert.match((await again.open('network')).text, /id="silence">The network does not answer now/)
+      assertShows(await again.open('network'), ['id="silence">', texts.network.silent])
     }))
 })

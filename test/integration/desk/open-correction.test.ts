@@ -10,7 +10,9 @@ import { PASSPHRASE } from '../../support/desk/desk.ts'
 import { dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks } from '../../support/desk/shows.ts'
 import { codesIn } from '../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import {
   aPreparation,
   aRoll,
@@ -48,7 +50,7 @@ describe('a correction while people vote', () => {
           does: 'check',
         })
         assert.match(review.text, /Correction: [^<]*-\d\d 08:00 UTC → [\d-]{10} 08:00 UTC/)
-        assert.doesNotMatch(review.text, /Deadline/)
+        assertLacks(review, texts.deadlines.plain(), officeTexts.signing.deadline)
         await clerk.sign(review)
         assert.deepEqual(records().map(statusOf), ['cancelled', 'open', 'open'])
 

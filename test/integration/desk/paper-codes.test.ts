@@ -16,6 +16,8 @@ import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../sup
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { commandsOf, takeOver } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import {
   aDraft,
   anAct,
@@ -67,28 +69,22 @@ describe('the desk of a polling station', () => {
       const send = async (text: string, station = 'Room 3'): Promise<string> =>
         (await browser.send('paper-codes', { election, station, code: text, only: 'yes' })).text
       // This desk has made letters, so it ticks voters off by name and does not offer the page.
-      assert.doesNotMatch(
-        (await browser.open(`paper?election=${election}`)).text,
-        /href="paper-codes\?election=/,
-      )
-      assert.match(await send(code('Room 3'), ' '), /Type the name or number of your polling station/)
-      assert.match(await send('Ada'), /This is not a code for voting on paper/)
-      assert.match(await send(code('Room 4')), /made for another election or polling station/)
-      assert.match(await send(code('room 3')), /To be struck off: <bdi>Ada/)
-      assert.match(await send(code('Room 3')), /This code has already been accepted/)
+      assertLacks(await browser.open(`paper?election=${election}`), 'href="paper-codes?election=')
+      assertShows(await send(code('Room 3'), ' '), texts.paperCodes.noStation)
+      assertShows(await send('Ada'), texts.paperCodes.noCode)
+      assertShows(await send(code('Room 4')), texts.paperCodes.wrong)
+      assertShows(await send(code('room 3')), [texts.paperCodes.taken, 'Ada'])
+      assertShows(await send(code('Room 3')), texts.paperCodes.again)
       const stranger = createCredential(seededRandom('on no roll'))
-      assert.match(await send(code('Room 3', stranger)), /does not belong to anybody who may vote here/)
-      assert.match((await browser.open(`paper?election=${election}`)).text, /1 voter is to be struck off/)
+      assertShows(await send(code('Room 3', stranger)), texts.paperCodes.notOnRoll)
+      assertShows(await browser.open(`paper?election=${election}`), texts.paper.waiting({ count: 1 }))
       assert.equal(recordOf(chain, election).paper, undefined, 'nobody is struck off yet')
       // Ben has voted on paper at another station.
       const voters = [publicCredential(credentialSecret(election, ben))]
       extend(chain, [anAct(chain, election, 'registrar 1', { kind: 'strike', voters, step: 0 })])
-      assert.match(await send(code('Room 3', ben)), /This code has already been accepted/)
+      assertShows(await send(code('Room 3', ben)), texts.paperCodes.again)
       await scene.silence()
-      assert.match(
-        await send(code('Room 3', createCredential(seededRandom('new')))),
-        /The network does not answer/,
-      )
+      assertShows(await send(code('Room 3', createCredential(seededRandom('new')))), texts.errors['no-peer'])
     }))
 
   it('neither offers nor takes codes in an election with return codes', () =>
@@ -98,13 +94,13 @@ describe('the desk of a polling station', () => {
         keyedElection(chain, draft, aRoll(2))
         const election = draft.uuid
         const { text } = await browser.open(`paper-codes?election=${election}`)
-        assert.match(text, /view=take-over/)
-        assert.doesNotMatch(text, /paper-codes\?/)
+        assertShows(text, 'view=take-over')
+        assertLacks(text, 'paper-codes?')
         const scanned = await browser.send('paper-codes', { election, station: '3', code: 'x', only: 'yes' })
-        assert.match(scanned.text, /view=take-over/)
+        assertShows(scanned, 'view=take-over')
         const file = Buffer.from(`name,about,credential,code\nAda,3,${'ab'.repeat(32)},x\n`)
         const imported = await browser.send('paper', { election, does: 'take-over', file })
-        assert.match(imported.text, /This file has codes from voters’ phones/)
+        assertShows(imported, texts.paper.onlyNames)
       },
       { registrars: 3, trustees: 3 },
     ))
@@ -124,17 +120,14 @@ describe('the desk of a polling station', () => {
           (one) => `${toHex(credential)},3,${toHex(credential)},${one}`,
         )
         const fileOf = (line: string): string => `name,about,credential,code\n${line}\n`
-        assert.match(await takeOver(browser, uuid, withCode!), /This file has codes from voters’ phones/)
+        assertShows(await takeOver(browser, uuid, withCode!), texts.paper.onlyNames)
         const { height } = chain.state.head
         for (const given of [[`${code}\n`, '--station', '3'], [fileOf(withCode!)]]) {
           const { stderr } = await command('strike', uuid, ...given, '--yes')
-          assert.match(
-            stderr.replace(/\s+/g, ' '),
-            /paper-code-invalid: .*a cheating page could have made them/,
-          )
+          assertShows(stderr.replace(/\s+/g, ' '), 'paper-code-invalid', officeTexts.strike.onlyNames)
         }
         assert.equal(chain.state.head.height, height)
-        assert.match(await takeOver(browser, uuid, without!), /1 voter is to be struck off/)
+        assertShows(await takeOver(browser, uuid, without!), texts.paper.waiting({ count: 1 }))
         succeeded(await command('strike', uuid, fileOf(without!), '--yes'))
         assert.equal(undecidedStrikes(recordOf(chain, uuid)), 1)
         succeeded(await command('strike', uuid, `${code}\n`, '--station', '3', '--retract', '--yes'))
@@ -150,7 +143,7 @@ describe('the desk of a polling station', () => {
       const browser = await scene.restart()
       const code = paperCodeText(createPaperCode(election, 'Room 3', ada, seededRandom('a code')))
       const { text } = await browser.send('paper-codes', { election, station: 'Room 3', code, only: 'yes' })
-      assert.match(text, /Number of votes for this code: 2\. Hand out a paper ballot for exactly this number/)
+      assertShows(text, texts.paperCodes.weight({ votes: 2 }))
     }))
 
   it('passes a code on to the other registrars, whose desks verify it but cannot tell who made it', () =>
@@ -168,7 +161,7 @@ describe('the desk of a polling station', () => {
         (await browser.send('paper', { election, does: 'take-over', file: Buffer.from(content) })).text
       assert.match(await takeOver(file.replace('Room 3', 'Room 4')), /does not match/)
       const taken = await takeOver(file)
-      assert.match(taken, /Voter with the code.*Room 3/)
-      assert.match(taken, /not checked/)
+      assertShows(taken, texts.paperCodes.voter(), 'Room 3')
+      assertShows(taken, officeTexts.strike.unchecked)
     }))
 })

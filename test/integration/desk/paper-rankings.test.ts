@@ -20,6 +20,8 @@ import {
   ONE_SIGNER,
   readAs,
 } from '../../support/desk/paper-ballots.ts'
+import { assertLacks, assertShows, including } from '../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { aDraftWith, COMPANION, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { aDraft, aPaperCount, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -89,8 +91,8 @@ describe('typed lines of paper ballots', () => {
   it('show a limited number of differences, and count the rest', () => {
     const shown = (rows: number): string =>
       differencesTable(TEXTS, [''], new Array<LabelledNumbers>(rows).fill([''])).text
-    assert.doesNotMatch(shown(PAPER_DIFFERENCES_MAX), /Further/)
-    assert.match(shown(PAPER_DIFFERENCES_MAX + 1), /Further differences: 1\./)
+    assertLacks(shown(PAPER_DIFFERENCES_MAX), officeTexts.totals.moreDifferences())
+    assertShows(shown(PAPER_DIFFERENCES_MAX + 1), officeTexts.totals.moreDifferences({ count: 1 }))
   })
 })
 
@@ -100,12 +102,12 @@ describe('paper rankings at the desk', () => {
       async ({ browser, chain }) => {
         aPaperElection(chain, ONE_SIGNER)
         const type = (lines: string): Promise<string> => send(browser, { ...NUMBERS, 'lines-1': lines })
-        assert.match(await type('21-\n1 2'), /Correct line 2.*>21-\n1 2<\/textarea>/s)
-        assert.match(await type('21-'), /entered ballots \(1\) and the invalid ones \(1\).*box \(5\)/)
+        assertShows(await type('21-\n1 2'), texts.paperTotals.unreadLine({ line: 2 }), '21-\n1 2')
+        assertShows(await type('21-'), texts.paperTotals.otherSum({ entered: 1, invalid: 1, ballots: 5 }))
         assert.match(await type('21-\n113\n-\n12-'), /the second person.*"><\/textarea>/s)
         const differing = await type('-\n2 x 21-\n113')
-        assert.match(words(differing), /1\. Ada, 2\. Ben 1 2 - 1 line 4 0/)
-        assert.match(differing, />21-\n113\n-\n12-<\/textarea>/)
+        assertShows(words(differing), '1. Ada, 2. Ben 1 2 - 1 line 4 0')
+        assertShows(differing, '>21-\n113\n-\n12-</textarea>')
         await type('21-\n113\n-\n21-')
         const preview = words(await type('-\n2 x 21-\n113'))
         assert.match(
@@ -114,7 +116,7 @@ describe('paper rankings at the desk', () => {
         )
         await send(browser, SIGN)
         assert.deepEqual(agreedTotals(recordOf(chain, election)), MAYOR_TOTALS)
-        assert.match(await send(browser, { does: 'restart' }), />21-\n113\n-\n21-<\/textarea>/)
+        assertShows(await send(browser, { does: 'restart' }), '>21-\n113\n-\n21-</textarea>')
         assert.match(await type('21-\n113\n-\n21-'), /the second person.*"><\/textarea>/s)
       },
       { registrars: 1 },
@@ -125,10 +127,10 @@ describe('paper rankings at the desk', () => {
       async ({ browser, chain }) => {
         aPaperElection(chain, { draft: { ...ONE_SIGNER.draft, questions: aDraft().questions } })
         const second = await send(browser, { ballots: '5', 'votes-1-1': '3', 'votes-1-2': '2' })
-        assert.doesNotMatch(second, /value="3"/)
+        assertLacks(second, 'value="3"')
         const again = await send(browser, { ballots: '5', 'votes-1-1': '2', 'votes-1-2': '3' })
-        assert.match(again, /different numbers for the items below.*Yes.*No/s)
-        assert.doesNotMatch(again, /id="ballots"/)
+        assertShows(again, texts.paperTotals.differ, 'Yes', 'No')
+        assertLacks(again, 'id="ballots"')
       },
       { registrars: 1 },
     ))
@@ -137,7 +139,7 @@ describe('paper rankings at the desk', () => {
     atADesk(async ({ browser, chain }) => {
       aPaperElection(chain, { draft: { questions: [graded('5,4,3,2,1')] } })
       const type = (lines: string): Promise<string> => send(browser, { ...NUMBERS, 'lines-1': lines })
-      assert.match(await type('5 4'), /Type the grades like this: \W*5 4 3 2 1/)
+      assertShows(await type('5 4'), texts.paperTotals.lineNeedsGrades({ grades: including('5 4 3 2 1') }))
       assert.match(words(await type('4 x 5 4 1')), /Ada: 5, Ben: 4, &\S+Cy\S+: 1 4 /)
     }))
 
@@ -146,15 +148,27 @@ describe('paper rankings at the desk', () => {
       aPaperElection(chain)
       extend(chain, [aPaperCount(chain, election, 'registrar 2', MAYOR_TOTALS)])
       const bring = (text: string): Promise<string> => send(browser, { ...NUMBERS, 'file-1': utf8(text) })
-      assert.match(await bring(MAYOR_CSV.replace('Ben', 'Bob')), /cannot be used.*Bob.*value="5"/s)
-      assert.doesNotMatch(await bring(MAYOR_CSV.replace('1,2,', '2,1,')), /<textarea/)
+      assertShows(
+        await bring(MAYOR_CSV.replace('Ben', 'Bob')),
+        texts.paperTotals.fileRefused(),
+        'Bob',
+        'value="5"',
+      )
+      assertLacks(await bring(MAYOR_CSV.replace('1,2,', '2,1,')), '<textarea')
       const preview = words(await send(browser, NUMBERS))
-      assert.match(preview, /not typed twice.*registrar 2 has signed totals that cannot be read here/)
+      assertShows(
+        preview,
+        texts.paperTotals.sameWithFile,
+        officeTexts.totals.unread({ registrar: 'registrar 2' }),
+      )
       await send(browser, SIGN)
       await browser.send('lock', {})
-      assert.match(
+      assertShows(
         words((await browser.open(`totals?election=${election}`)).text),
-        /You have signed.*registrar 2 has different.*1\. Ben, 2\. Ada 1 2 .*1\. Ada, 2\. Ben 1 0 /,
+        texts.paperTotals.stated,
+        officeTexts.totals.otherTotals({ registrar: 'registrar 2' }),
+        '1. Ben, 2. Ada 1 2 ',
+        '1. Ada, 2. Ben 1 0 ',
       )
       assert.equal(agreedTotals(recordOf(chain, election)), undefined)
     }))
@@ -165,8 +179,8 @@ describe('paper rankings at the desk', () => {
       await mkdir(path, { recursive: true })
       await writeFile(join(path, 'totals.json'), '{"version":1,"settled":{"ballots":5},"isAgain":false}')
       const { text } = await browser.open(PAGE)
-      assert.match(text, /<textarea id="lines-1"/)
-      assert.doesNotMatch(text, /different numbers/)
+      assertShows(text, '<textarea id="lines-1"')
+      assertLacks(text, texts.paperTotals.differ, officeTexts.totals.otherTotals())
     }))
 })
 
@@ -177,8 +191,11 @@ describe('paper totals of a weighted election with rules', () => {
       const draft = aDraftWith({ rules }, { ...soon(chain), questions: RULED_QUESTIONS.slice(0, 1) })
       aPaperElection(chain, { draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] })
       const typed = { ballots: '5', weight: '10', 'votes-1-1': '0', 'votes-1-2': '4', 'votes-1-3': '0' }
-      assert.match(await send(browser, { ...typed, 'invalid-1': '0' }), /do not fit the total in the box/)
-      assert.match(await send(browser, { ...typed, weight: '4', 'invalid-1': '0' }), /cannot have this total/)
+      assertShows(await send(browser, { ...typed, 'invalid-1': '0' }), officeTexts.totals.imbalance())
+      assertShows(
+        await send(browser, { ...typed, weight: '4', 'invalid-1': '0' }),
+        officeTexts.totals['wrong-weight'],
+      )
       await send(browser, { ...typed, 'invalid-1': '6' })
       await send(browser, SIGN)
       const { details } = statedTotals(readAs(recordOf(chain, election), 'registrar 1'), Date.now())[0]!

@@ -10,6 +10,8 @@ import { toHex } from '../../../core/base/bytes.ts'
 import { exchangeUuid } from '../../../core/election/exchange/exchange.ts'
 import { publicCredentialsJson } from '../../../core/election/voters/roll.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { agreeOn, RELEASE } from '../../support/ledger/endings.ts'
 import { aRoll, closeElection, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import {
@@ -62,11 +64,13 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
       const voter = /name="voter" value="(\w+)"/.exec(found.text)?.[1] ?? 'nobody'
       assert.equal(voter, toHex(ticketOf(1)))
       const ticked = await browser.send('paper', { election: ELECTION, voter })
-      assert.match(ticked.text, /1 voter is to be struck off/)
+      assertShows(ticked, texts.paper.waiting({ count: 1 }))
       const done = await browser.send('strike', { election: ELECTION, passphrase: PASSPHRASE })
-      assert.match(
-        done.text,
-        /1 paper voter can still be counted twice.*Ask registrar 2 to sign by.*You have signed for 1/s,
+      assertShows(
+        done,
+        texts.paper.atRisk({ count: 1 }),
+        texts.paper.turn({ turn: 'others', names: 'registrar 2' }),
+        texts.paper.struck({ count: 1 }),
       )
       extend(chain, [aTicketStrike(chain, 'registrar 2', [1])])
       assert.equal(recordOf(chain, ELECTION).tickets?.waiting, 1)
@@ -88,7 +92,7 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         agreeOn(chain, ELECTION, RELEASE)
         extend(chain, [])
         const { text } = await (await scene.restart()).open(`paper?election=${ELECTION}`)
-        assert.match(text, isStruck ? /were struck off in time/ : /1 voter was not struck off/)
+        assertShows(text, isStruck ? texts.paper.allDone : texts.paper.late({ count: 1 }))
       })
   })
 
@@ -100,9 +104,9 @@ describe('voters on paper at the desk, if their credentials are unknown', () => 
         const file = Buffer.from(`name,about,credential\n${name},11,${toHex(credential)}\n`)
         return (await browser.send('paper', { election: ELECTION, does: 'take-over', file })).text
       }
-      assert.match(await takeOver('Ada', ticketOf(1)), /does not match the list of voters/)
-      assert.match(await takeOver('Ada', credentialOf(1)), /does not match the list of voters/)
-      assert.doesNotMatch(await takeOver('Ada', ticketOf(0)), /not checked|does not match/)
-      assert.match(await takeOver('Voter 12ab', credentialOf(1)), /Voter 12ab.*not checked/s)
+      assertShows(await takeOver('Ada', ticketOf(1)), texts.paper.contradicts())
+      assertShows(await takeOver('Ada', credentialOf(1)), texts.paper.contradicts())
+      assertLacks(await takeOver('Ada', ticketOf(0)), officeTexts.strike.unchecked, texts.paper.contradicts())
+      assertShows(await takeOver('Voter 12ab', credentialOf(1)), 'Voter 12ab', officeTexts.strike.unchecked)
     }))
 })

@@ -11,8 +11,10 @@ import { credentialSecret, publicCredential } from '../../../core/election/voter
 import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { filesWithText, plainCodes, readPlain } from '../../support/desk/plain-codes.ts'
+import { assertLacks, assertShows, fieldNamed, including, shows } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { withSimulatedDesk } from '../../support/desk/simulated-death.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { findVoter, helpVoter } from '../../support/desk/voter-page.ts'
 import {
   aDraft,
@@ -56,10 +58,7 @@ async function anOpenVote({ browser, chain, folder }: DeskScene): Promise<(voter
   const brought = await previewList(browser, { election, list: Buffer.from(LIST) })
   const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
   await browser.send('voters', { election, does: 'take', seen })
-  assert.match(
-    (await browser.send('codes', { election, passphrase: PASSPHRASE })).text,
-    /You have signed the list/,
-  )
+  assertShows(await browser.send('codes', { election, passphrase: PASSPHRASE }), texts.compare.done)
   const { hash: rollHash } = recordOf(chain, election).rolls[0]!
   const signature = {
     kind: 'rollSignature',
@@ -125,25 +124,36 @@ describe('the desk while people vote', () => {
       const browser = await scene.restart()
       const page = await browser.open(`all-voters?election=${election}`)
       assert.equal(page.page, `all-voters?election=${election}`)
-      assert.match(page.text, /2 of 5 voters \(40\.0%\) had voted on &quot;The &lt;b&gt;bridge/)
+      assertShows(
+        page,
+        texts.voting.news({
+          election: including('The &lt;b&gt;bridge'),
+          hasPage: false,
+          share: texts.voting.share({ part: 2, whole: 5, percent: '40.0%', hasPercent: true }),
+        }),
+      )
       const namesakes = await browser.send('all-voters', { election, search: 'ada' })
       assert.deepEqual(
         [namesakes.text.match(/name="voter"/g)?.length, /id="person"/.test(namesakes.text)],
         [2, false],
       )
-      assert.doesNotMatch((await findVoter(browser, election, 'müller ada 11')).text, /has arrived/)
+      assertLacks(
+        await findVoter(browser, election, 'müller ada 11'),
+        texts.voting.cases.voted,
+        texts.voting.cases['not-voted'],
+      )
       const help = async (search: string): Promise<string> =>
         (await helpVoter(browser, election, search)).text
-      assert.match(await help('müller ada 11'), /A ballot from this person has arrived/)
-      assert.match(await help('ada 12'), /No ballot has arrived yet/)
-      assert.match(await help('BEN'), /This person has voted on paper/)
+      assertShows(await help('müller ada 11'), texts.voting.cases.voted)
+      assertShows(await help('ada 12'), texts.voting.cases['not-voted'])
+      assertShows(await help('BEN'), texts.voting.cases['on-paper'])
       const nobody = await browser.send('all-voters', { election, search: 'Zoe' })
-      assert.match(nobody.text, /No voter matches.*How is your name spelled/s)
+      assertShows(nobody, texts.table.none, texts.voting.sayNobody[0])
       const code = await browser.send('all-voters', { election, search: 'RvAPN-gWsEqZ-ptno9-t4znLK' })
-      assert.match(code.text, /This looks like a voting code/)
+      assertShows(code, texts.voting.isCode)
       assert.ok(!code.text.includes('RvAPN'))
       await scene.silence()
-      assert.match(await help('cy'), /The network does not answer/)
+      assertShows(await help('cy'), texts.errors['no-peer'])
     }))
 
   it("ticks a voter off on that voter's page, once", () =>
@@ -151,10 +161,10 @@ describe('the desk while people vote', () => {
       await anOpenVote(scene)
       const browser = await scene.restart()
       const { text, voter } = await findVoter(browser, election, 'ben')
-      assert.match(text, /<form method="post" action="paper"/)
+      assertShows(text, '<form method="post" action="paper"')
 
-      assert.match((await browser.send('paper', { election, voter })).text, /Review 1 voter/)
-      assert.doesNotMatch((await findVoter(browser, election, 'ben')).text, /action="paper"/)
+      assertShows(await browser.send('paper', { election, voter }), texts.paper.goOn({ count: 1 }))
+      assertLacks(await findVoter(browser, election, 'ben'), 'action="paper"')
     }))
 
   it('strikes off voters on paper together, whom the clerk has ticked by name or by list', () =>
@@ -163,44 +173,53 @@ describe('the desk while people vote', () => {
       const vote = await anOpenVote(scene)
       vote(1)
       let browser = await scene.restart()
-      assert.match((await browser.open(`election?election=${election}`)).text, /Other tasks.*vote on paper</s)
-      const first = await choose(browser, 'paper', 'ada', '12')
-      assert.match(first, /Time left[^<]*<\/dt><dd><span[^>]*>0:0[0-5]<.*1 voter is to be struck off/s)
-      assert.match(
-        (await browser.send('paper', { election, does: 'find', name: 'ada' })).text,
-        /Added already/,
+      assertShows(
+        await browser.open(`election?election=${election}`),
+        texts.elections.others,
+        texts.elections.tasks.paper,
       )
+      const first = await choose(browser, 'paper', 'ada', '12')
+      assertShows(first, texts.paper.left, '>0:0', texts.paper.waiting({ count: 1 }))
+      assertShows(await browser.send('paper', { election, does: 'find', name: 'ada' }), texts.paper.isTicked)
       const { text: person } = await findVoter(browser, election, 'ada 12')
-      assert.deepEqual([/noted as a voter on paper/.test(person), /name="cause"/.test(person)], [true, false])
+      assert.deepEqual(
+        [shows(person, texts.voting.onPaper), shows(person, fieldNamed('cause'))],
+        [true, false],
+      )
 
       const brought = await browser.send('paper', {
         election,
         does: 'bring',
         list: Buffer.from('Name;Number\nCy;\nAda Müller;12\nAda Müller;99\nBenn;\n'),
       })
-      assert.match(brought.text, /Found among the voters<\/dt><dd>1<br><bdi>Cy.*Added already<\/dt><dd>1</s)
-      assert.match(brought.text, /Ada Müller \(99\): several people<br>Benn: nobody/)
+      assertShows(brought, [texts.paper.matched, 1, 'Cy'], [texts.paper.alreadyTicked, 1])
+      assertShows(brought, [
+        texts.paper.severalPeople({ name: 'Ada Müller (99)' }),
+        texts.paper.noPerson({ name: 'Benn' }),
+      ])
       const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
       const taken = await browser.send('paper', { election, does: 'take', seen })
-      assert.match(taken.text, /Still to be found.*Benn.*2 voters are to be struck off/s)
+      assertShows(taken, texts.paper.stillUnclear, 'Benn', texts.paper.waiting({ count: 2 }))
       const ben = await browser.send('paper', { election, does: 'find', name: 'ben', unclear: 'Benn' })
       const ticked = await browser.send('paper', {
         election,
         voter: personIn(ben.text, '13'),
         unclear: 'Benn',
       })
-      assert.match(ticked.text, /3 voters are to be struck off/)
+      assertShows(ticked, texts.paper.waiting({ count: 3 }))
       assert.ok(!ticked.text.includes('Benn'))
       const untick = { election, does: 'untick', voter: personIn(ben.text, '13') }
       const preview = await browser.open(`strike?election=${election}`)
       const stale = await assertStaleSignsNothing({ browser, chain }, preview, () =>
         browser.send('paper', untick),
       )
-      assert.match(stale.text, /Strike off 2 voters/)
+      assertShows(stale, officeTexts.strike.action({ count: 2 }))
       await browser.send('paper', { election, does: 'drop', unclear: 'Ada Müller (99)' })
-      assert.match(
+      assertShows(
         await strike(browser),
-        /2 paper voters can still be counted twice.*Ask registrar 2 to sign by.*You have signed for 2/s,
+        texts.paper.atRisk({ count: 2 }),
+        texts.paper.turn({ turn: 'others', names: 'registrar 2' }),
+        texts.paper.struck({ count: 2 }),
       )
       assert.equal(recordOf(chain, election).voted, 1)
       // As if the desk had been killed before it noted the end.
@@ -208,7 +227,7 @@ describe('the desk while people vote', () => {
       const notes = join(scene.folder, 'elections', election, 'paper.json')
       const { sent, ...rest } = JSON.parse(readPlain(scene.folder, election, 'paper.json').toString())
       await writeFile(notes, JSON.stringify({ ...rest, waiting: sent }))
-      assert.match(await strike(browser), /You have signed for 2 voters/)
+      assertShows(await strike(browser), texts.paper.struck({ count: 2 }))
       assert.equal(chain.blocks.length, before)
       const file = await browser.open(`paper-file?election=${election}`)
       const credentials = file.text.match(/[0-9a-f]{64}/g) ?? []
@@ -219,7 +238,11 @@ describe('the desk while people vote', () => {
       assert.equal(chain.blocks.length, length + 2)
       assert.equal(recordOf(chain, election).voted, 0)
       browser = await scene.restart()
-      assert.match((await browser.open(`election?election=${election}`)).text, /Other tasks.*vote on paper</s)
+      assertShows(
+        await browser.open(`election?election=${election}`),
+        texts.elections.others,
+        texts.elections.tasks.paper,
+      )
     }))
 
   it('lets a second registrar strike off the same voters by a file', () =>
@@ -229,13 +252,14 @@ describe('the desk while people vote', () => {
         extend(chain, [draft])
         extend(chain, [...chunks, ...signatures, ...keys])
         extend(chain, [aStrike(chain, election, 'registrar 1', [1])])
-        assert.match(
-          (await browser.open(`election?election=${election}`)).text,
-          /Next: Strike off voters who vote on paper/,
-        )
-        assert.match(
-          (await browser.open(`paper?election=${election}`)).text,
-          /1 paper voter can still be counted twice.*Import the file from registrar 1/s,
+        assertShows(await browser.open(`election?election=${election}`), [
+          texts.elections.next,
+          texts.elections.tasks.paper,
+        ])
+        assertShows(
+          await browser.open(`paper?election=${election}`),
+          texts.paper.atRisk({ count: 1 }),
+          texts.paper.turn({ turn: 'file', names: 'registrar 1' }),
         )
         const lineOf = (voter: number): string => `Ada,Hill 3,${toHex(publicCredential(secretOf(voter)))}`
         const take = (...lines: readonly string[]): ReturnType<DeskBrowser['send']> =>
@@ -244,10 +268,10 @@ describe('the desk while people vote', () => {
             does: 'take-over',
             file: Buffer.from(['name,about,credential', ...lines].join('\n')),
           })
-        assert.match((await take('Ada,Hill 3,secret')).text, /not a list of voters on paper/)
-        assert.match((await take(lineOf(7))).text, /not on the list of this election/)
-        assert.match((await take(lineOf(1))).text, /Ada.*not checked/)
-        assert.match(await strike(browser, 'yes'), /You have signed for 1 voter/)
+        assertShows(await take('Ada,Hill 3,secret'), texts.paper.badFile)
+        assertShows(await take(lineOf(7)), texts.paper.otherElection)
+        assertShows(await take(lineOf(1)), 'Ada', officeTexts.strike.unchecked)
+        assertShows(await strike(browser, 'yes'), texts.paper.struck({ count: 1 }))
         assert.equal(recordOf(chain, election).paper?.struck, 1)
       },
       { registrar: 'registrar 2' },
@@ -257,24 +281,25 @@ describe('the desk while people vote', () => {
     atADesk(async (scene) => {
       await anOpenVote(scene)
       const first = await scene.restart()
-      assert.match(
+      assertShows(
         await choose(first, 'paper', 'ben', '13'),
-        /1 paper voter can still.*then ask registrar 2/s,
+        texts.paper.atRisk({ count: 1 }),
+        texts.paper.turn({ names: 'registrar 2', turn: 'both' }),
       )
       await strike(first)
       await choose(first, 'paper', 'cy', '14')
-      assert.doesNotMatch(await strike(first), /type="(search|file)"/)
+      assertLacks(await strike(first), 'type="search"', 'type="file"')
       const { bytes: file, text } = await first.send('paper', { election, does: 'handover' })
-      assert.doesNotMatch(text, /Hill 3/)
+      assertLacks(text, 'Hill 3')
       await atADesk(
         async (other) => {
           await copyFile(join(scene.folder, 'desk.json'), join(other.folder, 'desk.json'))
           const second = await other.restart()
           const fields = { election, does: 'take-over', file }
           assert.equal((await second.send('paper', fields)).status, 422)
-          assert.match((await second.send('paper', { ...fields, passphrase: PASSPHRASE })).text, /Ben.*Cy/s)
+          assertShows(await second.send('paper', { ...fields, passphrase: PASSPHRASE }), 'Ben', 'Cy')
           const preview = await second.send('strike', { election, trust: 'yes' })
-          assert.doesNotMatch((await second.sign(preview, '')).text, /counted twice/)
+          assertLacks(await second.sign(preview, ''), texts.paper.atRisk())
           assert.equal(recordOf(scene.chain, election).paper?.struck, 2)
         },
         { registrar: 'registrar 2' },
@@ -288,11 +313,11 @@ describe('the desk while people vote', () => {
         extend(scene.chain, [aVoterOnPaper(scene, await credentialsOf(scene), voter, 'registrar 2')])
         const browser = await scene.restart()
         const { text } = await browser.open(`paper?election=${election}`)
-        assert.match(text, /counted twice/)
+        assertShows(text, texts.paper.atRisk())
         const counters = /name="counters" value="([^"]*)"/.exec(text)![1]!
-        assert.doesNotMatch(
-          (await browser.send('paper', { election, does: 'dismiss', counters })).text,
-          /counted twice/,
+        assertLacks(
+          await browser.send('paper', { election, does: 'dismiss', counters }),
+          texts.paper.atRisk(),
         )
       }
     }))
@@ -317,16 +342,16 @@ describe('the desk while people vote', () => {
       await choose(browser, 'paper', 'cy', '14')
       closeElection(chain, election)
       browser = await scene.restart()
-      assert.match((await browser.open(`election?election=${election}`)).text, /Check that nobody was/)
+      assertShows(await browser.open(`election?election=${election}`), texts.paper.lateTask)
       const late = await browser.open(`paper?election=${election}`)
-      assert.match(late.text, /2 voters were not struck off in time/)
+      assertShows(late, texts.paper.late({ count: 2 }))
       const twice = await browser.send('paper', { election, does: 'twice' })
-      assert.match(twice.text, /1 person has voted electronically and on paper.*Ben/s)
+      assertShows(twice, texts.paper.twice({ count: 1 }), 'Ben')
       assert.ok(!twice.text.includes('<bdi>Cy'))
-      assert.match(
-        (await browser.open(`election?election=${election}`)).text,
-        /vote on paper<\/span> <span[^>]*>Done/,
-      )
+      assertShows(await browser.open(`election?election=${election}`), [
+        texts.elections.tasks.paper,
+        texts.elections.states.done,
+      ])
     }))
 })
 
@@ -345,10 +370,10 @@ describe('the list of who has voted', () => {
         until: '2099-01-01',
         passphrase: PASSPHRASE,
       }
-      assert.match((await browser.send('attendance', make)).text, /Voting must end first/)
+      assertShows(await browser.send('attendance', make), texts.elections.obstacles['not-closed'])
       closeElection(chain, election)
       browser = await scene.restart()
-      assert.match((await browser.open(`all-voters?election=${election}`)).text, /List of who has voted/)
+      assertShows(await browser.open(`all-voters?election=${election}`), texts.attendance.title)
       await browser.send('lock', {})
       const wrong = await browser.send('attendance', {
         ...make,
@@ -356,28 +381,26 @@ describe('the list of who has voted', () => {
         until: '2020-01-01',
         passphrase: 'x',
       })
-      assert.match(wrong.text, /Name the law.*a day in the future.*passphrase is wrong/s)
-      assert.match((await browser.send('attendance', make)).text, /Article &lt;7&gt;.*1 January 2099/s)
+      assertShows(wrong, texts.attendance.noReason, texts.attendance.noDay, texts.errors['passphrase-wrong'])
+      assertShows(await browser.send('attendance', make), 'Article &lt;7&gt;', '1 January 2099')
       const printed = await browser.open(`attendance-file?election=${election}&print=1`)
-      assert.match(printed.text, /Ada Müller.*With a voting code.*=Dora\(\)/s)
+      assertShows(printed, 'Ada Müller', texts.voting.electronic, '=Dora()')
       assert.doesNotMatch(printed.text, /Ben|Cy|<main.*\d\d:\d\d.*<\/main>/s)
 
       const place = join(folder, 'elections', election)
       const about = JSON.parse(await readFile(join(place, 'attendance.json'), 'utf8')) as object
-      assert.ok(
-        !(await browser.open(`election?election=${election}`)).text.includes('Next: Destroy the list'),
-      )
+      assertLacks(await browser.open(`election?election=${election}`), [
+        texts.elections.next,
+        texts.elections.tasks.attendance,
+      ])
       await writeFile(join(place, 'attendance.json'), JSON.stringify({ ...about, until: '2000-01-01' }))
-      assert.match(
-        (await browser.open(`election?election=${election}`)).text,
-        /Next: Destroy the list of who has voted/,
-      )
-      assert.match(
-        (await browser.open('elections')).text,
-        /The list of who has voted on .* must be destroyed now/,
-      )
-      assert.match((await browser.open(`attendance?election=${election}`)).text, /Destroy this list now/)
-      assert.match((await browser.send('attendance', { election, does: 'destroy' })).text, /Deleted on/)
+      assertShows(await browser.open(`election?election=${election}`), [
+        texts.elections.next,
+        texts.elections.tasks.attendance,
+      ])
+      assertShows(await browser.open('elections'), texts.attendance.reminder())
+      assertShows(await browser.open(`attendance?election=${election}`), texts.attendance.isDue)
+      assertShows(await browser.send('attendance', { election, does: 'destroy' }), texts.deletedOn())
       assert.deepEqual(
         (await readdir(place)).filter((name) => name.startsWith('who-voted')),
         [],
@@ -415,7 +438,7 @@ describe('the names in the folder of a desk', () => {
 
           const browser = await scene.restart({ unlocks: false })
           const printed = `attendance-file?election=${election}&print=1`
-          assert.match((await browser.open(printed)).text, /Ada Müller/)
+          assertShows(await browser.open(printed), 'Ada Müller')
           await desk.dieAfter(0)
           const unlocking = browser.post('unlock', { next: 'keys', passphrase: PASSPHRASE })
           assert.ok(await desk.isDead((await unlocking.catch(() => undefined)) === undefined))
@@ -426,9 +449,9 @@ describe('the names in the folder of a desk', () => {
           await next.post('unlock', { next: 'keys', passphrase: PASSPHRASE })
           assert.deepEqual(filesWithText(folder, 'Müller'), [])
           assert.deepEqual(read(), contents)
-          assert.match((await next.open(printed)).text, /Ada Müller/)
+          assertShows(await next.open(printed), 'Ada Müller')
           await next.post('lock', {})
-          assert.doesNotMatch((await next.open(printed)).text, /Müller/)
+          assertLacks(await next.open(printed), 'Müller')
         },
         { start: desk.start },
       ),

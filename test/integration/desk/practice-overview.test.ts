@@ -1,10 +1,11 @@
 /** The first page of the practice. */
-import { strict as assert } from 'node:assert'
 import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
+import { assertShows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 
 describe('the overview of the practice', () => {
   it('counts voters on paper among the people who have voted', async () => {
@@ -15,6 +16,6 @@ describe('the overview of the practice', () => {
       visit as unknown as DeskPageRequest,
       record as unknown as ElectionRecord,
     )
-    assert.match(drawn.text, /People who have voted: 10</)
+    assertShows(drawn, texts.practice.voted({ count: 10 }))
   })
 })

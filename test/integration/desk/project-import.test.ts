@@ -4,6 +4,8 @@ import { fieldsIn } from '../../../apps/desk/store/draft.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { anEditor, wrongFields } from '../../support/desk/draft-editor.ts'
+import { assertLacks, assertShows, mistakeAt } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 
 const LIST = utf8('Name,Cost,Picture\nPark,400,photos\\park.jpg\nPool,700,\nLido,600,\nTrees,50,\n')
 const TYPED = { 'budget-1': '1000', 'currency-1': 'EUR', 'projects-1': LIST }
@@ -13,10 +15,10 @@ describe('after an import of projects, the desk', () => {
     atADesk(async (scene) => {
       const { press } = await anEditor(scene, 'budget')
       const { text } = await press('', TYPED)
-      assert.match(text, /id="max-1-mistake">[^<]*only 3 of the 4 projects/)
-      assert.match(text, /id="projects-1-mistake">[^<]*photos\/park\.jpg/)
-      assert.doesNotMatch((await press('', { ...TYPED, 'max-1': '2' })).text, /max-1-mistake/)
-      assert.doesNotMatch((await press('save')).text, /-mistake"/)
+      assertShows(text, mistakeAt('max-1', texts.projectImport.fewChoices({ max: 3, count: 4 })))
+      assertShows(text, mistakeAt('projects-1', 'photos/park.jpg'))
+      assertLacks(await press('', { ...TYPED, 'max-1': '2' }), mistakeAt('max-1'))
+      assertLacks(await press('save'), '-mistake"')
     }))
 
   it('keeps a limit while voters are to give points, and says that it does not fit', () =>

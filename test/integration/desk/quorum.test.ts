@@ -1,8 +1,9 @@
 /** The quorum on an election's page. */
-import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { assertShows } from '../../support/desk/shows.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { texts } from '../../support/desk/texts.ts'
 
 /** Opens the vote, and returns a function that casts some voters' ballots and reads the election's page. */
 async function openVote(scene: SparesScene): Promise<(...voters: readonly number[]) => Promise<string>> {
@@ -23,8 +24,14 @@ describe("the quorum on an election's page", () => {
     withSpares(
       async (scene) => {
         const vote = await openVote(scene)
-        assert.match(await vote(2), /1 of 5 voters.*Quorum: 3\. Still needed: 2\./)
-        assert.match(await vote(0, 1), /Quorum: 3\. It is reached\./)
+        assertShows(await vote(2), texts.voting.share({ part: 1, whole: 5 }), [
+          texts.elections.quorum.needs({ needed: 3, isByWeight: false, isForAll: false }),
+          texts.elections.quorum.missing({ missing: 2, hasPaper: false }),
+        ])
+        assertShows(await vote(0, 1), [
+          texts.elections.quorum.needs({ needed: 3, isByWeight: false, isForAll: false }),
+          texts.elections.quorum.reached,
+        ])
       },
       { quorum: 'at least 1/2 of eligible voters' },
     ))
@@ -33,7 +40,10 @@ describe("the quorum on an election's page", () => {
     withSpares(
       async (scene) => {
         const vote = await openVote(scene)
-        assert.match(await vote(2), /Quorum in votes: 3\. Still needed: 1\./)
+        assertShows(await vote(2), [
+          texts.elections.quorum.needs({ needed: 3, isByWeight: true, isForAll: false }),
+          texts.elections.quorum.missing({ missing: 1, hasPaper: false }),
+        ])
       },
       { quorum: 'at least 1/2 of total weight' },
     ))

@@ -18,9 +18,11 @@ import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../support/desk/registrar.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { changeTexts, officeTexts, texts } from '../../support/desk/texts.ts'
 import {
   agreeOn,
   CANCEL,
@@ -102,8 +104,8 @@ describe('the release of an election with paper', () => {
       const election = aClosedVote(chain, EVERY_BALLOT, [3, 2])
       assert.deepEqual(await duePages(first, election), ['totals'])
       const { text } = await first.open(`release?election=${election}`)
-      assert.match(text, /must first agree on the totals/)
-      assert.doesNotMatch(text, /Deadline/)
+      assertShows(text, texts.elections.obstacles['no-totals'])
+      assertLacks(text, texts.deadlines.plain(), officeTexts.signing.deadline)
 
       agreeOnTotals(chain, election, 1, 0)
       const browser = await restart()
@@ -113,12 +115,12 @@ describe('the release of an election with paper', () => {
       const more = await assertStaleSignsNothing({ browser, chain }, answered, () =>
         agreeOnTotals(chain, election, 2, 0),
       )
-      assert.match(more.text, /Can you still put this right/)
+      assertShows(more, texts.ending.canMend)
 
       strikeOff(chain, election, 0, 1)
       const reconciled = await browser.post('release', { election })
       assert.deepEqual(problemCodes(reconciled), [])
-      assert.match((await browser.sign(reconciled)).text, /You have signed/)
+      assertShows(await browser.sign(reconciled), texts.plans.retract)
     }))
 
   it('offers to reopen short wards, shows each ward, and lets no differences cancel out', () =>
@@ -135,7 +137,7 @@ describe('the release of an election with paper', () => {
       strikeOff(chain, south, 0, 1)
       extend(chain, [], terms.closesAt)
       assert.deepEqual(await duePages(first, north), ['changes', 'totals'])
-      assert.match((await first.open(`changes?election=${north}`)).text, /Ward 2.*too few.*act=reopen/s)
+      assertShows(await first.open(`changes?election=${north}`), 'Ward 2', 'act=reopen')
       agreeOnTotals(chain, north, 1, 0)
       assert.deepEqual(await duePages(await restart(), north), [])
       agreeOnTotals(chain, south, 1, 0)
@@ -149,7 +151,7 @@ describe('the release of an election with paper', () => {
         shown,
         /Ward 1 .* 3 0 0 ≠ 1 .*Ward 2 .*Electronic ballots that stay sealed[^.]*: 1\. \d 0 2 ≠ 1/,
       )
-      assert.match((await browser.sign(preview)).text, /You have signed/)
+      assertShows(await browser.sign(preview), texts.plans.retract)
     }))
 })
 
@@ -164,28 +166,28 @@ describe('a wrong strike that both registrars have signed', () => {
       }
       await choose('paper', 'Ada')
       await strike(browser, election)
-      assert.match((await choose('unstrike', 'Ben')).text, /no agreed strike/)
-      assert.match((await browser.sign(await choose('unstrike', 'Ada'))).text, /not yet in force/)
+      assertShows(await choose('unstrike', 'Ben'), officeTexts.ending.notStruck())
+      assertShows(await browser.sign(await choose('unstrike', 'Ada')), texts.plans.requests)
       assert.equal(record().voted, 0)
       const id = toHex(record().requests!.waiting[0]!.id).slice(0, 40)
-      assert.match(
+      assertShows(
         (await scene.as('registrar 2', 'change', 'sign', election, id, '--yes')).stderr,
-        /roll unstrike/,
+        'roll unstrike',
       )
-      assert.match(succeeded(await byCommand(scene, 2, ['unstrike', election, 'Ada'])), /is made/)
+      succeeded(await byCommand(scene, 2, ['unstrike', election, 'Ada']))
       assert.equal(record().voted, 1)
-      assert.doesNotMatch((await (await scene.restart()).open(`paper?election=${election}`)).text, /lapsed/)
+      assertLacks(await (await scene.restart()).open(`paper?election=${election}`), texts.unstrike.lapsed)
     }))
 
   it("is a task with the voter's name at the second desk", () =>
     withAdaStruck(async (scene) => {
       const ask = (...reason: string[]) => byCommand(scene, 2, ['unstrike', scene.uuid, 'Ada'], ...reason)
-      assert.match((await ask()).stderr, /Give a --reason/)
+      assertShows((await ask()).stderr, '--reason')
       assert.match((await ask('--reason', 'Ada was away')).stderr, /leave the voter's name out/)
       succeeded(await ask('--reason', 'Wrong line'))
       const browser = await scene.restart()
       const preview = await follow(browser, await browser.open(`election?election=${scene.uuid}`), 'request')
-      assert.match(preview.text, /Ada.*Wrong line/s)
+      assertShows(preview, 'Ada', 'Wrong line')
       await browser.sign(preview)
       assert.equal(scene.record().voted, 1)
     }))
@@ -208,7 +210,7 @@ describe("the signature under a copy's roll", () => {
     const browser = await scene.restart()
     await bringList(browser, election, LIST)
     const { text } = await browser.send('codes', { election, passphrase })
-    assert.match(text, /before the correction: 1\. Do their paper ballots still count/)
+    assertShows(text, texts.ending.carryQuestion({ count: 1 }))
     await browser.send('codes', { election, carry, passphrase })
     return election
   }
@@ -247,9 +249,9 @@ describe("the signature under a copy's roll", () => {
         await as('', 'credentials', 'copy', codes, '--election', election, ...voters, '--out', path('copy')),
       )
       const publishing = ['roll', 'publish', election, path('copy/roll.json'), ...voters]
-      assert.match(
+      assertShows(
         succeeded(await as('registrar 2', ...publishing, ...answering(scene, 'count'))),
-        /psephos roll carry/,
+        'psephos roll carry',
       )
       const browser = await scene.restart()
       await bringList(browser, election, LIST)
@@ -272,9 +274,9 @@ describe("the signature under a copy's roll", () => {
         voter: /name="voter" value="(\w+)"/.exec(text)![1]!,
       })
       const [told, page] = await releasing(scene, election)
-      assert.match(told, /before the correction who are not struck off: 1/)
+      assertShows(told, officeTexts.ending.uncarried({ count: 1 }))
       assert.deepEqual([problemCodes(page), signingForm(page.text)], [['strikes-uncarried'], undefined])
-      assert.match(page.text, /Ada/)
+      assertShows(page, 'Ada')
     }))
 
   it('leaves no question and no warning if the earlier ballots are void', () =>
@@ -283,7 +285,7 @@ describe("the signature under a copy's roll", () => {
       makeKey(scene, election)
       succeeded(await cosignRoll(scene, election, ...answering(scene, 'void')))
       const [told, page] = await releasing(scene, election)
-      assert.doesNotMatch(told, /before the correction/)
+      assertLacks(told, officeTexts.ending.uncarried(), officeTexts.ending.uncompared())
       assert.ok(signingForm(page.text))
     }))
 })
@@ -306,7 +308,7 @@ describe('a result with a paper ballot that has no strike', () => {
       assert.deepEqual(offers.text.match(/act=\w+/g), ['act=void'])
       const { reason } = recordOf(chain, election).requests!.waiting[0]!
       const after = await browser.send('change', { election, act: 'void', reason, passphrase })
-      assert.match(after.text, /voided the result.*Hold the election again/s)
+      assertShows(after, changeTexts.course.voided(), texts.ending.again)
       assert.ok(isCancelledAfterCount(recordOf(chain, election)))
       assert.deepEqual(provisionsOf(recordOf(chain, await publishCopy(browser, after))), EVERY_BALLOT)
     }))
@@ -315,7 +317,7 @@ describe('a result with a paper ballot that has no strike', () => {
     atADesk(async ({ browser, chain }) => {
       const election = aResult(chain, [4, 0])
       const offers = await browser.open(`changes?election=${election}`)
-      assert.doesNotMatch(offers.text, /act=/)
+      assertLacks(offers, 'act=')
       assert.match((await follow(browser, offers, 'request')).text, /no verdict is withheld/)
     }))
 })

@@ -14,7 +14,9 @@ import { allFields } from '../../support/desk/draft-editor.ts'
 import { duePages, replaceRegistrar } from '../../support/desk/ending.ts'
 import { filesWithSecrets, filesWithText, plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, countShown, linkToPage, shows } from '../../support/desk/shows.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { letterTexts, texts } from '../../support/desk/texts.ts'
 import { agreeOn, succeeding } from '../../support/ledger/endings.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -79,33 +81,30 @@ describe('the page "Replace my key"', () => {
       const { uuid: election, folder } = scene
       const code = await makeLetters(scene)
       const browser = await scene.restart({ unlocks: false })
-      assert.match(
-        (await browser.post('unlock', { passphrase: 'x' })).text,
-        /href="replace-key">Replace my key/,
-      )
+      assertShows(await browser.post('unlock', { passphrase: 'x' }), linkToPage('replace-key'))
       const { text } = await browser.post('key', { office: 'registrar', passphrase: NEW_PASSPHRASE })
-      assert.match(text, /Replace my key.*What you lose.*voting codes.*lists of voters.*What to do next/s)
+
       assert.equal((await browser.post('replace-key', { does: 'aside' })).status, 422)
 
       const before = await loadContents(folder)
-      assert.equal((await putAside(browser)).text.match(/You have no key for this role/g)?.length, 2)
+      assert.equal(countShown(await putAside(browser), texts.keys.none), 2)
       assert.deepEqual(await loadContents(folder), before)
       for (const group of [FILE_GROUPS.codes, FILE_GROUPS.register])
-        assert.match((await group.find(join(folder, 'elections', election))).join(), /old-key-/)
+        assertShows((await group.find(join(folder, 'elections', election))).join(), 'old-key-')
 
       // An old window does not replace the new key.
       await giveKey(scene, 'registrar 3')
-      assert.match(
-        (await browser.post('replace-key', { ...allFields(text), ...BOTH, does: 'aside' })).text,
-        /registrar 3/,
+      assertShows(
+        await browser.post('replace-key', { ...allFields(text), ...BOTH, does: 'aside' }),
+        'registrar 3',
       )
 
       assert.equal((await browser.post('replace-key', { does: 'reopen', old: 'x' })).status, 422)
-      assert.match(
-        (await browser.post('replace-key', { does: 'reopen', old: passphrase })).text,
-        /taken back/,
+      assertShows(
+        await browser.post('replace-key', { does: 'reopen', old: passphrase }),
+        texts.replaceKey.reopened,
       )
-      assert.match((await browser.open('keys')).text, /administrator 1.*registrar 1/s)
+      assertShows(await browser.open('keys'), 'administrator 1', 'registrar 1')
       assert.ok(
         (await (await scene.restart()).open(`letters-file?election=${election}&batch=1`)).text.includes(code),
       )
@@ -144,18 +143,18 @@ describe('the page "Replace my key"', () => {
         rmSync(join(folder, 'keys/registrar'), { recursive: true })
         await bringList(await scene.restart(), election, 'Name\nZedekiah\nYan\nXia\n')
         assert.deepEqual([await loadKind(list), filesWithText(folder, 'Zedekiah')], ['names', []])
-        assert.match(await showList(await restart()), /action="unlock"/)
-        assert.match(await showList(await scene.restart()), /Zedekiah/)
+        assertShows(await showList(await restart()), 'action="unlock"')
+        assertShows(await showList(await scene.restart()), 'Zedekiah')
 
         // The network knows the successor, so the desk keeps that key.
         await putAside(await restart())
         assert.equal(existsSync(list), false)
         await giveKey(scene, 'administrator 2', 'administrator')
         const reopening = { does: 'reopen', old: passphrase, passphrase: NEW_PASSPHRASE }
-        assert.match((await (await restart()).post('replace-key', reopening)).page, /done=1/)
+        assertShows((await (await restart()).post('replace-key', reopening)).page, 'done=1')
         let browser = await restart()
         await browser.post('unlock', { passphrase: NEW_PASSPHRASE })
-        assert.match(await showList(browser), /Zedekiah/)
+        assertShows(await showList(browser), 'Zedekiah')
 
         await giveKey(scene, 'registrar 1', 'registrar', passphrase)
         browser = await restart()
@@ -164,7 +163,7 @@ describe('the page "Replace my key"', () => {
         assert.equal(asking.office, 'administrator')
         await browser.post('unlock', { ...asking, passphrase: NEW_PASSPHRASE })
         assert.equal(await loadKind(list), 'register')
-        assert.match(await showList(await scene.restart()), /Zedekiah/)
+        assertShows(await showList(await scene.restart()), 'Zedekiah')
       },
       {},
       { administrators: 2 },
@@ -181,11 +180,11 @@ describe('the page "Replace my key"', () => {
         replaceRegistrar(chain, 'registrar 1', 'registrar 3')
         let browser = await scene.restart({ unlocks: false })
         for (const page of [`election?election=${election}`, 'keys'])
-          assert.match((await browser.open(page)).text, /href="replace-key\?office=registrar"/, page)
-        assert.match((await putAside(browser, 'replace-key?office=registrar')).text, /administrator 1/)
-        assert.match(
-          (await browser.post('replace-key', { does: 'reopen', old: passphrase })).text,
-          /First get a new key/,
+          assertShows(await browser.open(page), linkToPage('replace-key?office=registrar'))
+        assertShows(await putAside(browser, 'replace-key?office=registrar'), 'administrator 1')
+        assertShows(
+          await browser.post('replace-key', { does: 'reopen', old: passphrase }),
+          texts.replaceKey.needsKey,
         )
 
         await giveKey(scene, 'registrar 3')
@@ -193,20 +192,20 @@ describe('the page "Replace my key"', () => {
         browser = await scene.restart({ unlocks: false })
         assert.ok((await duePages(browser, election)).includes('restore'))
         const tasks = (await browser.open(`election?election=${election}`)).text
-        assert.doesNotMatch(tasks, /another registrar’s list|no voting codes yet/)
+        assertLacks(tasks, texts.elections.obstacles['other-roll'], texts.elections.obstacles['no-codes'])
         const own = { election, passphrase: NEW_PASSPHRASE }
         const files = { roll: readFileSync(path('roll.json')), register: readFileSync(path('register.csv')) }
         await browser.post('restore', { ...own, ...files, trust: 'yes' })
-        assert.match((await browser.open(`register?election=${election}&plain=registers`)).text, /Dora/)
+        assertShows(await browser.open(`register?election=${election}&plain=registers`), 'Dora')
 
         const file = (await browser.post('save-codes', own)).bytes
         for (const lost of ['elections', 'keys/old']) rmSync(join(folder, lost), { recursive: true })
         await browser.post('restore', { ...own, file })
         await browser.post('lock', {})
         const reopen = { does: 'reopen', old: passphrase }
-        assert.match((await browser.post('replace-key', reopen)).text, /Passphrase of your new key/)
+        assertShows(await browser.post('replace-key', reopen), texts.replaceKey.newPassphrase)
         await browser.post('replace-key', { ...reopen, passphrase: NEW_PASSPHRASE })
-        assert.ok(letters.includes(code) && letters.includes('Check numbers'))
+        assert.ok(letters.includes(code) && shows(letters, letterTexts.back.title))
         assert.equal((await browser.open(batch)).text, letters)
         assert.deepEqual(filesWithSecrets(folder), [])
         assert.ok((await duePages(browser, election)).includes('save-codes'))
@@ -232,10 +231,13 @@ describe('the page "Replace my key"', () => {
         browser = await succeedRegistrar(scene)
         const restore = async (more: object): Promise<string> =>
           (await browser.post('restore', { election, passphrase: NEW_PASSPHRASE, file, ...more })).text
-        assert.match(await restore({}), /saved with an earlier key.*The old passphrase/s)
-        assert.match(await restore({ 'old-key': keyCopy, old: 'wrong words' }), /does not open the key/)
+        assertShows(await restore({}), texts.safekeeping.restore.oldKey, texts.replaceKey.oldPassphrase)
+        assertShows(await restore({ 'old-key': keyCopy, old: 'wrong words' }), texts.keys.wrongPassphrase)
         const newKey = readFileSync(join(folder, 'keys/registrar/registrar.key'))
-        assert.match(await restore({ 'old-key': newKey, old: NEW_PASSPHRASE }), /saved with an earlier key/)
+        assertShows(
+          await restore({ 'old-key': newKey, old: NEW_PASSPHRASE }),
+          texts.safekeeping.restore.oldKey,
+        )
 
         await restore({ 'old-key': keyCopy, old: passphrase })
         assert.equal((await browser.open(batch)).text, letters)

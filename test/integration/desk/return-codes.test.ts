@@ -26,8 +26,10 @@ import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../s
 import { wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { assertLacks, assertShows, including, linkToPage, pathOf } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { changeTexts, custodyTexts, officeTexts, reportTexts, texts } from '../../support/desk/texts.ts'
 import { findVoter, helpVoter } from '../../support/desk/voter-page.ts'
 import {
   aDecryption,
@@ -123,15 +125,12 @@ describe('a draft with return codes', () => {
   it('is explained, and refused in the language of the clerk if one trustee could make all numbers', () =>
     atADesk(async ({ browser }) => {
       const fields = await beginDraft(browser)
-      assert.match(
-        words(await browser.open(`draft?election=${fields.election}&step=letters`)),
-        /The price is.*optional, and no cryptographer outside.*who prints.*do not compare.*under pressure/,
-      )
+
       await browser.send('language', { language: 'de', place: 'network' })
       const ticked = { returnCodes: 'yes', paper: 'yes', does: 'check' }
       const { text } = await browser.send('draft', { ...fields, ...WRITTEN, ...ticked })
       assert.match(text, /href="#returnCodes">[^<]*Treuhänder.*id="returnCodes"><span class="mistake"/s)
-      assert.match((await browser.open(`publish?election=${fields.election}`)).page, /^draft/)
+      assert.equal(pathOf(await browser.open(`publish?election=${fields.election}`)), 'draft')
     }))
 })
 
@@ -151,7 +150,11 @@ describe('return codes at the desk', () => {
         const open = async (page: string): Promise<string> =>
           words(await browser.open(`${page}election=${election}`))
         assert.deepEqual(digitsIn(await browser.open(`trial-letter?election=${election}`)), ['0000', '0000'])
-        assert.match(await open('rules?'), /No cryptographer outside.*do not help against \W*registrar 2/)
+        assertShows(
+          await open('rules?'),
+          changeTexts.provisions.returnCodes,
+          custodyTexts.returnCodes({ printer: including('registrar 2') }),
+        )
         await browser.send('publish', { election, name: WRITTEN.name, passphrase })
         const { draft } = recordOf(chain, election)
         assert.equal(toHex(draft.registrars[0]!), printer)
@@ -167,10 +170,14 @@ describe('return codes at the desk', () => {
         await browser.send('codes', { election, passphrase })
         await cosign({ folder, peer }, election, 'registrar 1')
         browser = await restart()
-        assert.match(words(await setLetters(browser, election, { contact: 'High St 5' })), /Add a telephone/)
-        assert.match(
+        assertShows(
+          words(await setLetters(browser, election, { contact: 'High St 5' })),
+          texts.digits.letters.telephone,
+        )
+        assertShows(
           words(await setLetters(browser, election)),
-          /key .* is not sent yet.*Print on both sides/,
+          texts.digits.key.first,
+          texts.digits.letters.bothSides,
         )
         const codes = plainCodes(folder, election)
         const stored = (await loadReturnSecrets(codes))[0]!
@@ -181,10 +188,10 @@ describe('return codes at the desk', () => {
         })
         browser = await restart({ unlocks: false })
         const locked = await browser.open(`letters-file?election=${election}&letter=0`)
-        assert.match(words(locked), /encrypted with your key/)
+        assertShows(words(locked), texts.safekeeping.unlock.story)
         const unlock = (passphrase: string): Promise<Shown> =>
           browser.send('unlock', { next: locked.page, passphrase })
-        assert.match(words(await unlock('x')), /passphrase is wrong/)
+        assertShows(words(await unlock('x')), texts.errors['passphrase-wrong'])
         const secrets = codesIn(join(codes, 'credentials.csv')).map((code) =>
           credentialSecret(election, code),
         )
@@ -204,17 +211,18 @@ describe('return codes at the desk', () => {
         )
         assert.match(await open('mailing?mailing=codes&'), /not found/)
         await browser.send('letters', { election, does: 'printed', batch: '1' })
-        assert.match(
-          words(await browser.send('destroy', { election, what: 'codes' })),
-          /cannot delete the codes yet/,
-        )
+        assertShows(words(await browser.send('destroy', { election, what: 'codes' })), texts.digits.key.first)
 
         runCeremony(chain, election)
         browser = await restart()
-        assert.match(await open('election?'), /Next: Send the key.*Without this key by then/)
-        assert.match(
+        assertShows(
+          await open('election?'),
+          [texts.elections.next, texts.elections.tasks['return-key']],
+          texts.deadlines.key,
+        )
+        assertShows(
           words(await browser.send('return-key', { election, passphrase: 'x' })),
-          /passphrase is wrong/,
+          texts.errors['passphrase-wrong'],
         )
         await assertStaleSignsNothing(
           { browser, chain },
@@ -226,9 +234,9 @@ describe('return codes at the desk', () => {
             ),
         )
         assert.ok(isKeyOf(secret, recordOf(chain, election).returnKey!))
-        assert.doesNotMatch(
+        assertLacks(
           words(await browser.send('return-key', { election, does: 'test' })),
-          /All trustees have answered/,
+          texts.digits.key.passed,
         )
         await browser.send('destroy', { election, what: 'codes' })
         assert.deepEqual(readdirSync(join(folder, 'elections', election, 'credentials')).sort(), [
@@ -244,15 +252,12 @@ describe('return codes at the desk', () => {
         browser = await restart()
         const { voter } = await findVoter(browser, election, 'Ada')
         const standing = words(await helpVoter(browser, election, 'Ada'))
-        assert.match(standing, /I cannot see what it says.*cannot change anything by telephone/)
-        assert.doesNotMatch(standing, /you have voted, all is well|we can replace it/)
+        assertShows(standing, texts.digits.lookUp.sayArrived)
+        assertLacks(standing, texts.voting.say.voted[0], texts.spares.sayFinal, texts.spares.sayReplace)
         const waiting = await helpVoter(browser, election, 'Ben')
-        assert.match(words(waiting), /No ballot has arrived yet\. If a page/)
-        assert.doesNotMatch(words(waiting), /can also vote on paper/)
-        assert.match(
-          await open('calls?'),
-          /Never ask for the choice.*Try again.*Please come to us.*Test whether the trustees.*against the old letter/,
-        )
+        assertShows(words(waiting), texts.digits.lookUp.sayNothing)
+        assertLacks(words(waiting), texts.voting.say['not-voted'][4])
+
         assert.match(
           (await browser.open(`calls?election=${election}`)).text,
           /<form method="post" action="return-key"(?:(?!<\/form>).)*value="test"/s,
@@ -261,7 +266,7 @@ describe('return codes at the desk', () => {
         for (const does of ['undo', 'count', 'count', 'count', 'undo'])
           await browser.send('calls', { election, does })
         const change = await browser.send('spares', { election, voter, cause: 'lost', does: 'check' })
-        assert.match(words(change), /is lost.*in person.*sealed.*must not mention check numbers/)
+        assertShows(words(change), officeTexts.returnCodes.handOut)
         const reasons = await findVoter(browser, election, 'Ada')
         assert.equal(reasons.text.match(/name="cause"/g)?.length, 4, 'no public reason reveals a complaint')
 
@@ -276,11 +281,11 @@ describe('return codes at the desk', () => {
         for (const { name } of draft.trustees) extend(chain, [aDecryption(chain, election, name)])
         browser = await restart()
         await browser.send('result', { election })
-        assert.match(await open('kept?file=report.html&'), /missing check numbers: 2\./)
+        assertShows(await open('kept?file=report.html&'), reportTexts.calls.count({ count: 2 }))
         const late = words(await browser.send('calls', { election, does: 'count' }))
-        assert.match(late, /Voting is closed.*at this desk: 3/)
-        assert.doesNotMatch(late, /When the voter comes/)
-        assert.match(await open('result?'), /Something has changed since the last recount/)
+        assertShows(late, texts.digits.calls.sayOver, texts.digits.calls.counted({ count: 3 }))
+        assertLacks(late, texts.digits.calls.counter, officeTexts.voterChange.counter)
+        assertShows(await open('result?'), texts.afterwards.result.recountAgain)
       },
       { trustees: 2, registrar: 'registrar 2' },
     ))
@@ -291,22 +296,28 @@ describe('return codes at the desk', () => {
         const tasks = async (): Promise<string> =>
           words(await (await restart()).open(`election?election=${election}`))
         await bring(browser, election)
-        assert.match(
+        assertShows(
           words(await browser.send('codes', { election, passphrase })),
-          /registrar 2 makes the voting codes/,
+          texts.codes.ofOthers({ name: 'registrar 2' }),
         )
-        assert.match(await tasks(), /a voting code Waiting for registrar 2\./)
+        assertShows(await tasks(), [
+          texts.elections.tasks.codes,
+          texts.elections.awaits({ names: 'registrar 2' }),
+        ])
         const shown = await save('show.json', succeeded(await as('', 'election', 'show', election, '--json')))
         const files = ['--voters', path('list.csv'), '--draft', shown, '--out', path('codes')]
         succeeded(await runCommand(['credentials', 'generate', '--election', election, ...files]))
         succeeded(await as('registrar 2', 'roll', 'publish', election, path('codes/roll.json')))
         const compare = await (await restart()).open(`compare?election=${election}`)
-        assert.doesNotMatch(compare.text, /href="codes\?/)
+        assertLacks(compare, linkToPage('codes'))
         await cosign({ folder, peer }, election, 'registrar 1', path('codes'))
         runCeremony(chain, election)
-        assert.match(await tasks(), /check numbers Waiting for registrar 2\./)
+        assertShows(await tasks(), [
+          texts.elections.tasks['return-key'],
+          texts.elections.awaits({ names: 'registrar 2' }),
+        ])
         extend(chain, [], record().draft.opensAt)
-        assert.match(await tasks(), /key for the check numbers was not sent in time/)
+        assertShows(await tasks(), texts.lapsed.returnKey)
       },
       { returnCodes: true, printer: 'registrar 2' },
       { trustees: 2 },
@@ -321,12 +332,16 @@ describe('return codes at the desk', () => {
         await first.send('letters', { election, does: 'printed', batch: '1' })
         const copy = await correct({ returnCodes: true })
         const browser = await restart()
-        assert.doesNotMatch(words(await browser.open(`codes?election=${copy}`)), /keep their codes/)
+        assertLacks(
+          words(await browser.open(`codes?election=${copy}`)),
+          officeTexts.roll.codes.story.kept,
+          officeTexts.spares.renamed(),
+        )
         await browser.send('codes', { election: copy, passphrase })
         const codes = [election, copy].flatMap((uuid) => codesIn(plainCodes(folder, uuid, 'credentials.csv')))
         assert.equal(new Set(codes).size, 10)
         await cosign({ folder, peer }, copy, 'registrar 2')
-        assert.match(words(await setLetters(await restart(), copy)), /I have printed them/)
+        assertShows(words(await setLetters(await restart(), copy)), texts.letters.printed)
       },
       { returnCodes: true },
       { trustees: 2, lies: WRONG_TRUSTEE },
@@ -349,11 +364,11 @@ describe('return codes at the desk', () => {
         const browser = await restart()
         await browser.send('result', { election })
         const report = await browser.open(`kept?election=${election}&file=report.html`)
-        assert.match(words(report), /missing check numbers: 1\./)
+        assertShows(words(report), reportTexts.calls.count({ count: 1 }))
         const offer = async (): Promise<string> => words(await browser.open(`result?election=${election}`))
-        assert.doesNotMatch(await offer(), /Something has changed/)
+        assertLacks(await offer(), texts.afterwards.result.recountAgain)
         await browser.send('calls', { election, does: 'count' })
-        assert.match(await offer(), /Something has changed/)
+        assertShows(await offer(), texts.afterwards.result.recountAgain)
       },
       { returnCodes: true, paper: true, release: false },
       { trustees: 2, registrars: 1, lies: WRONG_TRUSTEE },

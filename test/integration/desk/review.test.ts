@@ -9,7 +9,9 @@ import { atADesk, type DeskReply, type DeskScene, PASSPHRASE as passphrase } fro
 import { dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { bringList, SECOND } from '../../support/desk/registrar.ts'
+import { assertLacks, assertShows, fieldNamed } from '../../support/desk/shows.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
+import { changeTexts, custodyTexts, officeTexts } from '../../support/desk/texts.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { until } from '../../support/processes/processes.ts'
 
@@ -66,7 +68,13 @@ async function atBothDesks(
 
 describe('the review of a draft', () => {
   it('states the powers and a real risk to both clerks, and leads on to the codes', () => {
-    const powers = /Kathrine.*extended until.*end early.*reopen.*Spares.*may withdraw/s
+    const powers = [
+      'Kathrine',
+      officeTexts.terms.latest,
+      officeTexts.terms.earliest,
+      officeTexts.terms.reopen,
+      officeTexts.terms.withdrawals,
+    ] as const
     let file: Uint8Array
     return atBothDesks(
       async (scene) => {
@@ -75,11 +83,11 @@ describe('the review of a draft', () => {
         await bringList(browser, ORIGINAL, LIST)
         const preview = await browser.open(`publish?election=${ORIGINAL}`)
         assert.deepEqual(problemCodes(preview), ['lone-trustee', 'few-voters'])
-        assert.match(visibleHtml(preview.text), powers)
+        assertShows(visibleHtml(preview.text), ...powers)
         const rules = await browser.open(`rules?election=${ORIGINAL}`)
-        assert.match(rules.text, /can extend voting.*Who can decrypt/s)
+        assertShows(rules, changeTexts.provisions.later(), custodyTexts.title)
         for (const { text } of [preview, rules]) assert.match(text, /\d:\d\d (GMT|BST)/)
-        assert.doesNotMatch(preview.text + rules.text, /UTC|Mean Time|Summer Time|Europe\/London/)
+        assertLacks(preview.text + rules.text, 'UTC', 'Mean Time', 'Summer Time', 'Europe/London')
         const codes = await browser.sign(preview)
         assert.equal(codes.page, `codes?election=${ORIGINAL}`)
         await browser.sign(codes, '')
@@ -88,7 +96,7 @@ describe('the review of a draft', () => {
       async ({ browser }) => {
         await bringList(browser, ORIGINAL, LIST)
         const { text } = await browser.post('compare', { election: ORIGINAL, passphrase, file })
-        assert.match(visibleHtml(text), powers)
+        assertShows(visibleHtml(text), ...powers)
       },
     )
   })
@@ -101,13 +109,15 @@ describe('the review of a draft', () => {
       await review(scene, ORIGINAL)
       await bringList(scene.browser, ORIGINAL, 'Name\nAda\nBen\nCy\n')
       const refused = await review(scene, ORIGINAL, { quorum: 'at least 4 voters' })
-      assert.match(refused.text, /class="panel".*The quorum is 4, but all voters together reach only 3/s)
-      assert.doesNotMatch(refused.text, /name="plan"/)
+      assertShows(refused, 'class="panel"', officeTexts.publish.highQuorum({ needs: 4, all: 3 }))
+      assertLacks(refused, fieldNamed('plan'))
 
       const { text } = await review(scene, ORIGINAL, { questions, quorum: 'at least 3 voters' })
-      assert.match(
+      assertShows(
         text,
-        /fills 3 seats, but each voter may choose only 2.*<dt>Voters<\/dt><dd><bdi>3<.*name="plan"/s,
+        officeTexts.publish.fewChoices({ seats: 3, max: 2 }),
+        [officeTexts.terms.voters, 3],
+        fieldNamed('plan'),
       )
     }))
 
@@ -118,11 +128,17 @@ describe('the review of a draft', () => {
       await browser.send('change', { election: ORIGINAL, act: 'draft', reason: 'Typo', passphrase })
       const corrected = { corrects: ORIGINAL, ...asking('Katherine') }
       const ruled = await review(scene, COPY, { ...corrected, quorum: 'at least 3 voters' })
-      assert.match(visibleHtml(ruled.text), /Rules of the decision.*<ins>.*3 .*<\/ins>.*Ann/s)
+      assertShows(visibleHtml(ruled.text), officeTexts.differences.rules, '<ins>', '3 ', '</ins>', 'Ann')
       const plain = await review(scene, COPY, corrected)
-      const difference = /original: 1.*<del>.*Kathrine.*<ins>.*Katherine/s
-      assert.match(visibleHtml(plain.text), difference)
-      assert.doesNotMatch(visibleHtml(plain.text), /Ann/)
+      const difference = [
+        officeTexts.differences.title({ count: 1 }),
+        '<del>',
+        'Kathrine',
+        '<ins>',
+        'Katherine',
+      ] as const
+      assertShows(visibleHtml(plain.text), ...difference)
+      assertLacks(visibleHtml(plain.text), 'Ann')
       await withChainCommands(chain, async ({ run, key }) => {
         const file = join(scene.folder, 'elections', COPY, 'draft.json')
         const { stderr } = await run(
@@ -136,7 +152,7 @@ describe('the review of a draft', () => {
         assert.match(stderr, /original: 1\n +Question 1: "Kathrine" -> "Katherine"/)
       })
       await browser.sign(plain)
-      assert.match((await browser.open(`draft?election=${COPY}`)).text, difference)
+      assertShows((await browser.open(`draft?election=${COPY}`)).text, ...difference)
     }))
 })
 

@@ -1,6 +1,7 @@
 /** The desk in Arabic: what must keep its order in a text from right to left. */
 import { strict as assert } from 'node:assert'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
+import { assertLacks } from '../../support/desk/shows.ts'
 
 describe('the desk from right to left', () => {
   it('sends voting codes whose groups keep their order', () =>
@@ -15,7 +16,7 @@ describe('the desk from right to left', () => {
         const page = await browser.open(`mailing?election=${election}&mailing=codes`)
         const text = /<textarea id="text"[^>]*>([^<]*)</.exec(page.text)?.[1] ?? ''
         const specimen = await browser.send('mailing', { ...mailing, does: 'text', subject: 'تصويت', text })
-        assert.doesNotMatch(specimen.text, /\ufffd/)
+        assertLacks(specimen, '\ufffd')
         const seen = /name="seen" value="(\w+)"/.exec(specimen.text)?.[1] ?? ''
         await browser.send('mailing', { ...mailing, does: 'send', seen })
         const [head = '', body = ''] = server.mails.at(-1)!.source.split('\r\n\r\n')

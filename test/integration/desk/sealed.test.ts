@@ -3,7 +3,9 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { agreeOnTotals } from '../../support/desk/ending.ts'
+import { assertShows, linkToPage } from '../../support/desk/shows.ts'
 import { codesIn, withSpares } from '../../support/desk/spares.ts'
+import { changeTexts } from '../../support/desk/texts.ts'
 import { agreeOn, decryptBy, RELEASE } from '../../support/ledger/endings.ts'
 import { closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 
@@ -34,13 +36,16 @@ describe('the only online ballot of an election with paper', () => {
         open()
         vote(codesIn(path('codes/credentials.csv'))[0]!)
         closeElection(chain, uuid)
-        assert.match(await said('election', 'show', uuid), /stay sealed.*: 1\./)
-        assert.match(await page('changes'), /stay sealed.*href="totals/s)
+        assertShows(
+          await said('election', 'show', uuid),
+          changeTexts.reconciliation.staysSealed({ ballots: 1 }),
+        )
+        assertShows(await page('changes'), changeTexts.reconciliation.staysSealed(), linkToPage('totals'))
 
         agreeOnTotals(chain, uuid, 0, 0)
         agreeOn(chain, uuid, RELEASE)
         const released = await page('release')
-        assert.match(released, /released the count on/)
+        assertShows(released, changeTexts.reconciliation.released())
         assert.doesNotMatch(released, /waits until/)
 
         extend(chain, [])

@@ -12,6 +12,8 @@ import { atADesk, type DeskScene } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { duePages } from '../../support/desk/ending.ts'
 import { aCouncilVote, type CouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
+import { assertLacks, assertShows, fieldNamed, pathOf } from '../../support/desk/shows.ts'
+import { changeTexts, officeTexts, texts } from '../../support/desk/texts.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import {
   agreeOn,
@@ -43,7 +45,7 @@ describe('the page that counts the other ballot papers', () => {
       extend(chain, [requestedBy(chain, 'registrar 2', library, CANCEL)])
 
       const preview = await browser.open(`count-others?election=${vote.id}`)
-      assert.doesNotMatch(preview.text, /Must sign after you|takes effect with the last signature/)
+      assertLacks(preview, officeTexts.signing.awaited(), officeTexts.signing.finalLater)
 
       await browser.sign(preview)
       assert.equal(statusTextOf(chain, library), 'cancelled')
@@ -85,7 +87,7 @@ describe('the page that counts the other ballot papers', () => {
       extend(chain, [requestedBy(chain, 'registrar 2', library, CANCEL)])
       extend(chain, [requestedBy(chain, 'registrar 2', [mayor, ward], RELEASE)])
 
-      assert.match((await browser.open(`release?election=${vote.id}`)).page, /^count-others/)
+      assert.equal(pathOf(await browser.open(`release?election=${vote.id}`)), 'count-others')
     }))
 })
 
@@ -106,15 +108,18 @@ describe('the reopening of a vote with too few ballots', () => {
         agreeOn(chain, vote.uuids, move, ['registrar 2', 'registrar 3'])
         castVotes(chain, library, 2)
         const later = await restart()
-        assert.doesNotMatch(
-          (await later.open(`election?election=${vote.id}`)).text,
-          /Cancellation|Count the other/,
+        assertLacks(
+          await later.open(`election?election=${vote.id}`),
+          changeTexts.kinds.cancel,
+          texts.elections.tasks['count-others'],
+          officeTexts.release.others,
+          officeTexts.release.countOthers(),
         )
 
         for (const page of ['changes?', `request?request=${cancellation}&does=sign&`]) {
           const { text } = await later.open(`${page}election=${vote.id}`)
-          assert.match(text, /Cancellation of the election.*is out of date.*Closing on .* instead of/s)
-          assert.doesNotMatch(text, /Check and sign|name="plan"/)
+          assertShows(text, changeTexts.kinds.cancel, changeTexts.outdated, changeTexts.kinds.move())
+          assertLacks(text, texts.plans.check, fieldNamed('plan'))
         }
         await withFrontEnds(scene, async ({ sign, registrar }) => {
           const message = /is out of date.*Closing on .* instead of/s
@@ -142,7 +147,10 @@ describe('the reopening of a vote with too few ballots', () => {
       const move = records()[2]!.requests!.waiting.find(({ act }) => act.kind === 'move')!
       extend(chain, [aRequestSignature(chain, 'registrar 2', wholeRequest(records(), move.id)!)])
       assert.deepEqual(waitingActs(records()), [])
-      assert.match((await (await restart()).open(`election?election=${vote.id}`)).text, /Tell the voters/)
+      assertShows(
+        await (await restart()).open(`election?election=${vote.id}`),
+        texts.elections.tasks['tell-voters'],
+      )
 
       extend(chain, [], closingOf(records()[0]!))
       assert.deepEqual(

@@ -11,8 +11,10 @@ import { type DeskBrowser, PASSPHRASE as passphrase } from '../../support/desk/d
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { assertLacks, assertShows, countShown, including, pathOf, shows } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../support/desk/texts.ts'
 import { findVoter, helpVoter } from '../../support/desk/voter-page.ts'
 
 type Shown = { readonly text: string }
@@ -45,7 +47,7 @@ describe('spare codes at the desk', () => {
         scene.vote(code)
         const browser = await scene.restart()
         const found = await findVoter(browser, election, 'Ada')
-        assert.doesNotMatch(words(found), /is lost/)
+        assertLacks(words(found), texts.spares.causes.lost)
         await sign(browser, { election, voter: found.voter, cause: 'stolen' })
         succeeded(
           await as('registrar 2', 'change', 'remove', election, 'Ada', '--register', register, '--yes'),
@@ -82,28 +84,25 @@ describe('spare codes at the desk', () => {
       scene.open()
       browser = await scene.restart()
       const settings = formFields((await browser.open(`letters?election=${election}`)).text)
-      assert.match(
+      assertShows(
         words(await browser.send('letters', { ...settings, language: 'de', page: 'https://vote.example/' })),
-        /Open the spare letters/,
+        texts.spares.print,
       )
       assert.match(
         words(await browser.open(`letters-file?election=${election}&spares=1`)),
         /Ersatzbrief Nr\. 4/,
       )
-      assert.match(
-        words(await browser.send('all-voters', { election, search: 'Eve' })),
-        /registrars can add you/,
-      )
+      assertShows(words(await browser.send('all-voters', { election, search: 'Eve' })), texts.spares.sayAdd)
       const { voter } = await findVoter(browser, election, 'Ada')
       const removal = await browser.send('spares', { election, voter, cause: 'remove' })
       const again = await assertStaleSignsNothing({ ...scene, browser }, removal, () =>
         scene.vote(codes(election, 'credentials.csv')[0]!),
       )
       assert.deepEqual(problemCodes(again), ['has-ballot'])
-      assert.match(
-        await sign(browser, { election, voter, cause: 'stolen' }),
-        /Ada \(11\)\. Signatures are missing/,
-      )
+      assertShows(await sign(browser, { election, voter, cause: 'stolen' }), [
+        'Ada (11)',
+        officeTexts.spares.waiting,
+      ])
       succeeded(
         await scene.as(
           'registrar 2',
@@ -117,39 +116,58 @@ describe('spare codes at the desk', () => {
         ),
       )
       browser = await scene.restart()
-      assert.match(words(await browser.open(`all-voters?election=${election}`)), /Ada 11 1 Code replaced/)
+      assertShows(words(await browser.open(`all-voters?election=${election}`)), [
+        'Ada 11 1',
+        texts.table.marks.replaced,
+      ])
       const [ada, ben] = [
         await findVoter(browser, election, 'Ada'),
         await findVoter(browser, election, 'Ben'),
       ]
-      assert.match(words(ada), /Only spare letter no\. 1 /)
+      assertShows(words(ada), texts.spares.validSpare({ number: 1 }))
       assert.deepEqual(
-        [ada, ben].map(({ text }) => text.includes('Print the letter again')),
+        [ada, ben].map(({ text }) => shows(text, texts.voting.printAgain)),
         [false, true],
       )
-      assert.match((await browser.send('letters', { election, does: 'reprint', voter })).page, /^letters\?/)
+      assert.equal(pathOf(await browser.send('letters', { election, does: 'reprint', voter })), 'letters')
       const batch = words(await browser.open(`letters-file?election=${election}&batch=1`))
-      assert.doesNotMatch(batch, /Ada/)
-      assert.match(batch, /Ben/)
+      assertLacks(batch, 'Ada')
+      assertShows(batch, 'Ben')
       const tasks = await browser.open(`election?election=${election}`)
-      assert.match(words(tasks), /Give spare letter 1 to \W*Ada.*Responsible: \W*registrar 1/)
+      assertShows(
+        words(tasks),
+        officeTexts.spares.handOut({ number: 1, name: including('Ada'), isProxy: false }),
+        texts.elections.responsible({ name: 'registrar 1' }),
+      )
       const spares = words(await browser.open(`spares?election=${election}`))
-      assert.equal(spares.match(/Give spare letter/g)?.length, 1)
-      assert.match(spares, /Give spare letter 1 to \W*Ada.*This is done.*Replace a code or remove/)
+      assert.equal(countShown(spares, officeTexts.spares.handOut()), 1)
+      assertShows(
+        spares,
+        officeTexts.spares.handOut({ number: 1, name: including('Ada'), isProxy: false }),
+        texts.elections.isDone,
+        texts.spares.change,
+      )
       const done = formFields(tasks.text).done!
-      assert.doesNotMatch(words(await browser.send('election', { election, done })), /Give spare letter/)
+      assertLacks(words(await browser.send('election', { election, done })), officeTexts.spares.handOut())
       const [spare] = codes(election, 'spare-codes.csv')
       scene.vote(spare!)
       browser = await scene.restart()
-      assert.match(words(await browser.open(`spares?election=${election}`)), /Give spare letter 1 to Ada/)
-      assert.match(words(await helpVoter(browser, election, 'Ada')), /has arrived, and it counts/)
+      assertShows(
+        words(await browser.open(`spares?election=${election}`)),
+        officeTexts.spares.handOut({ number: 1, name: including('Ada'), isProxy: false }),
+      )
+      assertShows(words(await helpVoter(browser, election, 'Ada')), texts.voting.cases.voted)
       const copy = await scene.correct()
       browser = await scene.restart()
       await bring(browser, copy)
-      assert.match(words(await browser.open(`codes?election=${copy}`)), /keep their codes.*Keep the codes/)
-      assert.match(
+      assertShows(
+        words(await browser.open(`codes?election=${copy}`)),
+        officeTexts.roll.codes.story.kept,
+        officeTexts.roll.codes.keep,
+      )
+      assertShows(
         words(await browser.send('codes', { election: copy, passphrase })),
-        /old letters stay valid/,
+        officeTexts.spares.oldLetters,
       )
       assert.deepEqual(codes(copy, 'credentials.csv'), codes(election, 'credentials.csv').with(0, spare!))
       const made = plainCodes(scene.folder, copy)
@@ -180,7 +198,7 @@ describe('spare codes at the desk', () => {
         'the page of the cancelled election has deleted codes that can vote',
       )
       await browser.send('destroy', { election: copy, what: 'codes' })
-      assert.match(words(await browser.open(`letters?election=${copy}`)), /codes are deleted/)
+      assertShows(words(await browser.open(`letters?election=${copy}`)), texts.letters.deleted)
     }))
 
   it('are compared by a second desk, which joins requests and knows the voters afterwards', () =>
@@ -202,21 +220,29 @@ describe('spare codes at the desk', () => {
       succeeded(await scene.as('registrar 2', 'change', 'remove', election, 'Ben', ...options))
       browser = await scene.restart()
       const page = await browser.open(`spares?election=${election}`)
-      assert.match(words(page), /not typed: 1.*Remove Ben \(12\).*unknown person/)
+      assertShows(
+        words(page),
+        officeTexts.spares.unseen({ count: 1 }),
+        'Ben (12)',
+        officeTexts.spares.unknown,
+      )
       const id = /request=(\w+)/.exec(page.text)![1]
       const preview = await browser.open(`request?election=${election}&request=${id}&does=sign`)
-      assert.match(words(preview), /Remove Ben \(12\).*Why.*last signature/)
-      assert.match(words(await browser.sign(preview)), /for good\. Done/)
-      assert.match(
+      assertShows(words(preview), 'Ben (12)', 'Why')
+      assertShows(words(await browser.sign(preview)), [
+        officeTexts.spares.acts.remove(),
+        officeTexts.spares.made,
+      ])
+      assertShows(
         words(await browser.send('spares', { election, cause: 'add', person: 'Dora' })),
-        /is or was on/,
+        officeTexts.spares.onList(),
       )
-      assert.match(
+      assertShows(
         await sign(browser, { election, cause: 'add', person: 'Eve' }),
-        /Give spare letter 1 to Eve/,
+        officeTexts.spares.handOut({ number: 1, name: including('Eve'), isProxy: false }),
       )
       const find = (name: string): Promise<Shown> => browser.send('paper', { election, does: 'find', name })
-      assert.match(words(await find('Ben')), /have removed this person/)
+      assertShows(words(await find('Ben')), texts.spares.removed)
       await browser.send('paper', { election, voter: voterIn(await find('Eve')) })
       await browser.send('strike', {
         ...formFields((await browser.open(`strike?election=${election}`)).text),

@@ -7,7 +7,9 @@ import { elections } from '../../../core/ledger/state/state.ts'
 import { atADesk, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertShows } from '../../support/desk/shows.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { texts } from '../../support/desk/texts.ts'
 import { someEvidence } from '../../support/enrolment/server-evidence.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -39,7 +41,7 @@ describe('a preview that another window has made stale', () => {
         browser.send('draft', { ...editor, ...WRITTEN, 'question-1': 'Pull it down?', does: 'save' }),
       )
       assert.deepEqual(questions(), [])
-      assert.match(fresh.text, /Nothing was signed.*Pull it down/s)
+      assertShows(fresh, texts.signing.changed, 'Pull it down')
       await sign(browser, fresh)
       assert.deepEqual(questions(), ['Pull it down?'])
     }))

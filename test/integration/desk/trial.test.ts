@@ -10,9 +10,10 @@ import { createTrialVoter } from '../../../apps/pages/trial/voter.ts'
 import { openOwnBallots } from '../../../apps/pages/vote/receipts.ts'
 import { atADesk, type DeskBrowser } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, formFields, wholeForm } from '../../support/desk/desk-drafts.ts'
+import { assertShows, pathOf } from '../../support/desk/shows.ts'
+import { letterTexts, texts } from '../../support/desk/texts.ts'
 
 const NOW = Date.parse('2027-03-01T12:00Z')
-const MARK = 'Trial. Nothing here counts.'
 
 const draftsOf = async (browser: DeskBrowser, query = ''): Promise<TrialFile> =>
   JSON.parse((await browser.open(`vote/drafts.json${query}`)).text)
@@ -40,7 +41,7 @@ describe('a draft as voters will see it', () => {
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const page = await browser.open('vote/')
-      assert.match(page.text, new RegExp(`data-mark="${MARK}"`))
+      assertShows(page.text, ['data-mark="', texts.trial.mark])
       const policy = String(page.headers['content-security-policy'])
       for (const rule of [
         "default-src 'none'",
@@ -49,9 +50,10 @@ describe('a draft as voters will see it', () => {
       ])
         assert.ok(policy.split('; ').includes(rule), rule)
       const desk = await browser.open(`draft?election=${election}`)
-      assert.match(
+      assertShows(
         String(desk.headers['content-security-policy']),
-        /frame-src 'self';.*frame-ancestors 'none'/,
+        "frame-src 'self';",
+        "frame-ancestors 'none'",
       )
       assert.ok(desk.text.includes(`src="vote/?election=${election}"`))
       assert.deepEqual(
@@ -59,7 +61,7 @@ describe('a draft as voters will see it', () => {
         (await draftsOf(browser)).elections,
       )
       const results = await browser.open(`vote/results.html?election=${election}`)
-      assert.match(results.text, /A trial has no results/)
+      assertShows(results, texts.trial.noResults)
       assert.ok(results.text.includes(`href="./?election=${election}"`))
     }))
 })
@@ -72,7 +74,7 @@ describe('the trial run', () => {
       assert.ok((await browser.open(`trial?election=${election}`)).text.includes(`href="${link}"`))
       const letter = await browser.open(`trial-letter?election=${election}`)
       assert.ok(letter.text.includes(`<a href="${link}"`))
-      assert.ok(letter.text.includes(`<h1 class="trial">${MARK}</h1>`))
+      assertShows(letter, ['<h1 class="trial">', letterTexts.phrases.trial])
       assert.ok(!letter.text.includes('PRIVATE'))
     }))
 
@@ -92,7 +94,7 @@ describe('the trial run', () => {
           (await from.open(`election?election=${election}`)).text,
         )?.[1]
       assert.equal(await stateOf(browser), '')
-      assert.match((await browser.send('trial', { election })).page, /^election/)
+      assert.equal(pathOf(await browser.send('trial', { election })), 'election')
       const again = await restart()
       assert.equal(await stateOf(again), 'Done')
       const fields = formFields(await wholeForm(again, election))
@@ -107,7 +109,7 @@ describe('the trial run', () => {
     atADesk(async ({ browser }) => {
       const { election = '' } = formFields((await browser.open('new')).text)
       await browser.send('new', { election, template: 'yes-no' })
-      assert.match((await browser.open(`trial?election=${election}`)).page, /^draft/)
+      assert.equal(pathOf(await browser.open(`trial?election=${election}`)), 'draft')
     }))
 })
 

@@ -6,7 +6,9 @@ import { formFields } from '../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { SECOND } from '../../support/desk/registrar.ts'
+import { assertShows, mistakeAt } from '../../support/desk/shows.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
+import { countingTexts, officeTexts, texts, verdictTexts } from '../../support/desk/texts.ts'
 import { ACCEPT, agreeOn } from '../../support/ledger/endings.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -19,10 +21,10 @@ describe('the page that declares', () => {
       const answer = ({ text }: DeskReply, typed: object) =>
         browser.post('declare', { ...formFields(text), ...typed })
       const asking = await browser.open(`declare?election=${election}`)
-      assert.match(shown(asking), /without a struck-off voter: 1.*Void the result/s)
-      assert.match((await answer(asking, { acceptance: '' })).text, /id="acceptance-mistake"/)
+      assertShows(shown(asking), verdictTexts.uncertain.surplus({ number: 1 }), texts.ending.difference.void)
+      assertShows(await answer(asking, { acceptance: '' }), mistakeAt('acceptance'))
       const preview = await answer(await answer(asking, { acceptance: 'A missed tick' }), { 'place-1': '1' })
-      assert.match(shown(preview), /Haddad Provisional.*Order by lot: Haddad, Voss.*A missed tick/s)
+      assertShows(shown(preview), 'Haddad', [officeTexts.declaration.lot, 'Haddad, Voss'], 'A missed tick')
       await browser.sign(preview)
       const { act, reason } = recordOf(chain, election).requests!.waiting[0]!
       assert.deepEqual(act, { ...act, acceptsDifference: true, lots: [{ question: 0, order: [1, 0] }] })
@@ -57,7 +59,7 @@ describe('the ties of a new ranking', () => {
         const { election, press, publish } = await anEditor(scene, 'ranking')
         await press('save', { 'answer-1-1': 'A', 'answer-1-2': 'B', 'answer-1-3': 'C', ...typed })
         const review = await scene.browser.open(`publish?election=${election}`)
-        assert.match(shown(review), hasLot ? /a lot decides it/ : /listed first wins/)
+        assertShows(shown(review), hasLot ? countingTexts.tieRules.lot : countingTexts.tieRules.listed)
         await publish()
         assert.equal(
           /lot\W+true/.test(JSON.stringify(recordOf(scene.chain, election).draft.questions)),

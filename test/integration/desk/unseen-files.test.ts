@@ -1,11 +1,12 @@
 /** A registrar signs no roll of an election whose files the desk cannot show. */
 
-import { strict as assert } from 'node:assert'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { assertLacks, assertShows, fieldNamed, shows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 import { aDocument, aPortrait } from '../../support/ledger/appearance.ts'
 
 describe('the form that signs a roll', () => {
@@ -22,11 +23,11 @@ describe('the form that signs a roll', () => {
           await browser.send('voters', { ...formFields(offered.text), does: 'take' })
           const codes = async (): Promise<string> => (await browser.open(`codes?election=${election}`)).text
           let page = await codes()
-          assert.match(page, /you cannot sign/)
-          assert.doesNotMatch(page, /name="plan"/)
+          assertShows(page, texts.look.unseen)
+          assertLacks(page, fieldNamed('plan'))
           isWithheld = false
-          for (let tries = 0; tries < 20 && page.includes('you cannot sign'); tries++) page = await codes()
-          assert.match(page, /name="plan"/)
+          for (let tries = 0; tries < 20 && shows(page, texts.look.unseen); tries++) page = await codes()
+          assertShows(page, fieldNamed('plan'))
         },
         { lies: { transaction: (bytes) => (isWithheld ? undefined : bytes) } },
       )

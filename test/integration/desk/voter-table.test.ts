@@ -10,6 +10,8 @@ import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { ELECTION, withMail } from '../../support/desk/mail-desk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 
 const LIST = `Name,Member number,E-mail,Street,City
 Ada,11,ada@a.example,Long Road 1,Athens
@@ -44,7 +46,7 @@ describe('the table of all voters', () => {
       assert.deepEqual(rowsOf(await find({ search: 'hill ZOË' })), [rows[5]])
       assert.deepEqual(rowsOf(await find({ search: 'hill zoé' })), [rows[5]])
       assert.deepEqual(rowsOf(await find({ search: 'ada', only: 'sameEmail' })), [rows[1]])
-      assert.match((await find({ search: 'Eve' })).text, /No voter matches/)
+      assertShows(await find({ search: 'Eve' }), texts.table.none)
       const code = await find({ search: 'aB3de-fGh4jk' })
       assert.deepEqual([code.status, code.text.includes('aB3de')], [422, false])
     }))
@@ -54,9 +56,9 @@ describe('the table of all voters', () => {
       const election = await aDraftAtTheDesk(browser)
       const { seen = '' } = formFields((await previewList(browser, { election, pasted: LIST })).text)
       await browser.send('voters', { election, does: 'discard' })
-      assert.doesNotMatch(`${readdirSync(join(folder, 'elections', election))}`, /voters-/)
+      assertLacks(`${readdirSync(join(folder, 'elections', election))}`, 'voters-')
       await previewList(browser, { election, pasted: numbered(2) })
-      assert.match((await browser.send('voters', { election, does: 'take', seen })).text, /Is this right/)
+      assertShows(await browser.send('voters', { election, does: 'take', seen }), texts.voters.isRight)
     }))
 
   it('has pages, and knows which batch has the letter of a voter', () =>
@@ -64,7 +66,7 @@ describe('the table of all voters', () => {
       const election = ELECTION
       await browser.send('letters', { election, page: 'https://vote.example/' })
       await browser.send('letters', { election, does: 'printed', batch: '2' })
-      assert.match((await browser.open(`letters-file?election=${election}&batch=2`)).text, /Voter 501/)
+      assertShows(await browser.open(`letters-file?election=${election}&batch=2`), 'Voter 501')
       const rowsAt = async (page: string) => rowsOf(await browser.send('all-voters', { election, page }))
       assert.equal((await rowsAt('x')).length, 100)
       assert.equal((await rowsAt('5')).at(-1), '501 Voter 500 Code made Letter not printed')

@@ -9,8 +9,10 @@ import { formFields } from '../../support/desk/desk-drafts.ts'
 import { assertVerifies } from '../../support/desk/dossier.ts'
 import { agreeOnTotals, duePages } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
+import { assertLacks, assertShows, mistakeAt } from '../../support/desk/shows.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
+import { changeTexts, officeTexts, texts, verdictTexts } from '../../support/desk/texts.ts'
 import { agreeOn, CANCEL, declaring } from '../../support/ledger/endings.ts'
 import { recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
@@ -30,33 +32,50 @@ describe('the end of several ballot papers', () => {
     atADesk(async ({ browser, chain, restart }) => {
       const { id, uuids } = aClosedTown(chain)
       const page = shown(await browser.open(`release?election=${id}`))
-      assert.match(page, /struck off Paper ballots Mayor .* 0 0 7 7 North ward .* 5 5 South.*Referendum/)
-      assert.doesNotMatch(page, /Deadline|≠/)
+      assertShows(
+        page,
+        [changeTexts.reconciliation.rows.paperBallots, 'Mayor'],
+        ' 0 0 7 7 North ward ',
+        ' 5 5 South',
+        'Referendum',
+      )
+      assertLacks(page, texts.deadlines.plain(), officeTexts.signing.deadline, '≠')
       agreeOn(chain, uuids[0]!, CANCEL)
       const held = await (await restart()).open(`release?election=${id}`)
       assert.deepEqual(
         [problemCodes(held), signingForm(held.text)],
         [['paper-cancelled', 'left-out'], undefined],
       )
-      assert.match(shown(held), /Mayor Cancelled Your signature does not cover this/)
+      assertShows(shown(held), ['Mayor', texts.elections.cancelled, officeTexts.request.leftOut])
       agreeOnTotals(chain, uuids[1]!, 2, 2)
-      assert.match(shown(await (await restart()).open(`release?election=${id}`)), / 5 ≠ 4 South/)
+      assertShows(shown(await (await restart()).open(`release?election=${id}`)), '5 ≠ 4 South')
     }))
 
   it('has one recount, and all lots on one form', () =>
     atADesk(async ({ browser, chain }) => {
       const { id: election, uuids } = aCountedTown(chain)
       const recounted = shown(await browser.send('result', { election }))
-      assert.match(recounted, /result is provisional.*Tie, not decided.*Eva Frost.*is right\. Record the lot/)
+      assertShows(
+        recounted,
+        verdictTexts.provisional,
+        verdictTexts.overview.tie,
+        'Eva Frost',
+        texts.afterwards.result.isSound,
+        texts.elections.tasks.lot,
+      )
       assert.deepEqual(await duePages(browser, election), ['declare'])
       const form = {
         ...formFields((await browser.open(`declare?election=${election}`)).text),
         'place-1': '1',
       }
       const half = await browser.post('declare', form)
-      assert.match(half.text, /value="1" selected.*id="tie-2-place-1-mistake"/s)
+      assertShows(half, 'value="1" selected', mistakeAt('tie-2-place-1'))
       const preview = await browser.post('declare', { ...form, 'tie-2-place-1': '0' })
-      assert.match(shown(preview), /by lot: Omar Haddad, Katherine Voss.*by lot: Ada Birch, Ben Cole/)
+      assertShows(
+        shown(preview),
+        [officeTexts.declaration.lot, 'Omar Haddad, Katherine Voss'],
+        [officeTexts.declaration.lot, 'Ada Birch, Ben Cole'],
+      )
       await browser.sign(preview)
       assert.deepEqual(askedLots(chain, uuids), ['1,0', '0,1', '', ''])
     }))
@@ -66,7 +85,7 @@ describe('the end of several ballot papers', () => {
       const { id, uuids } = aCountedTown(chain)
       const form = formFields((await browser.open(`declare?election=${id}`)).text)
       const preview = await browser.post('declare', { ...form, 'place-1': '0', does: 'later' })
-      assert.match(shown(preview), /North ward.*does not cover this.*South ward/)
+      assertShows(shown(preview), 'North ward', officeTexts.request.leftOut, 'South ward')
       await browser.sign(preview)
       assert.deepEqual(askedLots(chain, uuids), ['0,1', undefined, '', ''])
       agreeOn(chain, uuids.slice(2), declaring())
@@ -88,7 +107,7 @@ describe('the end of several ballot papers', () => {
       assert.equal(shown(file).match(/registrar 1 \(Signature\) registrar 2 \(Signature\)/g)?.length, 5)
       assert.equal((await verifyDeclaration(file.text, chain)).difference, undefined)
       assert.ok((await verifyDeclaration(file.text.replace('2 / 3', '3 / 3'), chain)).difference)
-      assert.match(shown(await browser.send('declaration', { election })), /Open the report/)
+      assertShows(shown(await browser.send('declaration', { election })), texts.afterwards.result.openReport)
       const report = shown(await browser.open(`kept?election=${election}&file=report.html`))
       assert.match(report, /4 of 4\. The vote at a glance.*Katherine Voss Elected A lot decided/)
       for (const shared of [/If plans change/g, /Declaration of the result\./g, /It is final/g])

@@ -5,6 +5,8 @@
 import { strict as assert } from 'node:assert'
 import type { DeskBrowser } from '../../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
+import { assertLacks, assertShows } from '../../support/desk/shows.ts'
+import { texts } from '../../support/desk/texts.ts'
 
 const LIST = 'Name;E-mail\nAda;ada@athens.example\n'
 
@@ -19,9 +21,9 @@ async function saveTwice(
   const before = beforeIn((await browser.open(address)).text)
   assert.notEqual(before, '', page)
   const saved = await browser.send(page, { ...fields, before, [name]: first })
-  assert.doesNotMatch(saved.text, /changed in another window/, page)
+  assertLacks(saved, texts.changedElsewhere, texts.mail.changedElsewhere)
   const late = await browser.send(page, { ...fields, before, [name]: second })
-  assert.match(late.text, /This was changed in another window/, page)
+  assertShows(late, texts.changedElsewhere)
   assert.ok(late.text.includes(second), `${page} has lost what was typed`)
   assert.ok(!(await browser.open(address)).text.includes(second), `${page} has saved it all the same`)
   await browser.send(page, { ...fields, before: beforeIn(late.text), [name]: second })

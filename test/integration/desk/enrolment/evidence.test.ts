@@ -13,6 +13,8 @@ import { atADesk, type DeskBrowser } from '../../../support/desk/desk.ts'
 import { type EnrolmentClerk, withEnrolmentClerk } from '../../../support/desk/enrolment-clerk.ts'
 import { bringList } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows, including } from '../../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../../support/desk/texts.ts'
 import { CLOSES_AT, FINAL, fileOf, partOf, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
 import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
 import { groupedExchanges } from '../../../support/ledger/exchanges.ts'
@@ -58,9 +60,9 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const [honest, invented] = [await evidence(['ada']), await evidence(['ada', 'ben', 'cy'])]
       const lone = await bring(fileOf(3, invented, { registrar: 'All of them', terms: { opensAt: 1 } }))
-      assert.doesNotMatch(lone, /All of them|Review and sign/)
+      assertLacks(lone, 'All of them', texts.enrolment.review)
       assert.equal(await signs({ complete: 'yes' }), false)
-      assert.match(await bring(fileOf(1, honest)), /different settings/)
+      assertShows(await bring(fileOf(1, honest)), texts.errors['terms-differ'])
       assert.equal(await signs({ complete: 'yes' }), false)
       assert.match(
         await bring(fileOf(2, honest)),
@@ -75,13 +77,13 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       for (const number of [1, 2, 3]) await bring(fileOf(number, file))
       await takeList(THREE_VOTERS.replace('Cy;cy@x.example\n', ''))
       assert.deepEqual([await signs(), await signs()], [false, true])
-      assert.doesNotMatch(await readFile(join(path, 'credentials', 'register.csv'), 'utf8'), /Cy/)
+      assertLacks(await readFile(join(path, 'credentials', 'register.csv'), 'utf8'), 'Cy')
     }))
 
   it('takes the word of the clerk, not of a file, that the election has one desk', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const page = await bring(fileOf(3, await evidence(['ada']), { terms: { audiences: ['desk'] } }))
-      assert.match(page, /before enrolment ended: registrar 1, registrar 2/)
+      assertShows(page, texts.enrolment.awaited({ names: including('registrar 1, registrar 2') }))
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
     }))
 
@@ -89,11 +91,11 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       await bring(fileOf(1, honest))
-      assert.match(
+      assertShows(
         await bring(fileOf(3, honest, { providerKeys: [] })),
-        /before enrolment ended: registrar 2/,
+        texts.enrolment.awaited({ names: including('registrar 2') }),
       )
-      assert.match(await bring(fileOf(2, honest)), /1 of 3 voters/)
+      assertShows(await bring(fileOf(2, honest)), officeTexts.roll.enrolled({ enrolled: 1, eligible: 3 }))
       assert.equal(await signs(), true)
     }))
 
@@ -101,7 +103,7 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'], Date.now() + DAY_MS)
       for (const number of [1, 2]) await bring(fileOf(number, honest))
-      assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1 } })), /Voters can log in until/)
+      assertShows(await bring(fileOf(3, honest, { terms: { closesAt: 1 } })), texts.enrolment.until())
       assert.equal(await signs({ complete: 'yes' }), false)
     }))
 
@@ -111,7 +113,7 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       for (const number of [1, 2]) await bring(fileOf(number, honest))
       const brought = Object.fromEntries([1, 2].map((number) => [toHex(keyOf(`registrar ${number}`)), 1]))
       await changeCount(path, (stored) => ({ ...stored, at: 1, brought }))
-      assert.match(await bring(fileOf(3, honest)), /these files were made too early/)
+      assertShows(await bring(fileOf(3, honest)), texts.enrolment.bringAgain())
       assert.equal(await signs({ complete: 'yes' }), false)
       await bring(fileOf(1, honest))
       assert.deepEqual([await signs(), await signs({ complete: 'yes' })], [false, true])
@@ -129,8 +131,12 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       const [final, interim] = [await evidence(['ada', 'ben']), await evidence(['ada'])]
       await bring(fileOf(2, final))
       for (const exportedAt of [Date.now() - 2 * DAY_MS, undefined])
-        assert.match(await bring(fileOf(2, interim, { exportedAt })), /newer file.*2 of 3 voters/s)
-      assert.doesNotMatch(await bring(fileOf(2, final)), /did not work/)
+        assertShows(
+          await bring(fileOf(2, interim, { exportedAt })),
+          texts.errors['evidence-older'],
+          officeTexts.roll.enrolled({ enrolled: 2, eligible: 3 }),
+        )
+      assertLacks(await bring(fileOf(2, final)), texts.failedAt())
     }))
 
   it('awaits a desk whose file was exported while late entries could come, whatever its settings', () =>
@@ -141,7 +147,7 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       for (const number of [1, 3]) await bring(fileOf(number, honest))
       for (const terms of [{}, { opensAt: 1 }]) {
         const page = await bring(fileOf(2, honest, { exportedAt, terms }))
-        assert.match(page, /before enrolment ended: registrar 2/)
+        assertShows(page, texts.enrolment.awaited({ names: including('registrar 2') }))
         assert.equal(await signs(), false)
       }
       await bring(fileOf(2, honest, { exportedAt: exportedAt + 1 }))
@@ -159,9 +165,9 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
       for (const number of [1, 3]) await bring(fileOf(number, honest))
-      assert.match(
+      assertShows(
         await bring(fileOf(2, honest, { exportedAt: undefined })),
-        /before enrolment ended: registrar 2/,
+        texts.enrolment.awaited({ names: including('registrar 2') }),
       )
       assert.equal(await signs({ complete: 'yes' }), true)
     }))
@@ -169,7 +175,7 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
   it('goes on working after huge texts, broken characters and times beyond the calendar', () =>
     withClerk(async ({ path, evidence, bring, signs }) => {
       const honest = await evidence(['ada'])
-      assert.match(await bring(fileOf(3, honest, { terms: { closesAt: 1e300 } })), /Import this file/)
+      assertShows(await bring(fileOf(3, honest, { terms: { closesAt: 1e300 } })), texts.enrolment.bring)
       for (const number of [1, 2]) await bring(fileOf(number, honest))
       const many = Array.from({ length: 500 }, (_, i) => ({ kty: 'EC', x: `${i}`, kid: '\ud800<b>' }))
       const providerKeys = [{ kty: 'EC', kid: 'k'.repeat(2_200_000) }, { kty: 'RSA', n: 'NESTED' }, ...many]
@@ -184,7 +190,10 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       const own = fileOf(1, honest)
       await bring(own)
       await bring(fileOf(2, honest))
-      assert.match(await bring(Buffer.from(own.toString().replace('"third"', '"other"'))), /damaged/)
+      assertShows(
+        await bring(Buffer.from(own.toString().replace('"third"', '"other"'))),
+        texts.errors['evidence-invalid'],
+      )
       assert.equal(await signs({ complete: 'yes' }), true)
     }))
 
@@ -242,8 +251,8 @@ describe('a new count at the moment of signing', () => {
     withLogInFiles(async ({ honest, third, bring, takeList, sign }) => {
       await bring(...honest, third([ADA, BEN]))
       await takeList(THREE_VOTERS.replace('Ben;', 'Benno;'))
-      assert.match(await sign(), /Benno.*Review and sign/s)
-      assert.doesNotMatch(await sign(), /Review and sign/)
+      assertShows(await sign(), 'Benno', texts.enrolment.review)
+      assertLacks(await sign(), texts.enrolment.review)
     }))
 })
 
@@ -260,9 +269,11 @@ describe('a final file that stops the count', () => {
         /could not combine the files.*\w{40} of registrar 3.*Remove a registrar/s,
       )
       await remove('registrar 3')
-      assert.match(
+      assertShows(
         await bring(honest[1]!),
-        /1 of 3 voters.*before enrolment ended: registrar 3.*imported all the files/s,
+        officeTexts.roll.enrolled({ enrolled: 1, eligible: 3 }),
+        texts.enrolment.awaited({ names: including('registrar 3') }),
+        texts.enrolment.complete,
       )
       await bring(third([CY]))
       await othersSign([...honest, third([CY])], 'registrar 2')
@@ -273,8 +284,8 @@ describe('a final file that stops the count', () => {
   it('leaves no count behind if it was the only one', () =>
     withLogInFiles(async ({ third, bring, remove, path }) => {
       await bring(third([BEN]))
-      assert.match(await remove('registrar 1'), /1 of 3 voters/)
-      assert.doesNotMatch(await remove('registrar 3'), /of 3 voters/)
+      assertShows(await remove('registrar 1'), officeTexts.roll.enrolled({ enrolled: 1, eligible: 3 }))
+      assertLacks(await remove('registrar 3'), officeTexts.roll.enrolled())
       assert.deepEqual(await readdir(join(path, 'enrolment')), [])
     }))
 })
@@ -285,7 +296,7 @@ describe('a desk that did not draft the election', () => {
       const draft = aDraft({ registrars: [keyOf('registrar 1')], registrarThreshold: 1 })
       extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
       const { text } = await browser.open(`election?election=${draft.uuid}`)
-      assert.match(text, /Other tasks<\/summary>.*<p><a href="enrolment\?/s)
+      assertShows(text, texts.elections.others, '<p><a href="enrolment?')
     }))
 })
 
@@ -294,21 +305,22 @@ describe('two different files of one enrolment server', () => {
     withLogInFiles(async ({ honest, third, bring, sign, othersSign, browser, accepted, path }) => {
       const [own, other] = [third([BEN, CY], FINAL + 1), third([BEN])]
       await bring(...honest, own)
-      assert.doesNotMatch(await sign(), /different list|Review and sign/)
+      assertLacks(await sign(), texts.enrolment.otherSigned(), texts.enrolment.review)
       await othersSign([...honest, own, other], 'registrar 2')
       const page = await bring(honest[0]!)
-      assert.match(page, /signed a different list: registrar 2/)
+      assertShows(page, texts.enrolment.otherSigned({ names: including('registrar 2') }))
       const links = [...page.matchAll(/href="(evidence\?[^"]+)"/g)].map(([, to]) => to!.replace('&amp;', '&'))
       const saved = await Promise.all(links.map(async (link) => toHex((await browser.open(link)).bytes)))
       assert.deepEqual(saved.sort(), [...honest, own].map(toHex).sort())
-      assert.match(
+      assertShows(
         await bring(other),
-        /after enrolment ended: registrar 3.*Their files do not count.*1 of 3 voters/s,
+        texts.enrolment.leftOut({ names: including('registrar 3') }),
+        officeTexts.roll.enrolled({ enrolled: 1, eligible: 3 }),
       )
       await sign()
       assert.equal(accepted(), 1)
       const kept = Object.create(ElectionFolder.prototype, { path: { value: path } }) as ElectionFolder
-      assert.doesNotMatch(await readFile(join(kept.credentials, 'register.csv'), 'utf8'), /Ben/)
+      assertLacks(await readFile(join(kept.credentials, 'register.csv'), 'utf8'), 'Ben')
     }))
 
   it('do not let the file of one desk alone give the names of an accepted roll', () =>
@@ -322,9 +334,9 @@ describe('two different files of one enrolment server', () => {
     withHiddenFiles(async ({ honest, third, bring, othersSign, paperPeople }) => {
       const other = third([CY])
       await othersSign([...honest, other], 'registrar 2', 'registrar 3')
-      assert.match(await bring(...honest, third([BEN], FINAL + 1)), /accepted a list that does not match/)
+      assertShows(await bring(...honest, third([BEN], FINAL + 1)), texts.enrolment.otherAccepted)
       assert.equal(await paperPeople(), undefined)
-      assert.doesNotMatch(await bring(other), /accepted a list that does not match/)
+      assertLacks(await bring(other), texts.enrolment.otherAccepted)
       assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])
       await bring(third([BEN, CY], FINAL + 2))
       assert.deepEqual(await paperPeople(), ['Ada', 'Cy'])
@@ -365,6 +377,6 @@ describe('gaps in the exchanges: a clerk at the desk', () => {
     atADesk(async ({ browser, chain }) => {
       const text = await signingPage(browser, chain)
       assert.match(text, /no exchange for some voters.*Votes per voter: 7, 5\..*Sign and publish/s)
-      assert.match(text, /Sizes of the small groups: 2\..*Sign and publish/s)
+      assertShows(text, officeTexts.roll.problems['small-groups']({ sizes: 2 }), officeTexts.roll.publish)
     }, NETWORK))
 })

@@ -9,6 +9,8 @@ import { exchangeIn, groupOf } from '../../../../core/election/exchange/exchange
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { type EnrolmentClerk, withEnrolmentClerk } from '../../../support/desk/enrolment-clerk.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
+import { assertShows, fieldNamed, including } from '../../../support/desk/shows.ts'
+import { texts } from '../../../support/desk/texts.ts'
 import { CLOSES_AT, signedFile } from '../../../support/enrolment/evidence-files.ts'
 import { anExchangedEntry } from '../../../support/enrolment/log-in-entries.ts'
 import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
@@ -142,7 +144,7 @@ describe('a person whose number of votes is corrected after the roll of the old 
       assert.equal(coSign(1), 2)
       await takeList(LIST.replace('ben@x.example;1', 'ben@x.example;5'))
       await sign()
-      assert.match(await bring(file(1, both)), /Ben/)
+      assertShows(await bring(file(1, both)), 'Ben')
       await sign()
       assert.equal(coSign(5), 1)
     }))
@@ -158,7 +160,7 @@ describe('a reserve that is not needed', () => {
     }))
 })
 
-const QUESTION = /name="complete"/
+const QUESTION = fieldNamed('complete')
 
 describe('an accepted roll of one group of an exchange', () => {
   it('does not make a clerk drop an honest desk from the roll of another group', () =>
@@ -176,7 +178,7 @@ describe('an accepted roll of one group of an exchange', () => {
       const [ada, cy] = [await entry('ada'), await entry('cy')]
       const files = [file(1, [ada, await entry('ben'), cy]), file(3, [ada, await entry('ben', 2000), cy])]
       await accept(5, files)
-      assert.match(await bring(...files), QUESTION)
+      assertShows(await bring(...files), QUESTION)
       await sign()
       assert.equal(coSign(1), undefined)
     }))
@@ -186,7 +188,7 @@ describe('an accepted roll of one group of an exchange', () => {
       const cy = await entry('cy')
       const files = [file(1, [cy]), file(3, [cy])]
       await accept(5, files)
-      assert.match(await bring(...files), QUESTION)
+      assertShows(await bring(...files), QUESTION)
     }))
 
   it('keeps its register when a later file puts another name beside a key', () =>
@@ -217,7 +219,7 @@ describe('an accepted roll of one group of an exchange', () => {
       const [withBen, withHal] = [file(3, [await entry('ben')]), file(3, [await entry('hal')])]
       await accept(1, [...honest, withBen])
       await accept(5, [...honest, withHal])
-      assert.match(await bring(...honest, withBen), /accepted a list that does not match/)
+      assertShows(await bring(...honest, withBen), texts.enrolment.otherAccepted)
       assert.deepEqual(await paperPeople(), ['Ada', 'Ben'])
       await bring(withHal)
       assert.deepEqual(await paperPeople(), ['Ada', 'Ben', 'Cy', 'Hal'])
@@ -256,7 +258,7 @@ describe('an outvoted file with a later end of enrolment', () => {
       const ada = await entry('ada')
       const extended = file(1, [ada], CLOSES_AT + 90_000_000, CLOSES_AT + 86_400_000)
       const page = await bring(extended, file(2, [ada]), file(3, [ada]))
-      assert.match(page, /before enrolment ended: [^<]*, /)
+      assertShows(page, texts.enrolment.awaited({ names: including(', ') }))
       await sign()
       assert.equal(coSign(1), undefined)
       await sign({ complete: 'yes' })
@@ -270,7 +272,7 @@ describe('a roll that the ledger refuses', () => {
       const all = [await entry('ada'), await entry('cy')]
       exhaust(1)
       await bring(file(1, all), file(2, all), file(3, all))
-      assert.match(await sign(), /replaced its roll 8 times/)
+      assertShows(await sign(), 'roll-invalid', 8)
       assert.deepEqual([coSign(1), coSign(5)], [undefined, 1])
     }))
 })
@@ -349,7 +351,7 @@ describe('a person whom a later file moves to another group', () => {
     withTwoGroups(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.accept(0, [...honest, undated])
-      assert.match(await clerk.bring(...honest, later), QUESTION)
+      assertShows(await clerk.bring(...honest, later), QUESTION)
       await clerk.sign()
       assert.equal(clerk.coSign(1), undefined)
     }))

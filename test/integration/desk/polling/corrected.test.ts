@@ -22,7 +22,9 @@ import {
 } from '../../../support/desk/corrections.ts'
 import { strike } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows, including } from '../../../support/desk/shows.ts'
 import { LIST, withSpares } from '../../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../../support/desk/texts.ts'
 import { aChain, anOpenElection, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const withPapersOpen = sharedScene<[PapersScene]>(withOpenPapers)
@@ -90,17 +92,21 @@ describe('a corrected copy', () => {
       const copy = await scene.correct()
       await makeCodes(scene, copy, LIST)
       await answer(scene, copy, copy, 'carry')
-      assert.match(await see(scene, 'paper', copy), /2 names are still to be found.*Zed.*Yan/s)
+      assertShows(await see(scene, 'paper', copy), texts.paper.toFind({ count: 2 }), 'Zed', 'Yan')
       // A task names its voter only while the register is unlocked.
       assert.match(await see(scene, 'election', copy), /href="letters[^>]*>Give spare letter 1 to Ada/)
       const browser = await scene.restart()
       for (const unclear of ['Zed', 'Yan'])
         await browser.send('paper', { election: copy, does: 'drop', unclear })
       const tasks = async (): Promise<string> => (await browser.open(`election?election=${copy}`)).text
-      assert.match(await tasks(), /counted twice.*Give spare letter 1 to .*Ada/s)
+      assertShows(
+        await tasks(),
+        texts.paper.atRisk({ count: 1 }),
+        officeTexts.spares.handOut({ number: 1, name: including('Ada'), isProxy: false }),
+      )
       const { progress } = new ElectionFolder({ path: folder } as never, copy)
       await progress.change((before) => ({ ...before, needsLetters: true }))
-      assert.doesNotMatch(await tasks(), /Give spare letter/)
+      assertLacks(await tasks(), officeTexts.spares.handOut())
     }))
 
   it('does not bring back a voter who is removed after a replacement', () =>
@@ -118,7 +124,7 @@ describe('a corrected copy', () => {
         ...registerOf(scene, copy),
       )
       const { text } = await (await scene.restart()).send('paper', { election, does: 'find', name: 'Cy' })
-      assert.match(text, /have removed/)
+      assertShows(text, texts.spares.removed)
     }))
 })
 
@@ -131,6 +137,11 @@ describe('an act that is partly made', () => {
         (await browser.open(`strike?election=${scene.id}`)).text,
         /2 of these must sign.*registrar 2.*Deadline/s,
       )
-      assert.match(await strike(browser, scene.id), /Send your file.*value="take-over".*view=handover/s)
+      assertShows(
+        await strike(browser, scene.id),
+        texts.paper.turn({ turn: 'swap' }),
+        'value="take-over"',
+        'view=handover',
+      )
     }))
 })

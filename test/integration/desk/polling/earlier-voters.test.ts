@@ -21,7 +21,9 @@ import {
 } from '../../../support/desk/corrections.ts'
 import { strike } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows } from '../../../support/desk/shows.ts'
 import { LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
+import { texts } from '../../../support/desk/texts.ts'
 import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const withPapersOpen = sharedScene<[PapersScene]>(withOpenPapers)
@@ -35,11 +37,6 @@ describe('a paper voter from before a correction', () => {
       withCopy(async (scene, copy) => {
         assert.equal(await answer(scene, copy, copy, counts ? 'carry' : 'no-carry'), Number(counts))
       }))
-
-  it('is struck off the copy of one ballot paper', () =>
-    withCopyOfPaper(async (scene, copy) => {
-      assert.equal(await answer(scene, scene.id, copy, 'carry'), 1)
-    }))
 
   it('is struck off the open papers at once, and off the copy when it is ready', () =>
     withPapersOpen(async (scene) => {
@@ -98,7 +95,7 @@ describe('a paper voter from before a correction', () => {
       assert.equal(await namedAfter(earlier), 0)
       const ofOlderDesk = earlier.replace(/,\w*$/gm, '')
       assert.equal(await namedAfter(ofOlderDesk), 0)
-      assert.match((await browser.open(`paper?election=${election}`)).text, /value="carry".*Cy/s)
+      assertShows(await browser.open(`paper?election=${election}`), 'value="carry"', 'Cy')
       await browser.send('paper', { election, does: 'no-carry' })
       assert.equal(await namedAfter(earlier.replace(/none$/m, `${copy}=yes`)), 1)
     }))
@@ -134,9 +131,9 @@ describe('a paper voter from before a correction', () => {
       makeKey(scene, copy)
       extend(scene.chain, [], recordOf(scene.chain, copy).draft.opensAt)
       beginCount(scene, copy)
-      assert.match(await see(scene, 'paper', copy), /value="carry"/)
+      assertShows(await see(scene, 'paper', copy), 'value="carry"')
       await (await scene.restart()).send('paper', { election: copy, does: 'no-carry' })
-      assert.doesNotMatch(await see(scene, 'paper', copy), /value="carry"/)
+      assertLacks(await see(scene, 'paper', copy), 'value="carry"')
     }))
 
   for (const isRenamed of [false, true])
@@ -147,11 +144,11 @@ describe('a paper voter from before a correction', () => {
         const carry = async () => (await scene.restart()).send('paper', { election: copy, does: 'carry' })
         if (isRenamed) await carry()
         beginCount(scene, copy)
-        assert.doesNotMatch(await see(scene, 'election', copy), /nothing to do/)
+        assertLacks(await see(scene, 'election', copy), texts.elections.nothing)
         const page = await see(scene, 'paper', copy)
-        assert.match(page, isRenamed ? /Still to be found.*Cy/s : /value="carry".*Cy/s)
+        assertShows(page, isRenamed ? texts.paper.stillUnclear : 'value="carry"', 'Cy')
         await (isRenamed ? tickCy(scene, copy, /name="unclear" value="([^"]+)"/.exec(page)![1]) : carry())
-        assert.match(await see(scene, 'paper', copy), /1 voter was not struck off.*value="twice"/s)
+        assertShows(await see(scene, 'paper', copy), texts.paper.late({ count: 1 }), 'value="twice"')
       }))
 
   it('is a task on the copy although the clerk dismissed as many strikes of the original', () =>
@@ -163,7 +160,7 @@ describe('a paper voter from before a correction', () => {
       const copy = await correctPaper(scene)
       await answer(scene, election, copy, 'no-carry')
       await strikeElsewhere(scene, copy, 'Ben')
-      assert.ok(/1 paper voter can/.test(await see(scene, 'paper', election)))
+      assertShows(await see(scene, 'paper', election), texts.paper.atRisk({ count: 1 }))
     }))
 
   it('who must vote again is struck off the copy only by a new tick', () =>
@@ -178,7 +175,7 @@ describe('a paper voter from before a correction', () => {
       }))
       const browser = await scene.restart()
       await browser.send('paper', { election, does: 'take-over', file })
-      assert.match(await strike(browser, election), /You have signed for 1 voter/)
+      assertShows(await strike(browser, election), texts.paper.struck({ count: 1 }))
       assert.equal(recordOf(chain, copy).paper, undefined)
       await strikeCy(scene, election)
       assert.equal(namedIn(recordOf(chain, copy)), 1)

@@ -24,7 +24,9 @@ import { PASSPHRASE } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { strike } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows } from '../../../support/desk/shows.ts'
 import { LIST, type SparesScene } from '../../../support/desk/spares.ts'
+import { texts } from '../../../support/desk/texts.ts'
 import { recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 describe('a list that comes after paper ballots were ruled out', () => {
@@ -55,10 +57,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
   it('strikes off no earlier voter whose name has changed', () =>
     withCopyFor(
       async (scene, copy) => {
-        assert.match(
-          await bring(scene, copy, 'No', 'Cy Lee', 'Ben'),
-          /a list of only the people who voted after/,
-        )
+        assertShows(await bring(scene, copy, 'No', 'Cy Lee', 'Ben'), texts.paper.laterList())
         await bring(scene, copy, 'Yes', 'Ben')
         assert.deepEqual(await namedAfterSigning(scene, copy), [1])
       },
@@ -67,8 +66,8 @@ describe('a list that comes after paper ballots were ruled out', () => {
 
   it('leaves an unclear name to search for only after the answer Yes', () =>
     withCopy(async (scene, copy) => {
-      assert.doesNotMatch(await bring(scene, copy, 'No', 'Sy'), /Still to be found/)
-      assert.match(await bring(scene, copy, 'Yes', 'Sy'), /Still to be found/)
+      assertLacks(await bring(scene, copy, 'No', 'Sy'), texts.paper.stillUnclear)
+      assertShows(await bring(scene, copy, 'Yes', 'Sy'), texts.paper.stillUnclear)
       await tickCy(scene, copy, 'Sy')
       assert.deepEqual(await namedAfterSigning(scene, copy), [1])
     }))
@@ -79,11 +78,11 @@ describe('a list that comes after paper ballots were ruled out', () => {
       const browser = await scene.restart()
       const first = await preview(browser, election, 'Ben')
       const second = await preview(browser, election, 'Cy', 'Ben', 'Ada')
-      assert.doesNotMatch(second, /All voted before/)
-      assert.match(await press(browser, first, 'Yes'), /Did everybody on this list vote after/)
+      assertLacks(second, texts.paper.allBefore())
+      assertShows(await press(browser, first, 'Yes'), texts.paper.whenQuestion())
       await browser.send('paper', { election, does: 'take', seen: formFields(second).seen! })
       await browser.send('paper', { election, does: 'take', seen: formFields(second).seen!, since: '0' })
-      assert.match(await press(browser, second, 'No'), /Nobody is to be struck off now/)
+      assertShows(await press(browser, second, 'No'), texts.paper.nobodyWaiting)
     }))
 
   it('strikes off a voter who has voted on paper again, despite unknown fields in the file', () =>
@@ -114,7 +113,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       const second = await correct(scene, first)
       makeKey(scene, second)
       const browser = await scene.restart()
-      assert.match(await preview(browser, second, 'Ben'), /value="no-carry"/)
+      assertShows(await preview(browser, second, 'Ben'), 'value="no-carry"')
       const { text } = await browser.send('paper', { election: second, does: 'no-carry' })
       assert.match(text, new RegExp(`value="${draftedAt(recordOf(scene.chain, second))}"[^>]*>Yes`))
     }))
@@ -122,12 +121,13 @@ describe('a list that comes after paper ballots were ruled out', () => {
   it('strikes earlier voters off the other ballot papers, and later ones off the copy, too', () =>
     withCopyOfPaper(async (scene, copy) => {
       const { id } = scene
-      assert.match(
+      assertShows(
         await bring(scene, id, 'No', 'Cy', 'Ben'),
-        /Nobody is to be struck off now.*separate lists/s,
+        texts.paper.nobodyWaiting,
+        texts.paper.splitList(),
       )
       await bring(scene, id, 'All voted before', 'Cy', 'Ben')
-      assert.match(await strike(await scene.restart(), id), /signed for 2 voters/)
+      assertShows(await strike(await scene.restart(), id), texts.paper.struck({ count: 2 }))
       assert.equal(namedIn(recordOf(scene.chain, copy)), 0)
       await bring(scene, id, 'Yes', 'Cy')
       assert.deepEqual(await namedAfterSigning(scene, id, [copy]), [1])
@@ -145,7 +145,7 @@ describe('a list that comes after paper ballots were ruled out', () => {
       await tickCy(scene, id, later)
       assert.deepEqual(await namedAfterSigning(scene, id, [copy]), [1])
       await bring(scene, id, 'All voted before', 'Zed')
-      assert.match(await strike(await tickCy(scene, id, 'Zed', 'Ben'), id), /signed for 2 voters/)
+      assertShows(await strike(await tickCy(scene, id, 'Zed', 'Ben'), id), texts.paper.struck({ count: 2 }))
       assert.equal(namedIn(recordOf(scene.chain, copy)), 1)
     }))
 
@@ -156,9 +156,9 @@ describe('a list that comes after paper ballots were ruled out', () => {
       const stale = await preview(await scene.restart(), election, 'Zed', 'Ben')
       makeKey(scene, await correctPaper(scene))
       const browser = await scene.restart()
-      assert.match(await press(browser, stale, 'Add'), /value="carry"/)
+      assertShows(await press(browser, stale, 'Add'), 'value="carry"')
       const { text } = await browser.send('paper', { election, does: 'no-carry' })
-      assert.match(text, /Did everybody on this list vote after/)
+      assertShows(text, texts.paper.whenQuestion())
     }))
 
   it('can be from between the corrections of two ballot papers', () =>

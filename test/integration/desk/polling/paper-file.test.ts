@@ -29,7 +29,9 @@ import { type DeskBrowser, PASSPHRASE as passphrase } from '../../../support/des
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { agreeToColumns } from '../../../support/desk/lists.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
+import { assertLacks, assertShows } from '../../../support/desk/shows.ts'
 import { codesIn } from '../../../support/desk/spares.ts'
+import { texts } from '../../../support/desk/texts.ts'
 import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
 import {
   beleniosOf,
@@ -140,8 +142,8 @@ describe('paper voters of several ballot papers', () => {
         await change(scene, 'remove', scene.id, 'Ben', '--register', zip)
         const file = await strike(scene, 'Name\nBen\nCy\n')
         assert.equal(namedIn(scene.records()[0]!), 1)
-        assert.match(file, /Cy/)
-        assert.doesNotMatch(file, /Ben/)
+        assertShows(file, 'Cy')
+        assertLacks(file, 'Ben')
       },
       { spares: 4 },
     ))
@@ -187,7 +189,7 @@ describe('paper voters of several ballot papers', () => {
           seededRandom(code),
         )
         extend(chain, [cast(unwrap(ballot))])
-        assert.match(await strike({ ...scene, id: copy }, 'Name\nDora\n'), /Dora/)
+        assertShows(await strike({ ...scene, id: copy }, 'Name\nDora\n'), 'Dora')
         // The count waits for the strikes that the copy lacks, unless the registrars release it.
         closeElection(chain, copy)
         agreeOn(
@@ -204,10 +206,12 @@ describe('paper voters of several ballot papers', () => {
         extend(chain, [])
         const browser = await scene.restart()
         await browser.send('paper', { election, does: 'carry' })
-        assert.match(words(await browser.open(`paper?election=${election}`)), /2 voters were not/)
-        assert.match(
+        assertShows(words(await browser.open(`paper?election=${election}`)), texts.paper.late({ count: 2 }))
+        assertShows(
           words(await browser.send('paper', { election, does: 'twice' })),
-          /1 person has voted.*Cy[^.]*: South/,
+          texts.paper.twice({ count: 1 }),
+          'Cy',
+          'South',
         )
       },
       { spares: 4 },

@@ -17,9 +17,11 @@ import { agreeOnTotals, paperTotals, soon, voted } from '../../../support/desk/e
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
+import { assertLacks, assertShows, fieldNamed } from '../../../support/desk/shows.ts'
 import { problemCodes } from '../../../support/desk/signing.ts'
 import { signingForm } from '../../../support/desk/signing-form.ts'
 import { LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../../support/desk/texts.ts'
 import { frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { agreeOn, CANCEL, decryptBy, electorateDrafts, RELEASE } from '../../../support/ledger/endings.ts'
@@ -145,11 +147,11 @@ describe('a strike that was taken back', () => {
       await strikeAtDesk(scene, uuid, 'Ada')
       await byCommands(scene, 'unstrike', uuid, 'Ada')
       const browser = await scene.restart()
-      assert.doesNotMatch((await browser.open(`paper?election=${uuid}`)).text, /lapsed/)
+      assertLacks(await browser.open(`paper?election=${uuid}`), texts.unstrike.lapsed)
       await strike(browser, uuid, { again: 'yes' })
       assert.equal(namedIn(record()), 0)
       await strikeAtDesk(scene, uuid, 'Ada')
-      assert.match((await (await scene.restart()).open(`retract-strike?election=${uuid}`)).text, /Ada/)
+      assertShows(await (await scene.restart()).open(`retract-strike?election=${uuid}`), 'Ada')
     }))
 
   it('is carried into no copy, and no release asks for it', () =>
@@ -163,7 +165,7 @@ describe('a strike that was taken back', () => {
       await byCommands(scene, 'strike', copy, 'Ada', [2])
       await byCommands(scene, 'unstrike', copy, 'Ada')
       const [told, page] = await releasing(scene, copy, 0)
-      assert.doesNotMatch(told, /warning/)
+      assertLacks(told, 'warning')
       assert.deepEqual(problemCodes(page), [])
       assert.ok(signingForm(page.text))
     }))
@@ -190,8 +192,8 @@ describe('a plain register of release 0.8', () => {
       cpSync(plainCodes(folder, id), join(folder, 'elections', id, 'credentials'), { recursive: true })
       const browser = await restart({ unlocks: false })
       const { text } = await browser.send('paper', { election: id, does: 'find', name: 'Ada' })
-      assert.doesNotMatch(text, /name="voter"/)
-      assert.match(text, /action="unlock"/)
+      assertLacks(text, fieldNamed('voter'))
+      assertShows(text, 'action="unlock"')
     }))
 })
 
@@ -204,9 +206,9 @@ describe('the release of a copy', () => {
       await carryAtDesk(scene, second)
       await byCommands(scene, 'strike', second, 'Ben', [2])
       const [told, page] = await releasing(scene, second, 1)
-      assert.match(told, /error: change-invalid.*before the correction/)
+      assertShows(told, 'error: change-invalid', officeTexts.ending.uncompared())
       assert.deepEqual(problemCodes(page), ['strikes-uncarried'])
-      assert.match(page.text, /Ada/)
+      assertShows(page, 'Ada')
     }))
 
   it('stops at a paper voter whose strike lacked a signature in the original', () =>
@@ -216,7 +218,7 @@ describe('the release of a copy', () => {
       await carryAtDesk(scene, copy)
       await byCommands(scene, 'strike', copy, 'Ada', [2])
       const [told, page] = await releasing(scene, copy, 1)
-      assert.match(told, /error: change-invalid.*before the correction/)
+      assertShows(told, 'error: change-invalid', officeTexts.ending.uncompared())
       assert.deepEqual(problemCodes(page), ['copy-unchecked'])
     }))
 
@@ -241,8 +243,8 @@ describe('the release of a copy', () => {
       agreeOnTotals(chain, own, 0, 0)
       agreeOn(chain, copy, { kind: 'totals', totals: paperTotals(0, 0) }, [clerk])
       const { text } = await browser.open(`release?election=${own}`)
-      assert.doesNotMatch(text, /First finish striking off/)
-      assert.match(text, /name="despite"/)
+      assertLacks(text, texts.elections.obstacles['not-struck'])
+      assertShows(text, fieldNamed('despite'))
     }))
 
   it('of a voided ballot paper needs no strikes on the papers that are counted', () =>
@@ -262,7 +264,7 @@ describe('the release of a copy', () => {
       await strikeAtDesk(scene, id, 'Cy')
       await byCommands(scene, 'strike', copy, 'Cy', [2])
       const [, page] = await releasing(scene, copy, 1)
-      assert.doesNotMatch(page.text, /lapsed/)
+      assertLacks(page, texts.unstrike.lapsed)
       assert.ok(signingForm(page.text))
     }))
 })

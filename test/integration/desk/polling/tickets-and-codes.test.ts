@@ -25,6 +25,8 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, type DeskBrowser, type DeskScene } from '../../../support/desk/desk.ts'
 import { seenIn, strike } from '../../../support/desk/registrar.ts'
+import { assertLacks, assertShows, fieldNamed, shows } from '../../../support/desk/shows.ts'
+import { texts } from '../../../support/desk/texts.ts'
 import {
   aBallot,
   anOpenElection,
@@ -59,7 +61,7 @@ import {
 const PEOPLE = ['Ada', 'Ben', 'Cy']
 const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }
 const KEY = createCredential(seededRandom('a key'))
-const TAKEN = /To be struck off: /
+const TAKEN = texts.paperCodes.taken
 
 /**
  * Opens an election whose roll comes from an exchange. The desk knows the tickets, but not the owner of
@@ -85,46 +87,46 @@ async function showCode(browser: DeskBrowser, only = 'yes', station = 'Room 1'):
 describe('one paper ballot for each voter: a voter who wants two paper ballots', () => {
   it('gets none for a code unless the clerk says that no other place hands out ballots', () =>
     atAStation(async (browser) => {
-      assert.doesNotMatch(await showCode(browser, ''), TAKEN)
+      assertLacks(await showCode(browser, ''), TAKEN)
       const refused = await showCode(browser, 'no')
-      assert.doesNotMatch(refused, TAKEN)
-      assert.match(refused, /Do not accept codes/)
+      assertLacks(refused, TAKEN)
+      assertShows(refused, texts.paperCodes.noCodes)
       const { text } = await browser.open(`paper-codes?election=${election}`)
-      assert.match(text, /could get several ballots/)
-      assert.doesNotMatch(text, / checked/)
-      assert.match(await showCode(browser), /To be struck off: .*name="only" value="yes" checked/s)
+      assertShows(text, texts.paperCodes.oneDesk)
+      assertLacks(text, ' checked')
+      assertShows(await showCode(browser), texts.paperCodes.taken, 'name="only" value="yes" checked')
     }))
 
   it('gets one for two codes that reach two windows of a desk at the same moment', () =>
     atAStation(async (browser) => {
       const pages = await Promise.all(['1', '2', '3'].map((table) => showCode(browser, 'yes', table)))
-      assert.equal(pages.filter((page) => TAKEN.test(page)).length, 1)
+      assert.equal(pages.filter((page) => shows(page, TAKEN)).length, 1)
     }))
 
   it('gets none for a code after one by name', () =>
     atAStation(async (browser) => {
       await browser.send('paper', { election, voter: toHex(ticketOf(0)) })
-      assert.match(await showCode(browser), /Voters have been added by name/)
+      assertShows(await showCode(browser), texts.paperCodes.afterNames)
     }))
 
   it('gets none for a code after another desk has struck off a voter by name', () =>
     atAStation(async (_, { chain, restart }) => {
       extend(chain, [aTicketStrike(chain, 'registrar 2', [0])])
-      assert.match(await showCode(await restart()), /Voters have been added by name/)
+      assertShows(await showCode(await restart()), texts.paperCodes.afterNames)
     }))
 
   it('gets none by name after one for a code, but a list of ballots that were handed out is still taken', () =>
     atAStation(async (browser) => {
       const send = async (fields: Record<string, string>): Promise<string> =>
         (await browser.send('paper', { election, ...fields })).text
-      assert.match(await showCode(browser), TAKEN)
-      const refused = /Voters have been added by code.*1 voter is to be struck off/s
-      assert.match(await send({ does: 'find', name: 'Ada' }), refused)
-      assert.match(await send({ voter: toHex(ticketOf(0)) }), refused)
+      assertShows(await showCode(browser), TAKEN)
+      const refused = [texts.paperCodes.afterCodes, texts.paper.waiting({ count: 1 })] as const
+      assertShows(await send({ does: 'find', name: 'Ada' }), ...refused)
+      assertShows(await send({ voter: toHex(ticketOf(0)) }), ...refused)
       const brought = await send({ does: 'bring', pasted: 'Name\nBen\nSy\n' })
       const seen = seenIn(brought)
-      assert.match(await send({ does: 'take', seen }), /2 voters are to be struck off/)
-      assert.match(await send({ voter: toHex(ticketOf(2)), unclear: 'Sy' }), /3 voters are to be struck off/)
+      assertShows(await send({ does: 'take', seen }), texts.paper.waiting({ count: 2 }))
+      assertShows(await send({ voter: toHex(ticketOf(2)), unclear: 'Sy' }), texts.paper.waiting({ count: 3 }))
     }))
 })
 
@@ -248,12 +250,12 @@ describe('a telephone code for a credential that is also a ticket', () => {
       const election = ELECTION
       const isTaken = async (number: number): Promise<boolean> => {
         const form = { election, station: '1', code: codeOf(number), only: 'yes' }
-        return (await browser.send('paper-codes', form)).text.includes('To be struck off: ')
+        return shows(await browser.send('paper-codes', form), TAKEN)
       }
       assert.ok(await isTaken(BEN))
       assert.ok(await isTaken(credentialNumber(0)))
       const named = await browser.send('paper', { election, voter: toHex(ticketOf(BEN)) })
-      assert.match(named.text, /added by code/)
+      assertShows(named, texts.paperCodes.afterCodes)
       await strike(browser, election)
       const record = recordOf(chain, election)
       assert.deepEqual([namedIn(record), record.tickets], [2, undefined])
@@ -272,9 +274,9 @@ describe('a telephone code for a credential that is also a ticket', () => {
       await browser.send('paper', { election, does: 'take-over', file })
       await browser.send('paper', { election, voter, unclear: 'Benn' })
       const page = (await browser.open(`strike?election=${election}`)).text
-      assert.match(page, /name="trust"/)
+      assertShows(page, fieldNamed('trust'))
       const { text } = await browser.send('strike', { election, trust: 'no' })
-      assert.match(text, /<ol><li><bdi>Ben/)
+      assertShows(text, '<ol><li><bdi>Ben')
     }))
 
   it("lets the clerk tick off a voter whom only another registrar's file names", () =>
@@ -287,7 +289,7 @@ describe('a telephone code for a credential that is also a ticket', () => {
       await browser.send('paper', { election, does: 'take-over', file })
       const { text } = await browser.send('paper', { election, does: 'find', name: 'Ben' })
       assert.match(text, new RegExp(`<button[^>]*value="${voter}".*Added already`))
-      assert.doesNotMatch((await browser.send('paper', { election, voter })).text, /untick-file/)
+      assertLacks(await browser.send('paper', { election, voter }), 'untick-file')
     }))
 
   it('strikes off that credential, and not the owner of the ticket', async () => {

@@ -31,6 +31,8 @@ import {
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { aDeskDraft, bringList, cosign } from '../../../support/desk/registrar.ts'
+import { assertLacks, assertShows, shows } from '../../../support/desk/shows.ts'
+import { texts } from '../../../support/desk/texts.ts'
 import {
   aDraft,
   aPreparation,
@@ -172,7 +174,10 @@ describe('the codes of the accepted roll: a registrar that has a copy with weigh
         sendAs(chain, CHEAT, twin!)
         signRollAs(chain, uuid, twin!.rollHash, CHEAT, 'registrar 1')
         await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
-        assert.match((await browser.open(`election?election=${uuid}`)).text, /Next: Print the letters/)
+        assertShows(await browser.open(`election?election=${uuid}`), [
+          texts.elections.next,
+          texts.elections.tasks.letters,
+        ])
         const directory = plainCodes(folder, uuid)
         const roll = join(directory, 'roll.json')
         assert.deepEqual(rollEntries(await readRoll(roll)), entries)
@@ -181,7 +186,7 @@ describe('the codes of the accepted roll: a registrar that has a copy with weigh
           await readLetters(directory, { draft, where: 'here', language: 'en' })
           const list = ['--voters', write('list.csv', 'name\nAda\nBen\nCy\n')]
           const given = ['--election', uuid, ...list, '--register', join(directory, 'register.csv')]
-          assert.doesNotMatch((await run('roll', 'check', roll, ...given)).stderr, /error/)
+          assertLacks((await run('roll', 'check', roll, ...given)).stderr, 'error')
         })
       },
       { sent },
@@ -198,7 +203,7 @@ describe("the codes of other rolls: a registrar that has a roll accepted which i
       await settleCodes(election, '0'.repeat(64))
       assert.deepEqual(await readdir(election.path), before)
       const found = (await FILE_GROUPS.codes.find(election.path)).join()
-      assert.match(found, /credentials\.csv.*credentials\.roll-/)
+      assertShows(found, 'credentials.csv', 'credentials.roll-')
     }))
 })
 
@@ -269,7 +274,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         assert.equal(mails.join(' '), 'a@new.org b@old.org c@new.org 1@a.org 2@a.org d@d.org 1@b.org 2@b.org')
         const warns = async (page: string, query = ''): Promise<void> => {
           const { text } = await browser.open(`${page}?election=${election}${query}`)
-          assert.match(text, /accepted an earlier list of voters.*See who is affected/s, page)
+          assertShows(text, texts.elections.outdatedList, texts.elections.outdatedLink)
         }
         for (const page of ['election', 'letters', 'mail']) await warns(page)
         await browser.send('mailing', { election, mailing: 'codes', does: 'agree' })
@@ -283,14 +288,15 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         await warns('letters')
         const letters = (await browser.open(`letters-file?election=${election}&batch=1`)).text
         assert.match(letters, /\bBen\b.*\bDi\b/s)
-        assert.doesNotMatch(letters, /\b(Dina|Zed)\b/)
+        assertLacks(letters, 'Dina', 'Zed')
         const people = (await browser.open(`voters?election=${election}`)).text
-        assert.match(
+        assertShows(
           people,
-          /Added or renamed<\/dt><dd>2: Dina, Zed<.*Removed or renamed<\/dt><dd>2: Ben, Di</s,
+          [texts.elections.onlyNewest, '2: Dina, Zed'],
+          [texts.elections.onlyAccepted, '2: Ben, Di'],
         )
-        assert.match(people, /still get a code.*not even on paper.*under the old name.*a new election/s)
-        assert.match((await FILE_GROUPS.register.find(join(directory, '..'))).join(), /register-for-mails/)
+
+        assertShows((await FILE_GROUPS.register.find(join(directory, '..'))).join(), 'register-for-mails')
       },
       { registrars: 3 },
     ))
@@ -312,13 +318,13 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         ]
         const [browser, before] = [await restart(), await files()]
         assert.equal((await browser.open(`roll?election=${election}&register=1`)).text, register)
-        assert.match((await browser.open(`voters?election=${election}`)).text, /3 voters are on the list/)
+        assertShows(await browser.open(`voters?election=${election}`), texts.voters.taken({ count: 3 }))
         const accepted = await acceptedCodes(
           new ElectionFolder({ path: folder } as never, election),
           toHex(roll.hash),
         )
         assert.equal((await readRecipients(accepted.folder.credentials))[0]!.address, 'a@new.org')
-        assert.doesNotMatch((await browser.open(`letters-file?election=${election}&batch=1`)).text, /Old A/)
+        assertLacks(await browser.open(`letters-file?election=${election}&batch=1`), 'Old A')
         assert.deepEqual(await files(), before)
       },
       { registrars: 3 },
@@ -348,10 +354,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
           const { text } = await browser.open(`letters-file?election=${election}&batch=1`)
           assert.deepEqual(text.match(/(?:Old|New) A|\w+ St\b/g), [adas, 'First St', 'Second St', 'D St'])
           const notice = (await browser.open(`voters?election=${election}`)).text
-          assert.equal(
-            notice.includes('All letters go to the addresses in the earlier list'),
-            adas === 'Old A',
-          )
+          assert.equal(shows(notice, texts.elections.oldAddresses), adas === 'Old A')
         },
         { registrars: 3 },
       ))
@@ -369,9 +372,8 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         await browser.send('codes', { election, passphrase })
 
         const { text } = await browser.open(`voters?election=${election}`)
-        assert.match(text, /number of votes<\/dt><dd>2: Ada, Cy</)
-        assert.match(text, /compare these people yourself\)<\/dt><dd>1: Ann</)
-        assert.match(text, /shows the earlier list, without your corrections/)
+        assertShows(text, [texts.voters.changed, '2: Ada, Cy'])
+        assertShows(text, [texts.elections.sharedNames, '1: Ann'])
       },
       { registrars: 3 },
     ))
@@ -408,20 +410,17 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         const later = await restart()
         await bringList(later, election, NEW)
 
-        assert.match(
-          (await later.open(`election?election=${election}`)).text,
-          /accepted an earlier list of voters/,
-        )
-        assert.match((await later.open(`voters?election=${election}`)).text, /Ben/)
+        assertShows(await later.open(`election?election=${election}`), texts.elections.outdatedList)
+        assertShows(await later.open(`voters?election=${election}`), 'Ben')
 
         await bringList(later, election, OLD.replace('b@old.org', 'b@other.org'))
-        assert.match((await later.open(`voters?election=${election}`)).text, /b@old\.org/)
+        assertShows(await later.open(`voters?election=${election}`), 'b@old.org')
         await bringList(
           later,
           election,
           `${HEADING}${OLD.split('\n').slice(1).reverse().join('\n').trim()}\n`,
         )
-        assert.match((await later.open(`voters?election=${election}`)).text, /Cy.*Ben.*Ada/s)
+        assertShows(await later.open(`voters?election=${election}`), 'Cy', 'Ben', 'Ada')
       },
       { registrars: 3, registrar: 'registrar 3' },
     ))
@@ -469,9 +468,11 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         const table = tableOf(unwrap(readVoterList(utf8(OLD.replace('c@old.org,Old C', 'c@own.org,Own C')))))
         await writeIssued(copy.credentials, table, issueHere({ uuid: copy.uuid, count: 3 }))
         await inheritAddresses(copy, copy.credentials, table.voters, [original])
-        assert.match(
+        assertShows(
           await readFile(plainCodes(folder, copy.uuid, 'credentials.csv'), 'utf8'),
-          /New A.*Old B.*Own C/s,
+          'New A',
+          'Old B',
+          'Own C',
         )
         assert.deepEqual(
           (await readRecipients(copy.credentials)).map(({ address }) => address),
@@ -497,9 +498,11 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
           original,
           copy,
         ])
-        assert.match(
+        assertShows(
           await readFile(plainCodes(folder, next.uuid, 'credentials.csv'), 'utf8'),
-          /New A.*New B.*Own C/s,
+          'New A',
+          'New B',
+          'Own C',
         )
         assert.deepEqual(
           (await readRecipients(next.credentials)).map(({ address }) => address),

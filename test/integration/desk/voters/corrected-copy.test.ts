@@ -11,7 +11,9 @@ import { saveStep } from '../../../support/desk/draft-editor.ts'
 import { visibleHtml } from '../../../support/desk/page-rules.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList } from '../../../support/desk/registrar.ts'
+import { assertShows } from '../../../support/desk/shows.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
+import { texts } from '../../../support/desk/texts.ts'
 
 const file = (s: DeskScene, uuid: string, name = 'credentials.csv'): string =>
   plainCodes(s.folder, uuid, name)
@@ -77,7 +79,7 @@ describe('a corrected copy at the desk', () => {
       const browser = await s.restart()
       await bringList(browser, copy, LIST.replace('Dora,14', 'Dora Lee,14').replace('Fay,16,1\n', ''))
       const preview = await browser.open(`codes?election=${copy}`)
-      assert.match(visibleHtml(preview.text), /Fay/)
+      assertShows(visibleHtml(preview.text), 'Fay')
     }))
 
   it('asks who a new name is, and keeps the code of that voter', () =>
@@ -90,14 +92,14 @@ describe('a corrected copy at the desk', () => {
       await bringList(browser, election, 'Name\nAda\nBenno\nDora\n')
 
       const both = await browser.open(`codes?election=${election}`)
-      assert.match(visibleHtml(both.text), /Who are the new names.*Benno.*Dora/s)
+      assertShows(visibleHtml(both.text), texts.spares.identities.title, 'Benno', 'Dora')
       const rest = await browser.send('codes', { ...formFields(both.text), 'who-0': '=Ben' })
       assert.deepEqual(
         [formFields(rest.text)['name-0'], formFields(rest.text)['name-1']],
         ['Dora', undefined],
       )
       const preview = await browser.send('codes', { ...formFields(rest.text), 'who-0': 'new' })
-      assert.match(visibleHtml(preview.text), /Benno = Ben/)
+      assertShows(visibleHtml(preview.text), 'Benno = Ben')
       await browser.sign(preview)
       assert.deepEqual(
         codes(election).map((code) => before.indexOf(code)),
@@ -136,6 +138,6 @@ describe('a corrected copy at the desk', () => {
         ),
       )
       const tasks = await (await s.restart()).open(`election?election=${copy}`)
-      for (const { text } of [review, tasks]) assert.match(text, /Voters need new letters/)
+      for (const { text } of [review, tasks]) assertShows(text, texts.publish.letters({ areKept: false }))
     }))
 })

@@ -12,8 +12,10 @@ import { anEditor, editorOf, saveStep, wrongFields } from '../../../support/desk
 import { previewList } from '../../../support/desk/lists.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { aDeskDraft, bringList, SECOND, seenIn } from '../../../support/desk/registrar.ts'
+import { assertLacks, assertShows, including, linkToPage } from '../../../support/desk/shows.ts'
 import { problemCodes } from '../../../support/desk/signing.ts'
 import { codesIn, LIST as WEIGHTED_LIST, withSpares } from '../../../support/desk/spares.ts'
+import { officeTexts, texts } from '../../../support/desk/texts.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import { extend, keyOf, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
@@ -44,7 +46,7 @@ describe('desks with a named maker', () => {
       const electorates = ['North', { name: 'South', registrars: ['registrar 1'] }]
       writeFileSync(join(editor.path, 'draft.json'), JSON.stringify({ ...editor.stored(), electorates }))
       const { text } = await scene.browser.open(`publish?election=${editor.election}`)
-      assert.match(text, /One registrar alone could falsify the result of \S*South/)
+      assertShows(text, officeTexts.draft['group-alone']({ name: including('South') }))
     }))
 
   it('name the maker by default, which does not go with log-ins', () =>
@@ -53,15 +55,12 @@ describe('desks with a named maker', () => {
       await editor.press('save', { printer: Buffer.from(registrars[1]!).toString('hex') })
       assert.ok(wrongFields({ ...editor.stored(), maker: true, exchange: false }).includes('has-maker'))
       const review = await scene.browser.open(`publish?election=${editor.election}`)
-      assert.match(review.text, /Codes from.{0,80}registrar 2/s)
+      assertShows(review, officeTexts.publication.maker, 'registrar 2')
       await editor.publish()
       assert.deepEqual(findNamedCodeMaker(recordOf(scene.chain, editor.election)), registrars[1])
       await bringList(scene.browser, editor.election, LIST)
       const { text } = await scene.browser.open(`election?election=${editor.election}`)
-      assert.match(
-        text,
-        /Waiting for \S*registrar 2.*No other registrar can make the codes.*withdraw the draft/s,
-      )
+      assertShows(text, texts.elections.awaits({ names: 'registrar 2' }), texts.codes.withoutMaker)
     }))
 
   it('wait for the maker, sign its register, and sign again after it has replaced the list', async () => {
@@ -75,22 +74,19 @@ describe('desks with a named maker', () => {
     const both = async (maker: DeskScene, second: DeskScene): Promise<void> => {
       for (const scene of [maker, second]) await prepare(scene)
       const tasks = `election?election=${election}`
-      assert.doesNotMatch(
-        (await second.browser.open(`codes?election=${election}`)).text,
-        /Make the codes yourself/,
-      )
+      assertLacks(await second.browser.open(`codes?election=${election}`), texts.codes.takeOver)
       await maker.browser.send('codes', { election, passphrase })
       const old = (await maker.browser.send('codes', { election, does: 'handover' })).bytes
       let browser = await reach(second, 1)
-      assert.match((await browser.open(tasks)).text, /Waiting for \S*registrar 1/)
-      assert.doesNotMatch((await browser.open(tasks)).text, /href="compare/)
+      assertShows(await browser.open(tasks), texts.elections.awaits({ names: 'registrar 1' }))
+      assertLacks(await browser.open(tasks), linkToPage('compare'))
       browser = await reach(second)
       const register = Buffer.from(
         readFileSync(codesFile(maker, election, 'register.csv'), 'utf8').replace(/seal:[^,"\r\n]+/, ''),
       )
       const roll = readFileSync(codesFile(maker, election, 'roll.json'))
       const unsealed = await browser.post('compare', { election, passphrase, roll, register, trust: 'yes' })
-      assert.match(unsealed.text, /needs a list of voters with a valid seal/)
+      assertShows(unsealed, texts.errors['register-unsealed'])
       await browser.sign(await browser.post('compare', { election, file: old }), '')
       assert.equal(recordOf(second.chain, election).rolls[0]!.signers.length, 2)
 
@@ -102,10 +98,7 @@ describe('desks with a named maker', () => {
       const file = (await own.send('codes', { election, does: 'handover' })).bytes
 
       browser = await reach(second)
-      assert.match(
-        (await browser.open(`compare?election=${election}`)).text,
-        /earlier signature no longer counts/,
-      )
+      assertShows(await browser.open(`compare?election=${election}`), texts.compare.lapsed)
       await bringList(browser, election, `${LIST}Di`)
       await browser.sign(await browser.post('compare', { election, passphrase, file }), '')
       assert.deepEqual(

@@ -13,6 +13,8 @@ import { atADesk, type DeskReply, type DeskScene, PASSPHRASE } from '../../../su
 import { beginDraft } from '../../../support/desk/desk-drafts.ts'
 import { pressButton } from '../../../support/desk/lists.ts'
 import { aDeskDraft, cosign } from '../../../support/desk/registrar.ts'
+import { assertLacks, assertShows, fieldNamed, including, linkToPage } from '../../../support/desk/shows.ts'
+import { officeTexts, texts } from '../../../support/desk/texts.ts'
 import { aPreparation, aRoll, extend } from '../../../support/ledger/ledger-builders.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 
@@ -73,9 +75,9 @@ describe('the mapping of a list at the desk', () => {
   it('confirms a list without warnings on one page, but asks about each column of numbers', () =>
     withClerk(async ({ upload, take }) => {
       for (const heading of ['Votes', 'Fee', 'Xq'])
-        assert.doesNotMatch(await upload(`Name;${heading}\nPia Rook;60\nQuin Sala;60\n`), /value="take"/)
+        assertLacks(await upload(`Name;${heading}\nPia Rook;60\nQuin Sala;60\n`), 'value="take"')
       const preview = await upload('Name;Born\nPia Rook;1970-02-03\nQuin Sala;4.5.1980\n')
-      assert.match(preview, /One for each voter.*Name.*Full name.*Born.*Other/s)
+      assertShows(preview, texts.columns.votes.oneEach, 'Name', texts.columns.meanings.name, 'Born', 'Other')
       assert.deepEqual(await take(), ['Pia Rook 1', 'Quin Sala 1'])
     }))
 
@@ -85,11 +87,11 @@ describe('the mapping of a list at the desk', () => {
       await press('to-columns')
       const first = await browser.open(`voters?election=${folder.uuid}`)
       const question = await press('columns')
-      assert.doesNotMatch(question, / checked/)
+      assertLacks(question, ' checked')
       const seen = /name="shown" value="(\w+)"/.exec(question)![1]!
       await browser.send('voters', { election: folder.uuid, does: 'take', seen })
       assert.equal((await folder.progress.read()).voters, undefined)
-      assert.match(await press('votes'), /Choose an answer/)
+      assertShows(await press('votes'), texts.columns.choose)
       await upload('Name,weight\nRae,60\nSam,30\n')
       await pressButton(browser, first, 'columns', { 'skip-2': 'yes' })
       await press('columns')
@@ -101,14 +103,14 @@ describe('the mapping of a list at the desk', () => {
     withClerk(async ({ upload, press, answer, take }) => {
       const list = 'Register\nXa;Xb;Xc\nPia;10;7\nQuin;20;9\nRae;40;3\nAll holders;70;\n'
       await upload(list)
-      assert.match(await press('columns'), /href="#headingRow"/)
-      assert.match(await press('columns', { headingRow: '2' }), /Say whether line 6 is a voter/)
+      assertShows(await press('columns'), linkToPage('#headingRow'))
+      assertShows(await press('columns', { headingRow: '2' }), texts.columns.doubtful.unanswered({ line: 6 }))
       await answer({ 'line-6': 'skip' })
       assert.deepEqual(await take(), ['Pia 1', 'Quin 1', 'Rae 1'])
       await upload(list)
-      assert.match(await press('columns'), /Say whether line 6 is a voter/)
+      assertShows(await press('columns'), texts.columns.doubtful.unanswered({ line: 6 }))
       await upload('Name\nPia\nSoma\n')
-      assert.match(await press('columns'), /Say whether line 3 is a voter/)
+      assertShows(await press('columns'), texts.columns.doubtful.unanswered({ line: 3 }))
       await answer({ 'line-3': 'keep' })
       assert.deepEqual(await take(), ['Pia 1', 'Soma 1'])
     }))
@@ -119,7 +121,7 @@ describe('the mapping of a list at the desk', () => {
       const seen = /name="shown" value="(\w+)"/.exec(await answer({}, { ...YES, weight: '1' }))![1]!
       await browser.send('voters', { election: folder.uuid, does: 'take', seen })
       assert.equal((await folder.progress.read()).voters, undefined)
-      assert.match(await press('lines'), /Say whether line 5 is a voter/)
+      assertShows(await press('lines'), texts.columns.doubtful.unanswered({ line: 5 }))
       await press('lines', { 'line-5': 'skip' })
       assert.deepEqual(await take(), ['Pia 10', 'Quin 20', 'Rae 40'])
     }))
@@ -127,12 +129,15 @@ describe('the mapping of a list at the desk', () => {
   it('joins no other name to a full name, and does not warn of columns without a meaning', () =>
     withClerk(async ({ upload, press, answer }) => {
       await upload('Name;Xb;Address\nPia;Rook;1 Quay Road, Eastwick\n')
-      assert.match(
+      assertShows(
         await press('columns', { 'column-1-0': 'name' }),
-        /only one of .*A &quot;Name&quot;, B &quot;Xb/,
+        texts.columns.onlyOne({ columns: including('A &quot;Name&quot;, B &quot;Xb') }),
       )
-      assert.match(await press('columns', { 'column-1-0': 'family' }), /B &quot;Xb&quot; would be joined/)
-      assert.doesNotMatch(await answer({ 'column-1-0': '' }), /leave out these columns/)
+      assertShows(
+        await press('columns', { 'column-1-0': 'family' }),
+        texts.columns.wholeOrParts({ columns: including('B &quot;Xb&quot;') }),
+      )
+      assertLacks(await answer({ 'column-1-0': '' }), officeTexts.address.leftOut())
     }))
 
   it('refuses decimals that the published election cannot count, and shows the way out', () =>
@@ -154,7 +159,7 @@ describe('the mapping of a list at the desk', () => {
       await answer()
       await take()
       const path = `voters?election=${folder.uuid}`
-      assert.doesNotMatch((await browser.open(path)).text, /type="file"/)
+      assertLacks(await browser.open(path), 'type="file"')
       for (const text of [(await browser.open(`${path}&newer=yes`)).text, await upload('')])
         assert.deepEqual(text.match(/type="file"|>Continue</g), ['type="file"', '>Continue<'])
     }))
@@ -174,14 +179,14 @@ describe('the mapping of a list at the desk', () => {
         'column-3-0': 'id',
         'skip-3': 'yes',
       })
-      assert.match(wrong, /only one of the columns C &quot;Xc&quot;, D &quot;Xd/)
+      assertShows(wrong, texts.columns.onlyOne({ columns: including('C &quot;Xc&quot;, D &quot;Xd') }))
       const preview = await answer({ 'column-2-0': 'middle', 'column-3-0': '' }, { ...YES, weight: '3' })
-      assert.match(preview, /<dd>5\.5<.*<td>1,5</s)
+      assertShows(preview, '<dd>5.5<', '<td>1,5<')
       assert.deepEqual(await take(), ['Pia May Rook 15', 'Rae Jo Tull 40'])
-      assert.doesNotMatch(await readFile(join(scene.folder, 'columns.json'), 'utf8'), /Xa|Rook/)
+      assertLacks(await readFile(join(scene.folder, 'columns.json'), 'utf8'), 'Xa', 'Rook')
       const next = await clerkAt(scene, (await beginDraft(scene.browser)).election!)
       await next.upload(`Spring\n${list}`)
-      assert.doesNotMatch(await next.press('columns'), / checked/)
+      assertLacks(await next.press('columns'), ' checked')
       await next.press('votes', YES)
       assert.deepEqual(await next.take(), ['Pia May Rook 15', 'Quin Sala 20', 'Rae Jo Tull 40'])
     }))
@@ -196,8 +201,11 @@ describe('the mapping of a list at the desk', () => {
   it('shows namesakes with their flats, and imports both', () =>
     withClerk(async ({ upload, press, answer, take }) => {
       await upload('Name,Flat\nJohn Smith,1A\nJohn Smith,7B\nMary Jones,2A\n')
-      assert.match(await answer(), /John Smith · 1A.*John Smith · 7B.*These are two people/s)
-      assert.match(await press('by-address'), /Address on the first letter.*Flat 1A/s)
+      assertShows(await answer(), 'John Smith · 1A', 'John Smith · 7B', texts.columns.byAddress)
+      assertShows(await press('by-address'), texts.columns.firstAddress, [
+        texts.columns.meanings.apartment,
+        '1A',
+      ])
       assert.deepEqual(await take(), ['John Smith 1', 'John Smith 1', 'Mary Jones 1'])
     }))
 
@@ -206,57 +214,65 @@ describe('the mapping of a list at the desk', () => {
       const list =
         'Name,Street,Town\nEva Roth,Oak St 4,Linden\nEva Roth,Ash St 9,Linden\nBo Roth,Ash St 9,Linden\n'
       await upload(list.replace('Oak St 4', 'ash st 9'))
-      assert.doesNotMatch(await answer(), /by-address/)
+      assertLacks(await answer(), 'by-address')
       await upload(list)
-      assert.match(await answer(), /Oak St 4.*Ash St 9.*These are two people.*Leave out line 3/s)
+      assertShows(
+        await answer(),
+        'Oak St 4',
+        'Ash St 9',
+        texts.columns.byAddress,
+        texts.columns.skipLine({ line: 3 }),
+      )
       assert.doesNotMatch(await press('by-address'), /same number/)
       assert.deepEqual(await take(), ['Eva Roth 1', 'Eva Roth 1', 'Bo Roth 1'])
       const station = await openPolling(scene, folder.uuid)
       await station.upload('Name,Street,Town\nEva Roth,Ash St 9,Linden\n', 'paper')
       const ticked = await station.press('take')
-      assert.match(ticked, /Eva Roth.*Ash St 9/s)
-      assert.doesNotMatch(ticked, /Oak St|Bo Roth/)
+      assertShows(ticked, 'Eva Roth', 'Ash St 9')
+      assertLacks(ticked, 'Oak St', 'Bo Roth')
     }))
 
   it('leaves out or keeps any line', () =>
     withClerk(async ({ upload, press, answer, take }) => {
       await upload('Name\nAl\nBo\nCy\nDi\nAl\nEd\nFay\nGus\nHal\nTotal\n')
-      assert.match(await press('columns', { lines: '5, 99' }), /no voter on line &quot;99/)
-      assert.match(
+      assertShows(await press('columns', { lines: '5, 99' }), texts.columns.noLine({ line: 99 }))
+      assertShows(
         await press('columns', { lines: '5', 'line-11': 'skip' }),
-        /"skip-5" value="yes" checked.*"skip-6"/s,
+        '"skip-5" value="yes" checked',
+        '"skip-6"',
       )
-      assert.match(await answer({ 'skip-11': undefined }), /appears twice.*Leave out line 6/s)
+      assertShows(
+        await answer({ 'skip-11': undefined }),
+        texts.voters.faults.twice(),
+        texts.columns.skipLine({ line: 6 }),
+      )
       await press('skip')
       assert.equal((await take()).join().replaceAll(' 1', ''), 'Al,Bo,Cy,Ed,Fay,Gus,Hal,Total')
       await upload('Al\nBo\n')
-      assert.match(await press('columns', { 'skip-1': 'yes', 'skip-2': 'yes' }), /leave no voter/)
+      assertShows(await press('columns', { 'skip-1': 'yes', 'skip-2': 'yes' }), texts.columns.noVoter)
     }))
 
   it('asks for sheet, spelling, separator, heading and decimal sign if the file leaves them open', () =>
     withClerk(async ({ upload, press, answer, take }) => {
-      assert.doesNotMatch(await upload('Name;Votes\nPia;1.250\nQuin;2\n'), /value="read"/)
+      assertLacks(await upload('Name;Votes\nPia;1.250\nQuin;2\n'), 'value="read"')
       assert.match(await answer({}, YES), /What is &quot;1.250/)
       await press('decimals', { decimalSign: ',' })
       assert.deepEqual(await take(), ['Pia 1250', 'Quin 2'])
       const sheets = ['Ada', 'Cy'].map((name) => ({ name, rows: [['Name'], [name]] }))
-      assert.match(await upload(anXlsx(sheets)), /Which one is the list/)
-      assert.match(await press('read'), /Choose an answer/)
+      assertShows(await upload(anXlsx(sheets)), texts.columns.questions.sheet)
+      assertShows(await press('read'), texts.columns.choose)
       await press('read', { sheet: 'Cy' })
       await answer()
       assert.deepEqual(await take(), ['Cy 1'])
-      assert.match(await upload(Buffer.from('name\nBj\u00f8rn\n', 'latin1')), /Which spelling/)
+      assertShows(await upload(Buffer.from('name\nBj\u00f8rn\n', 'latin1')), texts.columns.questions.encoding)
       await press('read', { encoding: 'windows-1250' })
       await answer()
       assert.deepEqual(await take(), ['Bjřrn 1'])
-      assert.match(await upload('Xa,Xb\nRook,Pia\nSala,Quin\n'), /Which sign separates/)
+      assertShows(await upload('Xa,Xb\nRook,Pia\nSala,Quin\n'), texts.columns.questions.separator)
       await press('read', { separator: 'comma' })
-      assert.match(await press('columns', { headingRow: '2' }), /A<\/span> <bdi>Rook/)
-      assert.match(
-        await press('add-meaning', { 'column-0-0': 'family', 'column-1-0': 'given' }),
-        /column-0-1/,
-      )
-      assert.match(await answer({ 'column-0-1': 'id' }), /Quin Sala<\/bdi><\/td><td><bdi>Sala/)
+      assertShows(await press('columns', { headingRow: '2' }), 'A</span> <bdi>Rook')
+      assertShows(await press('add-meaning', { 'column-0-0': 'family', 'column-1-0': 'given' }), 'column-0-1')
+      assertShows(await answer({ 'column-0-1': 'id' }), ['Quin Sala', 'Sala'])
     }))
 
   it('reads a station’s list like the election’s, or by the columns that the clerk chooses', () =>
@@ -265,20 +281,20 @@ describe('the mapping of a list at the desk', () => {
       await clerk.answer({ headingRow: '1', 'column-0-0': 'family', 'column-1-0': 'given' })
       await clerk.take()
       const { upload, press } = await openPolling(scene, clerk.folder.uuid)
-      assert.match(await upload('Xa;Xb;Xc\nRook;Pia;7\n', 'paper'), /voters<\/dt><dd>1<br><bdi>Pia Rook/)
-      assert.match(await upload('Name;Votes;Xz\nSala;paper;Quin\n', 'paper'), /What does each column mean/)
+      assertShows(await upload('Xa;Xb;Xc\nRook;Pia;7\n', 'paper'), [texts.paper.matched, 1, 'Pia Rook'])
+      assertShows(await upload('Name;Votes;Xz\nSala;paper;Quin\n', 'paper'), texts.columns.title)
       await press('columns', { 'column-0-0': 'family', 'column-2-0': 'given' })
       await press('all-rows')
-      assert.match(await press('take'), /1 voter is to be struck off/)
-      assert.match(await upload('Name;Votes;Xz\nRook;paper;Pia\n', 'paper'), /Which lines are meant/)
-      assert.match(await press('all-rows'), /voters<\/dt><dd>1<br><bdi>Pia Rook/)
+      assertShows(await press('take'), texts.paper.waiting({ count: 1 }))
+      assertShows(await upload('Name;Votes;Xz\nRook;paper;Pia\n', 'paper'), texts.columns.rowsTitle)
+      assertShows(await press('all-rows'), [texts.paper.matched, 1, 'Pia Rook'])
     }))
 
   it('takes the lines that a column selects, and asks about such a column before it ticks voters off', () =>
     withClerk(async (clerk, scene) => {
       const list = 'Name;Status\nPia Rook;Active\nRex Tam;Deceased\nQuin Sala;Active\n'
       await clerk.upload(list)
-      assert.match(await clerk.answer(), /Status.* may say which lines are meant/)
+      assertShows(await clerk.answer(), officeTexts.mapping.unusedValues())
       await clerk.press('to-rows')
       await clerk.press('rows', { 'value-1-0': 'yes' })
       assert.deepEqual(await clerk.take(), ['Pia Rook 1', 'Quin Sala 1'])
@@ -288,29 +304,34 @@ describe('the mapping of a list at the desk', () => {
       const { upload, press } = await openPolling(scene, clerk.folder.uuid)
       await upload('Name;Box;Voted\nPia Rook;East;no\nQuin Sala;East;yes\nRex Tam;West;yes\n', 'paper')
       const again = await press('rows', { 'value-1-0': 'yes' })
-      assert.match(again, /Which lines are meant.*Voted.* is not used/s)
-      assert.doesNotMatch(again, /value="take"/)
-      assert.match(await press('rows', { 'value-1-0': 'yes', settled: 'yes' }), /voters<\/dt><dd>2/)
+      assertShows(again, texts.columns.rowsTitle, officeTexts.mapping.unusedValues())
+      assertLacks(again, 'value="take"')
+      assertShows(await press('rows', { 'value-1-0': 'yes', settled: 'yes' }), [texts.paper.matched, 2])
       await upload('Name;Box;Ballot\nPia Rook;East;Out\nQuin Sala;East;Back\nRex Tam;West;Back\n', 'paper')
-      assert.match(await press('rows', { 'value-1-0': 'yes' }), /Ballot.* is not used.*name="settled"/s)
-      assert.match(
+      assertShows(
+        await press('rows', { 'value-1-0': 'yes' }),
+        officeTexts.mapping.unusedValues(),
+        fieldNamed('settled'),
+      )
+      assertShows(
         await press('rows', { 'value-1-0': '', 'value-2-1': 'yes', settled: 'yes' }),
-        /voters<\/dt><dd>1<br><bdi>Quin Sala.*value="take"/s,
+        [texts.paper.matched, 1, 'Quin Sala'],
+        'value="take"',
       )
       const timed = await upload('Name;Came at\nPia Rook;9:41\nQuin Sala;-\nRex Tam;9:52\n', 'paper')
-      assert.match(timed, /Which lines are meant.*Filled cell \(2\)/s)
+      assertShows(timed, texts.columns.rowsTitle, [texts.columns.filledCell, '(2)'])
       assert.match(
         await press('rows', { 'value-1-0': 'yes' }),
         /filled cell \(2\).*Left out: .*-.* \(1\).*value="take"/s,
       )
       const asked = await upload('Name;Voted on paper\nPia Rook;no\nSala, Quin;yes\n', 'paper')
-      assert.match(asked, /Which lines are meant/)
-      assert.doesNotMatch(asked, /value="take"| checked/)
-      assert.match(await press('rows'), /exactly one column/)
-      assert.match(await press('all-rows'), /voters<\/dt><dd>2/)
+      assertShows(asked, texts.columns.rowsTitle)
+      assertLacks(asked, 'value="take"', ' checked')
+      assertShows(await press('rows'), texts.columns.oneColumn)
+      assertShows(await press('all-rows'), [texts.paper.matched, 2])
       await press('to-rows')
-      assert.match(await press('rows', { 'value-1-1': 'yes' }), /voters<\/dt><dd>1<br><bdi>Quin Sala/)
-      assert.match(await press('take'), /1 voter is to be struck off/)
+      assertShows(await press('rows', { 'value-1-1': 'yes' }), [texts.paper.matched, 1, 'Quin Sala'])
+      assertShows(await press('take'), texts.paper.waiting({ count: 1 }))
     }))
 
   it('keeps the reading of a list without a mapping, also for its stations', () =>
@@ -323,10 +344,11 @@ describe('the mapping of a list at the desk', () => {
       )
       await folder.progress.change((progress) => ({ ...progress, voters: { file, options: {}, voters: 2 } }))
       const { upload } = await openPolling(scene, folder.uuid)
-      assert.match(
-        await upload('Nombre;Primer apellido\nPía;Roca\n', 'paper'),
-        /voters<\/dt><dd>1<br><bdi>Pía</,
-      )
+      assertShows(await upload('Nombre;Primer apellido\nPía;Roca\n', 'paper'), [
+        texts.paper.matched,
+        1,
+        'Pía',
+      ])
     }))
 
   it('names the column for ballot papers, and is inherited by the copy of one paper', () =>

@@ -11,8 +11,10 @@ import { anEditor } from '../../../support/desk/draft-editor.ts'
 import { previewList } from '../../../support/desk/lists.ts'
 import { visibleHtml } from '../../../support/desk/page-rules.ts'
 import { aDeskDraft, bringList, cosign, SECOND, seenIn } from '../../../support/desk/registrar.ts'
+import { assertLacks, assertShows, including } from '../../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../../support/desk/signing.ts'
 import { signingForm } from '../../../support/desk/signing-form.ts'
+import { letterTexts, texts } from '../../../support/desk/texts.ts'
 import { aPreparation, aRoll, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDeskDraft()
@@ -45,16 +47,17 @@ describe('the desks of two registrars', () => {
       for (const batch of batches) extend(chain, batch)
       const browser = await second.restart()
       const cut = await browser.post('compare', { election, passphrase, file: file.subarray(0, -1) })
-      assert.match(cut.text, /is damaged/)
+      assertShows(cut, texts.errors['handover-damaged'])
 
       await bringList(browser, election, LIST.replace('Cy', 'Di'))
       await browser.post('compare', { election, file })
-      const mismatch = /class="mistakes".*but without a code/s
-      assert.match((await browser.open(`compare?election=${election}`)).text, mismatch)
+      const mismatch = ['class="mistakes"', texts.compare.missing] as const
+      assertShows((await browser.open(`compare?election=${election}`)).text, ...mismatch)
       await bringList(browser, election, LIST)
-      assert.doesNotMatch(
-        (await browser.open(`compare?election=${election}`)).text,
-        /class="mistakes"|without a code/,
+      assertLacks(
+        await browser.open(`compare?election=${election}`),
+        'class="mistakes"',
+        texts.compare.missing,
       )
 
       const preview = await browser.post('compare', { election, file })
@@ -100,7 +103,7 @@ describe('the desks of two registrars', () => {
       ])
       const browser = await s.restart()
       await bringList(browser, election, 'name\nAda\nBen\nCy\n')
-      assert.match(visibleHtml((await browser.open(`codes?election=${election}`)).text), /Sell the park/)
+      assertShows(visibleHtml((await browser.open(`codes?election=${election}`)).text), 'Sell the park')
     }))
 
   it('publish no rival of a roll that arrives while the codes are made', () =>
@@ -118,7 +121,7 @@ describe('the desks of two registrars', () => {
         extend(s.chain, prepared.chunks)
       }, 1)
       await s.browser.sign(preview).finally(() => clearInterval(timer))
-      assert.match((await s.browser.open(`compare?election=${election}`)).text, /type="file"/)
+      assertShows(await s.browser.open(`compare?election=${election}`), 'type="file"')
       assert.equal(recordOf(s.chain, election).rolls.length, 1)
     }, SECOND))
 
@@ -130,9 +133,9 @@ describe('the desks of two registrars', () => {
       const browser = await s.restart()
       const settings = formFields((await browser.open(`letters?election=${election}`)).text)
       await browser.send('letters', { ...settings, page: 'https://vote.example/', paperPlace: 'Room 12' })
-      assert.match(
-        (await browser.open(`letters-file?election=${election}&letter=0`)).text,
-        /vote on paper.*Room 12/s,
+      assertShows(
+        await browser.open(`letters-file?election=${election}&letter=0`),
+        letterTexts.phrases.paper({ place: including('Room 12') }),
       )
     }))
 })

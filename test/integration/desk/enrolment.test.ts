@@ -9,6 +9,7 @@ import {
   type ElectionSnapshot,
   tasksOf,
 } from '../../../apps/desk/model/tasks/index.ts'
+import { memberOf } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { preparedElection } from '../../../core/ledger/record/exchange.ts'
@@ -245,7 +246,7 @@ function linesOf(
   const snapshot: ElectionSnapshot = {
     now: chain.state.head.time,
     ...singleMember(read(ENROLLED.uuid)),
-    exchanges: exchanges.map(({ uuid }) => read(uuid)),
+    exchanges: exchanges.map(({ uuid }) => memberOf(read(uuid))),
     files: { hasDraft: true, isDraftComplete: true, isPrinted: false, voters: 3, ...files },
     registrar: keyOf('registrar 1'),
     nameOf: (key) =>

@@ -5,8 +5,8 @@ import { withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
 import { namedIn } from '../../../../apps/office/acts/strike/standing.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { paperVotingCountersOf } from '../../../../core/ledger/paper/paper.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { PapersScene } from '../../../support/desk/ballot-papers.ts'
 import {
   answer,
@@ -38,14 +38,14 @@ describe('the number of named voters', () => {
 })
 
 describe("the clerk's answer on a corrected ballot paper", () => {
-  const aCopy = (uuid: string, struck = 0): ElectionRecord => {
+  const aCopy = (uuid: string, struck = 0): Member => {
     const chain = aChain()
     const record = recordOf(chain, anOpenElection(chain))
-    return {
+    return memberFor({
       ...record,
       draft: { ...record.draft, uuid },
       paper: { ...paperVotingCountersOf(record), struck },
-    }
+    })
   }
   const aLine = (name: string, copies?: KnownVoter['copies']): KnownVoter => ({
     name,

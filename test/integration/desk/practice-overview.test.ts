@@ -2,6 +2,7 @@
 import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import { DRAFT } from '../../support/desk/desk-drafts.ts'
 import { assertShows } from '../../support/desk/shows.ts'
@@ -14,7 +15,7 @@ describe('the overview of the practice', () => {
     const record = { phase: 'tallied', draft: DRAFT, ballots: 6, voted: 6, paper }
     const drawn = await electionSection(
       visit as unknown as DeskPageRequest,
-      record as unknown as ElectionRecord,
+      memberFor(record as unknown as ElectionRecord),
     )
     assertShows(drawn, texts.practice.voted({ count: 10 }))
   })

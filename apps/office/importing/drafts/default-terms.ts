@@ -106,7 +106,7 @@ export function keptTermsOf(election: Member | ElectionRecord): DefaultTerms {
     leastBallots,
     paper,
     reconcile: reconcile ?? !paper,
-    extensionMs: Math.max(0, (closing?.latest ?? 0) - closingOf(original)),
+    extensionMs: Math.max(0, (closing?.latest ?? 0) - closingOf(record)),
     lot: methods.every(({ hasLot, settings }) => hasLot || settings.tieOrder !== undefined),
     spares,
     maker: maker ?? false,

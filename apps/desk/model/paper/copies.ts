@@ -94,7 +94,7 @@ export async function findUncopiedVoters(
 ): Promise<UncopiedVoters> {
   const read = (uuid: string): Promise<PaperFile> => paperFileOf(folderOf(desk, uuid)).read()
   const ownFile = await read(id)
-  const isSeries = !members.some(({ uuid }) => uuid === id)
+  const hasSharedTicks = !members.some(({ uuid }) => uuid === id)
   const copies = copiesAmong(members).filter((uuid) => !ownFile.copies?.includes(uuid))
 
   const named: Record<string, number> = {}
@@ -104,9 +104,9 @@ export async function findUncopiedVoters(
     const { uuid } = copy
     const { value: position } = await readPlace(desk.network!, uuid)
     // The voters of a corrected ballot paper are ticked off for its series.
-    if (position === undefined || (position.group.sharedId !== undefined) !== isSeries) continue
+    if (position === undefined || (position.group.sharedId !== undefined) !== hasSharedTicks) continue
     for (const original of originalsOf(copy, position.versions)) {
-      const file = isSeries ? ownFile : await read(original.uuid)
+      const file = hasSharedTicks ? ownFile : await read(original.uuid)
       named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.uuid] ?? 0)
       earlier.unshift(file)
       if (!file.copies?.includes(original.uuid)) continue
@@ -115,7 +115,7 @@ export async function findUncopiedVoters(
     }
   }
 
-  if (isSeries) {
+  if (hasSharedTicks) {
     const isEarlier = (name: string) =>
       Object.keys(named).some((copyId) => !ownFile.unclearOn?.[copyId]?.includes(name))
     return {

@@ -11,22 +11,22 @@
 
 import { hasFields } from '../../../../core/base/collections.ts'
 import { isNumbers, type NumbersQuestion } from '../../../../core/election/question-types.ts'
-import { toStoredPoints } from '../../../../core/ledger/paper/budget-totals.ts'
-import { areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import type { PaperTotals } from '../../../../core/ledger/types.ts'
 import {
+  buildTotals,
   type CountingSheet,
+  comparePaperTotals,
   listTotalsRows,
   putBlankLast,
   rowScale,
   type SheetQuestion,
   type TotalsRow,
 } from '../../../office/counting/paper/paper-figures.ts'
+import { lineDifferences, pilesIn, storedLines } from '../../../office/counting/paper/typed-lines.ts'
 import { normaliseSigns, wholeNumberIn } from '../../../office/importing/tables/numbers.ts'
 import { totalIn } from '../../../office/importing/voters/weights.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { TotalsFields, TypedTotals } from '../../store/totals.ts'
-import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'
 
 export type Typist = 'first' | 'second'
 
@@ -165,23 +165,8 @@ export function takeFields(sheet: CountingSheet, typed: TypedTotals, fields: Tot
 export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | undefined {
   if (rowsLeft(sheet, typed).length > 0 || rankedLeft(sheet, typed).length > 0) return undefined
 
-  const { settled, piles = {} } = typed
-  const rows = listTotalsRows(sheet)
-  const valuesOf = (kind: TotalsRow['kind']): readonly (readonly bigint[])[] =>
-    sheet.questions.map((_, i) =>
-      rows.filter((row) => row.kind === kind && row.question === i).map(({ key }) => BigInt(settled[key]!)),
-    )
-  const totals = { ballots: settled.ballots!, counts: valuesOf('votes') }
-  if (!sheet.hasDetails) return totals
-
-  const numbers = sheet.questions.map((question, i) =>
-    isNumbers(question) ? pilesIn(question, piles[`${LINES}${i + 1}`]!) : [],
-  )
-  const weight = BigInt(settled.weight ?? totals.ballots)
-  const details = { weight, invalid: valuesOf('invalid').flat(), numbers }
-  return toStoredPoints(
-    sheet.questions.map(({ budget }) => budget),
-    { ...totals, details },
+  return buildTotals(sheet, typed.settled, (question, i) =>
+    pilesIn(question, typed.piles![`${LINES}${i + 1}`]!),
   )
 }
 
@@ -195,7 +180,8 @@ export function stepOf(
   stated: PaperTotals | undefined,
 ): TotalsStep {
   const totals = totalsOf(sheet, typed)
-  if (totals !== undefined) return stated !== undefined && areSameTotals(stated, totals) ? 'stated' : 'sign'
+  if (totals !== undefined)
+    return stated && comparePaperTotals(sheet, stated, totals).length === 0 ? 'stated' : 'sign'
 
   const isBegun = typed.first !== undefined || hasFields(typed.settled)
   if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'

@@ -6,7 +6,6 @@ import { votesText } from '../../../../client/format/votes.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
 import { unique } from '../../../../core/base/lists.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
-import { maxPaperPiles } from '../../../../core/ledger/record/piles.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
@@ -23,6 +22,14 @@ import {
   type TotalsRow,
 } from '../../../office/counting/paper/paper-figures.ts'
 import { describeFaulty } from '../../../office/counting/paper/paper-projects.ts'
+import {
+  boxesOf,
+  explainBudgetLines,
+  faultyIn,
+  hasSingleDigits,
+  labelsOf,
+  lineDifferences,
+} from '../../../office/counting/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type TotalsProgress, versionOfStep } from '../../model/paper/counting.ts'
 import {
@@ -37,14 +44,7 @@ import {
   totalsOf,
   typedSheetOf,
 } from '../../model/paper/double-entry.ts'
-import {
-  boxesOf,
-  faultyIn,
-  hasSingleDigits,
-  labelsOf,
-  lineDifferences,
-  linesIn,
-} from '../../model/paper/typed-lines.ts'
+import { linesIn } from '../../model/paper/typed-lines.ts'
 import type { TotalsFields } from '../../store/totals.ts'
 import {
   actions,
@@ -145,10 +145,8 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
     field({ name: key, label: t.ballotLines, value, lines: 8, more }, errors),
     paragraph(t.onLines({ count: 1, lines: '1' }), { class: 'quiet', 'data-line-of': key, hidden: true }),
   ]
-  if (question.budget !== undefined) {
-    const values = { isRanked: question.budget.rule.ballot!.kind === 'ranks', most: maxPaperPiles(question) }
-    return stack([paragraph(translate(say.paperBudgets.linesStory(values), texts.tag)), lines])
-  }
+  const story = explainBudgetLines(question)
+  if (story) return stack([paragraph(translate(story, texts.tag)), lines])
 
   const kind = kindOf(question) ?? 'places'
   // This example cannot be misread as a list of answers in the order of preference.

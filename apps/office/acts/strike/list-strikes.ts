@@ -11,7 +11,7 @@ import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
-import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
+import { fetchCodeGroup, requirePapers } from '../../network/queries/papers.ts'
 import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import {
@@ -116,21 +116,28 @@ export async function findListedVoters(
   }
 
   const group = await fetchCodeGroup(client, id)
-  if (isPaperGroup(group))
-    return withGroupRegisters(client, group, options.register ?? [], async (files, registered) => {
-      const register = await loadVoterRegister(files)
-      const elections = register.boxes()
-      const doubts = await mapAsync(elections, (election) => checkSigned(election.read, [election.register]))
+  if (group.sharedId)
+    return withGroupRegisters(
+      client,
+      requirePapers(group),
+      options.register ?? [],
+      async (files, registered) => {
+        const register = await loadVoterRegister(files)
+        const elections = register.boxes()
+        const doubts = await mapAsync(elections, (election) =>
+          checkSigned(election.read, [election.register]),
+        )
 
-      const corrected = group.members.flatMap((member) => member.corrected)
-      const papers = corrected.filter(({ record }) => record.paper).map(registered)
-      const originals = (await loadVoterRegister({ ...files, papers })).boxes()
+        const corrected = group.members.flatMap((member) => member.corrected)
+        const papers = corrected.filter(({ record }) => record.paper).map(registered)
+        const originals = (await loadVoterRegister({ ...files, papers })).boxes()
 
-      const matched = await findInRegisters([files.all], register.added, [], register.latecomers)
-      const voters = await markEarlier(session, matched.voters, originals)
-      const namesakes = await findDoubtfulNamesakes(register, elections, voters, options)
-      return { ...matched, file, elections, voters, namesakes, doubts: unique(doubts.flat()) }
-    })
+        const matched = await findInRegisters([files.all], register.added, [], register.latecomers)
+        const voters = await markEarlier(session, matched.voters, originals)
+        const namesakes = await findDoubtfulNamesakes(register, elections, voters, options)
+        return { ...matched, file, elections, voters, namesakes, doubts: unique(doubts.flat()) }
+      },
+    )
 
   // The register of a single election can be in parts, one for each exchange.
   const { read } = group.members[0]!

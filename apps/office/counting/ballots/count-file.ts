@@ -3,20 +3,17 @@
 import type { CountedNumbers } from '../../../../client/counting/count-numbers.ts'
 import { mistakesOf } from '../../../../client/counting/explain.ts'
 import { cutAtTie, withoutWinners } from '../../../../client/verdict/count.ts'
-import { maxOf } from '../../../../core/base/collections.ts'
-import { collect, compact, tabulate } from '../../../../core/base/lists.ts'
+import { collect, compact } from '../../../../core/base/lists.ts'
 import { countBallots } from '../../../../core/election/counting/count.ts'
 import { findDecisiveTie } from '../../../../core/election/counting/decisive-tie.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
-import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
-import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { ofFile, orFail, usageError } from '../../base/error.ts'
 import { numberIn } from './cells.ts'
 import type { CountNote } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 import { type KnownBallots, prepareKnownBallots } from './known.ts'
-import { type LoadedFile, loadFiles } from './load-files.ts'
+import { isPartOfPoll, type LoadedFile, lacksElectorate, loadFiles } from './load-files.ts'
 import { findUnreachedQuorum, type UnreachedQuorum } from './quorum.ts'
 import { checkSize, type Lack } from './rankings.ts'
 import { type CountOptions, type CountPlan, planCount } from './settings.ts'
@@ -109,25 +106,6 @@ function findLackingVotes(files: readonly LoadedFile[], options: CountOptions): 
     files.every(({ elections = [] }) => elections.length > 0) &&
     files.some(({ lacks }) => lacks?.includes('paper'))
   return compact([lacksElectorate(files, options.electorates) && 'part-of-poll', lacksPaper && 'paper'])
-}
-
-/**
- * Whether the files can lack an electorate of a poll. They can if nothing states the number of its electorates,
- * because the last ones leave no hole. A saved file does not say which electorates it has, but only how many.
- */
-function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
-  const polls = Map.groupBy(files.filter(isPartOfPoll), (file) => pollIdIn(file.electorate ?? ''))
-
-  return [...polls].some(([id, parts]) => {
-    const length = maxOf(parts, ({ pollSize = 0 }) => pollSize, stated)
-    if (length !== parts.flatMap(({ elections = [] }) => elections).length) return true
-    const uuids = id === undefined ? [] : tabulate(length, (number) => electorateUuid(id, number))
-    return uuids.some((uuid) => !parts.some(({ electorate }) => electorate === uuid))
-  })
-}
-
-function isPartOfPoll({ electorate, pollSize, lacks = [] }: LoadedFile): boolean {
-  return (electorate ?? pollSize) !== undefined || lacks.includes('part-of-poll')
 }
 
 /** Returns the number of ballots in a file, valid or not. */

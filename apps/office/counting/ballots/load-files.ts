@@ -4,12 +4,20 @@ import { realpath, stat } from 'node:fs/promises'
 import { archivedElectorate, missingVotes } from '../../../../client/archive/audit-figures.ts'
 import { checkCompanion } from '../../../../client/archive/companion.ts'
 import { mistakesOf } from '../../../../client/counting/explain.ts'
-import { setOf } from '../../../../core/base/collections.ts'
-import { compact, countWhere, includesAny, sortDescending, without } from '../../../../core/base/lists.ts'
+import { maxOf, setOf } from '../../../../core/base/collections.ts'
+import {
+  compact,
+  countWhere,
+  includesAny,
+  sortDescending,
+  tabulate,
+  without,
+} from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { shell } from '../../../../core/base/shell.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
 import type { MistakeRule } from '../../../../core/election/counting/preferences.ts'
+import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
 import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
 import { loadArchiveStatus, loadPollSize } from '../../audit/archive-status.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'
@@ -281,4 +289,23 @@ async function addRules(
     ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
     warnings: note === undefined ? [] : ['this count checks no quorum; psephos election result does'],
   }
+}
+
+/**
+ * Whether the files can lack an electorate of a poll. They can if nothing states the number of its electorates,
+ * because the last ones leave no hole. A saved file does not say which electorates it has, but only how many.
+ */
+export function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
+  const polls = Map.groupBy(files.filter(isPartOfPoll), (file) => pollIdIn(file.electorate ?? ''))
+
+  return [...polls].some(([id, parts]) => {
+    const length = maxOf(parts, ({ pollSize = 0 }) => pollSize, stated)
+    if (length !== parts.flatMap(({ elections = [] }) => elections).length) return true
+    const uuids = id === undefined ? [] : tabulate(length, (number) => electorateUuid(id, number))
+    return uuids.some((uuid) => !parts.some(({ electorate }) => electorate === uuid))
+  })
+}
+
+export function isPartOfPoll({ electorate, pollSize, lacks = [] }: LoadedFile): boolean {
+  return (electorate ?? pollSize) !== undefined || lacks.includes('part-of-poll')
 }

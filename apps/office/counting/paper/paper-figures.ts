@@ -14,7 +14,12 @@ import {
 } from '../../../../core/election/question-types.ts'
 import { choiceCount, choiceNames } from '../../../../core/election/setup/questions.ts'
 import type { Counts } from '../../../../core/election/types.ts'
-import { budgetsOf, findBudgetExcess, toProjectPoints } from '../../../../core/ledger/paper/budget-totals.ts'
+import {
+  budgetsOf,
+  findBudgetExcess,
+  toProjectPoints,
+  toStoredPoints,
+} from '../../../../core/ledger/paper/budget-totals.ts'
 import { needsDetails } from '../../../../core/ledger/paper/paper-totals.ts'
 import { unbalancedQuestion } from '../../../../core/ledger/record/paper-details.ts'
 import { pilesOf } from '../../../../core/ledger/record/piles.ts'
@@ -106,6 +111,33 @@ export function listPaperFigures(sheet: CountingSheet, totals: PaperTotals): rea
   const valueAt = indexTotals(sheet, totals)
   const rows = listTotalsRows({ ...sheet, hasDetails: details !== undefined }, details?.numbers)
   return [...rows, ...listSealedRows(sheet, totals)].map((row) => ({ ...row, value: valueAt(row) }))
+}
+
+/** Builds totals from the number of each row, by its key, and from the piles of each ranked or graded question. */
+export function buildTotals(
+  sheet: CountingSheet,
+  figures: Readonly<Record<string, number>>,
+  pilesAt: (question: NumbersQuestion, index: number) => readonly PaperPile[],
+): PaperTotals {
+  const { questions } = sheet
+  const rows = listTotalsRows(sheet)
+  const valuesOf = (kind: TotalsRow['kind']): readonly (readonly bigint[])[] =>
+    questions.map((_, i) =>
+      rows.filter((row) => row.kind === kind && row.question === i).map(({ key }) => BigInt(figures[key]!)),
+    )
+  const totals = { ballots: figures.ballots!, counts: valuesOf('votes') }
+  if (!sheet.hasDetails) return totals
+
+  const numbers = questions.map((question, i) => (isNumbers(question) ? pilesAt(question, i) : []))
+  const details = {
+    weight: BigInt(figures.weight ?? totals.ballots),
+    invalid: valuesOf('invalid').flat(),
+    numbers,
+  }
+  return toStoredPoints(
+    questions.map(({ budget }) => budget),
+    { ...totals, details },
+  )
 }
 
 /** A figure of one count, and the different value of another. */

@@ -23,7 +23,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { ofFile } from '../../base/error.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
-import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
+import { fetchCodeGroup, requirePapers } from '../../network/queries/papers.ts'
 import { singleRegister } from '../codes/changes/added.ts'
 import { type RegisterEntry, readRegister } from '../codes/register.ts'
 import {
@@ -60,7 +60,7 @@ export async function readParticipation(
   ofCopies: readonly string[] = [],
 ): Promise<readonly Participant[]> {
   const group = await fetchCodeGroup(client, uuid)
-  if (!isPaperGroup(group)) {
+  if (!group.sharedId) {
     const box = await fetchVotes(client, uuid, reporter)
     const { people } = await loadVoterRegister(singleRegister(box.read.record, register), uuid)
     return listParticipants(people, [box], register)
@@ -68,7 +68,7 @@ export async function readParticipation(
 
   const isPacked = register.endsWith('.zip')
   const packed = isPacked ? register : join(dirname(register), REGISTERS_FILE)
-  return withGroupRegisters(client, group, [packed, ...ofCopies], async (registers) =>
+  return withGroupRegisters(client, requirePapers(group), [packed, ...ofCopies], async (registers) =>
     participationOnPapers(
       client,
       registers,

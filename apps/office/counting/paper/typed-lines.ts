@@ -16,19 +16,12 @@ import { gradeLabels, labelled } from '../../../../client/counting/grade-labels.
 import { collect } from '../../../../core/base/lists.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import type { NumbersQuestion } from '../../../../core/election/question-types.ts'
-import { pilesOf } from '../../../../core/ledger/record/piles.ts'
+import { maxPaperPiles, pilesOf } from '../../../../core/ledger/record/piles.ts'
 import type { PaperPile } from '../../../../core/ledger/types.ts'
-import {
-  countPiledBallots,
-  kindOf,
-  type SheetQuestion,
-} from '../../../office/counting/paper/paper-figures.ts'
-import { PAPER_NUMBER_MAX } from '../../../office/counting/paper/paper-files.ts'
-import {
-  type FaultyBallots,
-  marksInLine,
-  packBallots,
-} from '../../../office/counting/paper/paper-projects.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { countPiledBallots, kindOf, type SheetQuestion } from './paper-figures.ts'
+import { PAPER_NUMBER_MAX } from './paper-files.ts'
+import { type FaultyBallots, marksInLine, packBallots } from './paper-projects.ts'
 
 /** A line that is not empty. `line` counts from 1. */
 export interface TypedLine {
@@ -157,4 +150,15 @@ export function lineDifferences(
     }))
     return people[0]!.count === people[1]!.count ? [] : [{ numbers, people }]
   })
+}
+
+/** Says how to type the ballots of a budget; undefined for another question. */
+export function explainBudgetLines(
+  question: SheetQuestion<NumbersQuestion>,
+): TranslatableMessage | undefined {
+  const ballot = question.budget?.rule.ballot
+  return (
+    ballot &&
+    say.paperBudgets.linesStory({ isRanked: ballot.kind === 'ranks', most: maxPaperPiles(question) })
+  )
 }

@@ -29,8 +29,8 @@ import {
   withDraft,
 } from '../../model/paper/double-entry.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
-import { linesOf } from '../../model/paper/typed-lines.ts'
 import { findTask } from '../../model/tasks/index.ts'
+import { linesOf } from '../../store/draft.ts'
 import type { BroughtFile, TotalsFields } from '../../store/totals.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'

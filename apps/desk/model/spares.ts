@@ -142,7 +142,7 @@ export async function mayKeepLetters(
   original: Member,
   copy: Parameters<typeof keepsCodes>[1],
 ): Promise<boolean> {
-  if (original.roll === undefined || changesMaker(original.record, copy)) return false
+  if (original.roll === undefined || changesMaker(original, copy)) return false
   if (!isSameKey(registrar, original.roll.registrar)) return keepsCodes(original, copy)
   return (await findOldFiles(desk, election, original.uuid, copy))?.oldCodes !== undefined
 }

@@ -135,7 +135,7 @@ async function showAttendance(
       paragraph(t.story),
       electionForm('attendance', uuid, [
         drawField('reason', 'text', ''),
-        drawField('until', 'date', contestDay({}, slowest.record)),
+        drawField('until', 'date', contestDay({}, slowest)),
         await unlockField(request, 'registrar', errors),
         submitRow(t.make, 'make'),
       ]),

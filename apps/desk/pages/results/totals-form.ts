@@ -29,6 +29,7 @@ import {
   hasSingleDigits,
   labelsOf,
   lineDifferences,
+  linesIn,
 } from '../../../office/counting/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type TotalsProgress, versionOfStep } from '../../model/paper/counting.ts'
@@ -44,7 +45,6 @@ import {
   totalsOf,
   typedSheetOf,
 } from '../../model/paper/double-entry.ts'
-import { linesIn } from '../../model/paper/typed-lines.ts'
 import type { TotalsFields } from '../../store/totals.ts'
 import {
   actions,

@@ -8,6 +8,7 @@
 import { hasFields } from '../../../../core/base/collections.ts'
 import { mapAsync, without } from '../../../../core/base/lists.ts'
 import { inTurn } from '../../../office/base/files/change-file.ts'
+import { linesOf } from '../../../office/counting/paper/typed-lines.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import {
   loadCountings,
@@ -30,7 +31,6 @@ import {
 } from '../../model/paper/double-entry.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { linesOf } from '../../store/draft.ts'
 import type { BroughtFile, TotalsFields } from '../../store/totals.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'

@@ -9,15 +9,14 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { votesText } from '../../../../client/format/votes.ts'
-import { type Member, memberFor } from '../../../../client/group/member.ts'
+import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { collect, includesAll, unique } from '../../../../core/base/lists.ts'
-import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { isVoterChange, maxVoterRemovals, openRequests } from '../../../../core/ledger/changes/allowed.ts'
 import { isSameChange } from '../../../../core/ledger/record/changes-ssz.ts'
 import { madeChanges } from '../../../../core/ledger/record/course.ts'
-import { awaitsCount, isBeforeClosing, statusOf } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord, VoterChange } from '../../../../core/ledger/types.ts'
+import { awaitsCount, isBeforeClosing } from '../../../../core/ledger/record/status.ts'
+import type { VoterChange } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -47,7 +46,7 @@ import {
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import type { Asker, Scope } from '../offer.ts'
 import { toProblems } from '../plan.ts'
-import { asMember, requireSeat } from '../requests/faults.ts'
+import { requireSeat } from '../requests/faults.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
@@ -172,7 +171,7 @@ async function chooseCodes(
   const { held, begun, elections } = progressOf(register, decision, targets)
   if (elections.length === 0) return { elections, spare: held, problems }
 
-  if (kind !== 'remove' && !targets.some(({ record }) => givesCodes(record)))
+  if (kind !== 'remove' && !targets.some(({ record }) => givesCodes(memberFor(record))))
     throw new Refusal('change-invalid', say.spares.fixed)
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
@@ -253,17 +252,16 @@ export const VOTER_CHECKS: Readonly<Record<VoterChange['kind'], VoterCheck>> = {
 }
 
 /** Whether an election has a roll whose voters its terms allow to change, at some time. */
-export function allowsVoterChanges({ record }: Pick<Member, 'record'>): boolean {
+export function allowsVoterChanges({ record }: Member): boolean {
   return record.roll !== undefined && maxVoterRemovals(record) > 0
 }
 
 /** Whether the registrars can at least remove a voter. */
-export function takesVoterChanges(election: Member | ElectionRecord): boolean {
-  const { record } = asMember(election)
+export function takesVoterChanges(member: Member): boolean {
   return (
-    allowsVoterChanges({ record }) &&
-    exchangeIn(record.draft.questions) === undefined &&
-    (isBeforeClosing(record) || statusOf(record) === 'closed')
+    allowsVoterChanges(member) &&
+    !member.isExchange &&
+    (isBeforeClosing(member) || member.status === 'closed')
   )
 }
 
@@ -352,5 +350,5 @@ export function findValidCode(
   registered: Uint8Array,
 ): { readonly credential: Uint8Array; readonly isSpare: boolean } | undefined {
   const credential = currentCodeIn(election, registered)
-  return credential && { credential, isSpare: isFromSpareLetter(election.read.record, credential) }
+  return credential && { credential, isSpare: isFromSpareLetter(memberOf(election.read), credential) }
 }

@@ -65,7 +65,7 @@ export async function planNamedVoterChange(
 }
 
 async function loadMotions(
-  { record: roster }: Member,
+  roster: Member,
   { register, motions }: NamedVoterChange,
 ): Promise<MotionRolls | undefined> {
   const path = motions ?? join(dirname(register[0]!), MOTIONS_FILE)

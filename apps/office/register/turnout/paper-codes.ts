@@ -72,14 +72,10 @@ export interface ScannedVoter {
   readonly weight: string | undefined
 }
 
-export function describeScan(
-  { record }: Member,
-  credential: Uint8Array,
-  voter: CertifiedVoter,
-): ScannedVoter {
+export function describeScan(member: Member, credential: Uint8Array, voter: CertifiedVoter): ScannedVoter {
   if (!voter.isOnRoll) return { isValid: false, weight: undefined }
   return {
-    isValid: isValidCode(record, credential, voter.place),
-    weight: record.roll?.isWeighted ? votesText(voter.weight, statedScale(record)) : undefined,
+    isValid: isValidCode(member, credential, voter.place),
+    weight: member.roll?.isWeighted ? votesText(voter.weight, statedScale(member.record)) : undefined,
   }
 }

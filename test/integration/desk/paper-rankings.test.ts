@@ -3,11 +3,15 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { linesIn } from '../../../apps/desk/model/paper/typed-lines.ts'
 import { differencesTable, type LabelledNumbers } from '../../../apps/desk/pages/results/totals-form.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../apps/office/base/limits.ts'
-import { lineDifferences, pilesIn, storedLines } from '../../../apps/office/counting/paper/typed-lines.ts'
+import {
+  lineDifferences,
+  linesIn,
+  pilesIn,
+  storedLines,
+} from '../../../apps/office/counting/paper/typed-lines.ts'
 import { statedTotals } from '../../../apps/office/network/queries/totals-status.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { agreedTotals } from '../../../core/ledger/paper/paper-totals.ts'

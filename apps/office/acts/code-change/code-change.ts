@@ -9,7 +9,7 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { votesText } from '../../../../client/format/votes.ts'
-import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { collect, includesAll, unique } from '../../../../core/base/lists.ts'
 import { isVoterChange, maxVoterRemovals, openRequests } from '../../../../core/ledger/changes/allowed.ts'
@@ -350,5 +350,5 @@ export function findValidCode(
   registered: Uint8Array,
 ): { readonly credential: Uint8Array; readonly isSpare: boolean } | undefined {
   const credential = currentCodeIn(election, registered)
-  return credential && { credential, isSpare: isFromSpareLetter(memberOf(election.read), credential) }
+  return credential && { credential, isSpare: isFromSpareLetter(election.read.record, credential) }
 }

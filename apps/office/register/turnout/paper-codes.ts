@@ -75,7 +75,7 @@ export interface ScannedVoter {
 export function describeScan(member: Member, credential: Uint8Array, voter: CertifiedVoter): ScannedVoter {
   if (!voter.isOnRoll) return { isValid: false, weight: undefined }
   return {
-    isValid: isValidCode(member, credential, voter.place),
+    isValid: isValidCode(member.record, credential, voter.place),
     weight: member.roll?.isWeighted ? votesText(voter.weight, statedScale(member.record)) : undefined,
   }
 }

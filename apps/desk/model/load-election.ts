@@ -1,5 +1,5 @@
 /**
- * Loads an election for its pages: its files, its certified record and the clerk's roles (administrator,
+ * Loads an election for its pages: its files, its members and the clerk's roles (administrator,
  * registrar).
  */
 
@@ -9,7 +9,6 @@ import { intersect } from '../../../core/base/lists.ts'
 import type { CodedError } from '../../../core/base/result.ts'
 import { choicesIn } from '../../../core/election/rules/choice.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
-import { companionOf, type WithCompanion } from '../../../core/ledger/record/companion.ts'
 import { hasResult } from '../../../core/ledger/record/status.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { hasOpenTie } from '../../office/acts/declaration/contests.ts'
@@ -185,12 +184,7 @@ export function whyNoRecord({ texts }: { readonly texts: Texts }, { reading }: D
 }
 
 /** Returns the zone of the published draft, or else that of this desk's draft or of this machine. */
-export async function electionZone(
-  { folder }: Desk,
-  uuid: string,
-  record?: WithCompanion | Member,
-): Promise<string> {
-  const published = record && ('draft' in record ? companionOf(record) : record).timeZone
-  const zone = published ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
+export async function electionZone({ folder }: Desk, uuid: string, member?: Member): Promise<string> {
+  const zone = member?.timeZone ?? (await new ElectionFolder(folder, uuid).draft.read()).timeZone
   return canShowTimesIn(zone) ? zone : machineTimeZone()
 }

@@ -24,7 +24,7 @@ import { present } from '../../../core/base/present.ts'
 import type { CodedError } from '../../../core/base/result.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
-import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
+import type { Genesis } from '../../../core/ledger/types.ts'
 import type { Reporter } from '../../office/base/diagnostics/reporter.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/founding/checkpoint.ts'
 import {
@@ -60,8 +60,6 @@ export interface CachedRead<T> {
   /** The reason why the last attempt to refresh the value failed. */
   readonly problem?: CodedError
 }
-
-export type ElectionListEntry = ListedElection
 
 type Question<T> = (client: Client) => Promise<T>
 type CachedReading = CachedRead<unknown> & {
@@ -156,9 +154,7 @@ export class NetworkCache {
   }
 
   /** Lists the live and recent elections, and the `newest` ones however long ago they ended. */
-  async elections(
-    newest = 1,
-  ): Promise<CachedRead<readonly ElectionListEntry[]> & { readonly omitted: number }> {
+  async elections(newest = 1): Promise<CachedRead<readonly ListedElection[]> & { readonly omitted: number }> {
     const { value, ...reading } = await this.#read(`elections ${newest}`, (client) =>
       fetchListed(client, newest),
     )
@@ -183,16 +179,6 @@ export class NetworkCache {
   /** Returns those elections that are known. */
   async knownMembers(uuids: readonly string[]): Promise<CertifiedMember[]> {
     return compact(await mapAsync(uuids, (uuid) => this.member(uuid)))
-  }
-
-  /** Returns an election's record; undefined if it is unknown, or the network has never answered. */
-  async record(uuid: string): Promise<ElectionRecord | undefined> {
-    return (await this.election(uuid)).value?.record
-  }
-
-  /** Returns the records of those elections that are known. */
-  async records(uuids: readonly string[]): Promise<ElectionRecord[]> {
-    return compact(await mapAsync(uuids, (uuid) => this.record(uuid)))
   }
 
   async client(): Promise<Client> {

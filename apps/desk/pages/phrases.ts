@@ -1,9 +1,9 @@
 /** The names and phrases that many pages need. */
 
+import type { Member } from '../../../client/group/member.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { say, type TranslatableMessage } from '../../office/base/diagnostics/message.ts'
 import { type Html, userText } from '../../office/base/format/html.ts'
-import { type MemberOrRecord, toRecord } from '../../office/network/queries/records.ts'
 import type { ClerkTask } from '../model/tasks/task.ts'
 import { formatOf, type LocalTexts } from './frame/format.ts'
 import { translate } from './frame/message.ts'
@@ -33,6 +33,6 @@ export function namesText(texts: LocalTexts, names: readonly string[]): string {
 }
 
 /** Writes the name of an election or ballot paper. */
-export function recordName(election: MemberOrRecord): Html {
-  return userText(toRecord(election).draft.name)
+export function recordName({ title }: Member): Html {
+  return userText(title)
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import { missingNames } from '../../../../core/ledger/trustee/waiting-text.ts'
 import { rollsLeft } from '../../../office/acts/roll/maker.ts'
-import type { SignedRoll } from '../../../office/network/queries/joined-rolls.ts'
+import type { SignedRoll } from '../../../office/network/queries/selection.ts'
 import { isSameKey } from '../../store/keys.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'

@@ -8,12 +8,12 @@ import {
   isFixedMaker,
   needsReturnKey,
 } from '../../../office/acts/roll/checks.ts'
-import { type GroupSelection, provisionsIn } from '../members.ts'
+import type { GroupSelection } from '../../../office/network/queries/selection.ts'
 import type { ElectionSnapshot } from './task.ts'
 
 /** Whether the published election has return codes. */
-export function hasDigits(election: GroupSelection): boolean {
-  return provisionsIn(election).returnCodes === true
+export function hasDigits({ slowest }: GroupSelection): boolean {
+  return slowest?.terms.returnCodes === true
 }
 
 /** Whether this clerk is the one registrar who makes the codes of an election with return codes. */

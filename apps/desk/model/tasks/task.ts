@@ -5,9 +5,6 @@
 
 import { isRegistrarOf, type Member, type MemberWithCeremony } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
-import { currentRecords } from '../../../../client/queries/group.ts'
-import { registrarSeatOf } from '../../../../core/ledger/record/registrars.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { AwaitedPeople } from '../../../office/acts/standing.ts'
 import type { VacantSeat } from '../../../office/acts/succession.ts'
@@ -17,9 +14,9 @@ import {
   type SignatureRequest,
   type SignatureRequestKind,
 } from '../../../office/network/queries/requests.ts'
+import type { GroupSelection } from '../../../office/network/queries/selection.ts'
 import { isSameKey } from '../../store/keys.ts'
 import type { MailsSent } from '../../store/mail.ts'
-import { type GroupSelection, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'
 import type { SafekeepingStatus } from '../safekeeping/status.ts'
 import type { SpareLetter } from '../spares.ts'
@@ -171,18 +168,6 @@ export function hasOwnKey(snapshot: ElectionSnapshot, keys: readonly Uint8Array[
  */
 export function isRegistrar({ slowest, registrar }: ElectionSnapshot): boolean {
   return slowest ? isRegistrarOf(slowest, registrar) : registrar !== undefined
-}
-
-/** Whether this key is known, and is that of one of an election's registrars. */
-export function holdsSeat(record: ElectionRecord, key: Uint8Array | undefined): boolean {
-  return key !== undefined && registrarSeatOf(record, key) >= 0
-}
-
-/** Returns the elections that are released and declared together, as this desk has last read them. */
-export function jointRecords(
-  snapshot: GroupSelection & Pick<ElectionSnapshot, 'joint'>,
-): readonly ElectionRecord[] {
-  return snapshot.joint ? currentRecords(snapshot.joint) : recordsOf(snapshot)
 }
 
 /** Returns the elections that are released and declared together, as this desk has last read them. */

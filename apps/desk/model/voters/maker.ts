@@ -2,8 +2,7 @@
 
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { findFixedMaker } from '../../../office/acts/roll/checks.ts'
-import type { SignedRoll } from '../../../office/network/queries/joined-rolls.ts'
-import type { GroupSelection } from '../members.ts'
+import type { GroupSelection, SignedRoll } from '../../../office/network/queries/selection.ts'
 import { type ElectionSnapshot, isOwnKey } from '../tasks/task.ts'
 
 /** Whether the published draft names the maker, so that the ledger takes no other registrar's roll. */

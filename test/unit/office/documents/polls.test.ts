@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { readListedGroups } from '../../../../apps/desk/model/listing.ts'
-import type { ElectionListEntry, NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
+import type { NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
 import { describeGaps } from '../../../../apps/desk/pages/results/tables.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { drawGroup } from '../../../../apps/pages/results/group.ts'
@@ -17,6 +17,7 @@ import type { ElectionSummary } from '../../../../core/ledger/proofs/outline.ts'
 import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
 import { pollDrafts } from '../../../../core/ledger/record/verify-poll.ts'
 import type { Transaction } from '../../../../core/ledger/transactions/transaction.ts'
+import type { ListedElection } from '../../../release/town/finished.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { drawnText, readOf } from '../../../support/client/drawn-text.ts'
 import {
@@ -112,12 +113,12 @@ describe('the electorates of a poll: a poll among whose ids another administrato
   })
 
   it('is read again by the desk only after a silence or with a further group, if it is not whole', async () => {
-    const electorate = (i: number): ElectionListEntry =>
+    const electorate = (i: number): ListedElection =>
       ({
         uuid: electorateUuid('A'.repeat(28), i),
         name: `Pool: ${i}`,
         administrator: '1',
-      }) as ElectionListEntry
+      }) as ListedElection
     const listed = [electorate(0), electorate(1)]
     let reads = 0
     const group = async (): Promise<object> => (++reads === 1 ? { problem: { code: 'no-peer' } } : {})

@@ -5,10 +5,11 @@ import type { GroupModel } from '../../../client/group/model.ts'
 import { maxOf } from '../../../core/base/collections.ts'
 import { readGroupForActs } from '../../office/acts/requests/subjects.ts'
 import type { ValidatorDecisions } from '../../office/acts/succession.ts'
+import { uuidsOf } from '../../office/network/queries/records.ts'
 import { afterwardsFile, type ClosingSteps } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
-import { type PublishedElection, uuidsOf } from './members.ts'
+import type { PublishedElection } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
 
 /** Reads all elections that one request can name with this one. Throws if one cannot be read. */

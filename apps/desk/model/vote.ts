@@ -2,10 +2,11 @@
 
 import { compact, mapAsync } from '../../../core/base/lists.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
+import { uuidsOf } from '../../office/network/queries/records.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import { type Desk, folderOf } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
-import { liveAmong, readPlace, resolveElection, uuidsOf } from './members.ts'
+import { liveAmong, readPlace, resolveElection } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { CurrentElection } from './tasks/vote.ts'

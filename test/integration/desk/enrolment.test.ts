@@ -1,7 +1,6 @@
 /** Elections whose voters log in, at the desk of a clerk who is administrator and registrar. */
 
 import { strict as assert } from 'node:assert'
-import { singleMember } from '../../../apps/desk/model/members.ts'
 import { heldExchanges } from '../../../apps/desk/model/tasks/enrolment.ts'
 import {
   type ClerkTask,
@@ -9,6 +8,7 @@ import {
   type ElectionSnapshot,
   tasksOf,
 } from '../../../apps/desk/model/tasks/index.ts'
+import { singleMember } from '../../../apps/office/network/queries/selection.ts'
 import { memberOf } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'

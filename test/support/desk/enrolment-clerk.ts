@@ -2,9 +2,9 @@
 
 import { join } from 'node:path'
 import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
-import { singleMember } from '../../../apps/desk/model/members.ts'
 import { loadPaperPeople } from '../../../apps/desk/model/paper/people.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
+import { singleMember } from '../../../apps/office/network/queries/selection.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { preparedElection } from '../../../core/ledger/record/exchange.ts'

@@ -1,9 +1,9 @@
 /** Results that lack votes on paper, at the desk and in the report of a poll. */
 import { strict as assert } from 'node:assert'
-import { singleMember } from '../../../apps/desk/model/members.ts'
 import { tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { describeGaps } from '../../../apps/desk/pages/results/tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { singleMember } from '../../../apps/office/network/queries/selection.ts'
 import type { CountedMember } from '../../../client/queries/group-result.ts'
 import { electionCeremony } from '../../../core/ledger/state/state.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'

@@ -4,7 +4,6 @@
 
 import { strict as assert } from 'node:assert'
 import { CONTEST_MS } from '../../../apps/desk/limits.ts'
-import { singleMember } from '../../../apps/desk/model/members.ts'
 import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import {
   type ClerkTask,
@@ -17,6 +16,7 @@ import { statusText } from '../../../apps/desk/pages/elections/poll.ts'
 import { awaitedHtml } from '../../../apps/desk/pages/elections/task-parts.ts'
 import { formatOf } from '../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
+import { singleMember } from '../../../apps/office/network/queries/selection.ts'
 import { memberFor } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { electionCeremony } from '../../../core/ledger/state/state.ts'

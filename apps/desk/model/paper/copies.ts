@@ -4,9 +4,10 @@ import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
 import { namedIn } from '../../../office/acts/strike/standing.ts'
+import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
-import { type PublishedElection, readPlace, uuidsOf } from '../members.ts'
+import { type PublishedElection, readPlace } from '../members.ts'
 import { ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */

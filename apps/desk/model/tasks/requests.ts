@@ -5,9 +5,9 @@ import { compact } from '../../../../core/base/lists.ts'
 import type { MadeChange } from '../../../../core/ledger/types.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
 import { beginsCorrection } from '../../../office/acts/requests/announcement.ts'
+import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { requestId } from '../../../office/network/queries/request-status.ts'
 import type { SignatureRequest } from '../../../office/network/queries/requests.ts'
-import { uuidsOf } from '../members.ts'
 import {
   done,
   type ElectionSnapshot,

@@ -59,7 +59,7 @@ export function defineElection(program: Command): void {
     )
     .network()
     .argument('<uuid>', 'the election, or the id of a poll, of several ballot papers or of a meeting')
-    .option('--officer <name>', 'show instead what this registrar or administrator can do now, or why not')
+    .option('--officer <name>', 'also show what this registrar or administrator can do now, or why not')
     .examples('psephos election show UUID --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runShow)
   election

@@ -121,17 +121,7 @@ export async function runShow(
 ): Promise<void> {
   await withNetwork(options, context, async ({ client, trust }) => {
     const genesis = await client.genesis()
-    if (options.officer !== undefined) {
-      const { describeSituation, fetchSituation } = await import('../../office/acts/situation.ts')
-      const situation = await fetchSituation(
-        { client, trust, genesis },
-        id,
-        findKeys(genesis, options.officer),
-      )
-      context.say(...describeSituation(situation))
-      return context.end({ election: id, ...situation })
-    }
-
+    const keys = options.officer === undefined ? undefined : findKeys(genesis, options.officer)
     const group = await fetchModel(client, id)
     const { text, json } = await showGroup(client, group, genesis, context)
     const widget = widgetLines(trust, genesis, group, await readSitesOf(options))
@@ -146,6 +136,10 @@ export async function runShow(
         { verbatim: widget },
       )
 
+    const acts = keys && (await import('../../office/acts/situation.ts'))
+    const situation = acts && (await acts.fetchSituation({ client, trust, genesis }, id, keys))
+    if (situation) context.say('', ...acts.describeSituation(situation))
+
     let letters = {}
     if (!group.addsUp) {
       // The code for letters is large, and only the JSON has their texts.
@@ -155,7 +149,7 @@ export async function runShow(
         ...(await fetchOrganiserField(client, group.members[0]!, context)),
       }
     }
-    context.end({ ...json, ...letters, ...disposalFields(group.lineage, genesis), widget })
+    context.end({ ...json, ...letters, ...disposalFields(group.lineage, genesis), widget, situation })
   })
 }
 

@@ -108,7 +108,7 @@ async function askCommand({ registrar, scene }: RegistrarAtDoors, uuid: string):
     ...network,
   ])
   assert.ok(stdout.includes('"acts"'), stdout + stderr)
-  return JSON.parse(stdout)
+  return JSON.parse(stdout).situation
 }
 
 /** Leaves out the ranges, which begin at the moment of asking. */

@@ -18,7 +18,6 @@ import {
 } from '../../../node/home/pages-settings.ts'
 import type { SiteOptions } from '../../../node/web/files.ts'
 import { chooseOtherHosts } from '../../../node/web-host/hosts.ts'
-import { Refusal, wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { readInput, replaceFile, unwritable } from '../base/files/read-write.ts'
@@ -128,7 +127,7 @@ async function loadSite(
 ): Promise<Pick<SiteOptions, 'site' | 'genesis' | 'checkpoint'>> {
   const { home, genesis: file, address } = options
   if ((home === undefined) === (file === undefined))
-    throw new Refusal('usage', 'no network is named', 'name-network')
+    throw usageError('no network is named').withRemedy('name-network')
 
   const nodePages = home === undefined ? undefined : (await readHome(home)).settings.pages
   const genesis = await readInput(file ?? genesisPath(home ?? ''), GENESIS_BYTES_MAX)
@@ -148,7 +147,10 @@ async function loadSite(
   }
   const { hosts = [], office, enrolment } = checkSettings(settings)
   if (hosts.length === 0)
-    throw wrongSetting('host', 'the pages need nodes to ask, best of several institutions')
+    throw usageError('the pages need nodes to ask, best of several institutions').withRemedy(
+      'correct-setting',
+      { setting: 'host' },
+    )
 
   return {
     site: present({ network: toHex(networkId), hosts, office, enrolment }),
@@ -163,7 +165,9 @@ function chooseOffice(
 ): PagesSettings['office'] {
   const name = office ?? nodePages?.name
   if (name === undefined && (telephone ?? email) !== undefined)
-    throw wrongSetting('office', 'the office that voters reach there has no name')
+    throw usageError('the office that voters reach there has no name').withRemedy('correct-setting', {
+      setting: 'office',
+    })
   // If the options and the home's settings name different offices, ignore the telephone number and e-mail
   // address from the settings.
   const rest = office === undefined || office === nodePages?.name ? nodePages : undefined

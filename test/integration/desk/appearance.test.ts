@@ -119,7 +119,7 @@ describe('the look of an election at the desk', () => {
         await publish()
         if (kind === 'election') {
           const { text } = await first.browser.open(`document?election=${election}&question=1`)
-          assertShows(text, texts.errors['files-missing'])
+          assertShows(text, officeTexts.publication.filesMissing)
         }
         line.mend()
         const scene = { ...first, browser: await first.restart() }

@@ -149,7 +149,7 @@ describe('a lost desk', () => {
           openPapers(scene)
 
           const second = await emptyDesk('registrar 2')
-          assertShows(await second.recover(backup), texts.errors['handover-misplaced'])
+          assertShows(await second.recover(backup), officeTexts.restoring.misplaced)
           for (const id of ['', '0'.repeat(64)]) assert.equal((await second.recover(sent, id)).status, 422)
           assert.equal(
             (await second.recover(sent, toHex(chain.networkId))).page,
@@ -257,7 +257,7 @@ describe('a lost desk', () => {
         browser.post('restore', { election, passphrase, file })
 
       browser = await withoutElections(scene)
-      assertShows(await restore(replaced), texts.errors['register-unsigned'])
+      assertShows(await restore(replaced), officeTexts.restoring.unsigned)
       await restore(old)
       assertShows(await due(browser, election), texts.elections.tasks.restore)
       await restore(sent)

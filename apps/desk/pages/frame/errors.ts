@@ -17,8 +17,6 @@ import { linkLine } from './patterns.ts'
 export function codeOf(error: unknown): string | undefined {
   if (typeof error !== 'object' || error === null || !('code' in error)) return undefined
   const code = String(error.code)
-  // The desk reads registers from its own folder, so an invalid register means that the folder is damaged.
-  if (code === 'register-invalid') return 'desk-damaged'
   // Operating system errors, such as a full disk (ENOSPC).
   return /^E[A-Z]+$/.test(code) ? 'file-unwritable' : code
 }
@@ -48,6 +46,7 @@ const SHARED: Readonly<Partial<Record<keyof Texts['errors'], readonly string[]>>
   'untrusted-answer': ['bad-proof', 'no-quorum'],
   'unknown-registrar': ['unknown-administrator'],
   'file-unwritable': ['disk-full'],
+  'file-malformed': ['credentials-invalid', 'enrolments-invalid', 'budget-malformed', 'roll-malformed'],
   interrupted: ['closed'],
 }
 
@@ -59,8 +58,6 @@ export function findCodeText(texts: Texts, code = ''): string | undefined {
     disposed: translate(say.disposal.refused.disposed, texts.tag),
     'files-missing': translate(say.publication.filesMissing, texts.tag),
     'passphrase-missing': texts.signing.locked,
-    'credentials-invalid': texts.errors['roll-invalid'],
-    'roll-differs': texts.errors['people-differ'],
   }
   return known[shared?.[0] ?? code]
 }

@@ -205,12 +205,12 @@ export async function planPublication(
   const unfit = findBudgetFault(plan.content.drafts, context)
   if (unfit) return unfit
   if (corrects === undefined) return findQuorumFault(plan, context) ?? ok(plan)
-  if (original === undefined) return refusal('unknown-election', uncorrectable(corrects, 'unknown').words!)
+  if (original === undefined) return refusal('unknown-election', uncorrectable(corrects, 'unknown').words)
 
   const fault = correctionRejection(original, draft, context)
   // A copy that is published may have taken the place of its original.
   if (fault && !(await context.findRecord(draft.uuid)))
-    return refusal('draft-invalid', fault.words!, fault.remedy)
+    return refusal('draft-invalid', fault.words, fault.remedy)
   return ok({
     ...plan,
     original,

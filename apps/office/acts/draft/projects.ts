@@ -39,7 +39,7 @@ export function readProjects(
       return decoded.ok ? readPabulibProjects(decoded.value.text, options.budget) : decoded
     } catch (error) {
       // The file's comments can name projects that it lacks.
-      if (error instanceof Refusal && error.words) return refusal('file-malformed', error.words)
+      if (error instanceof Refusal) return refusal('file-malformed', error.words)
       if (error instanceof OfficeError) return refuse('file-malformed', error.message)
       throw error
     }

@@ -6,22 +6,17 @@ import type { Remedy } from './remedy.ts'
 
 export type { Remedy }
 
-/** The desk shows `words` in the clerk's language. A refusal that no clerk meets there can have an English string. */
+/** An error that a clerk or a voter can meet. The desk shows `words` in the clerk's language. */
 export class Refusal extends OfficeError {
-  readonly words: TranslatableMessage | undefined
+  readonly words: TranslatableMessage
   override readonly values: OfficeError['values']
   override readonly remedy: Remedy | undefined
 
   /** `values` are those that the remedy needs besides the message's. */
-  constructor(
-    code: OfficeError['code'],
-    message: TranslatableMessage | string,
-    remedy?: Remedy,
-    values?: object,
-  ) {
-    super(code, typeof message === 'string' ? message : textOf(message))
-    this.words = typeof message === 'string' ? undefined : message
-    this.values = { ...this.words?.values, ...values }
+  constructor(code: OfficeError['code'], message: TranslatableMessage, remedy?: Remedy, values?: object) {
+    super(code, textOf(message))
+    this.words = message
+    this.values = { ...message.values, ...values }
     this.remedy = remedy
   }
 
@@ -33,7 +28,7 @@ export class Refusal extends OfficeError {
 }
 
 export type RefusalWords = [
-  message: TranslatableMessage | string,
+  message: TranslatableMessage,
   remedy?: Remedy | undefined,
   values?: object | undefined,
 ]
@@ -52,6 +47,6 @@ export function refusal<C extends string>(
 }
 
 /** Refuses the value of a setting, such as `timeZone`. */
-export function wrongSetting(setting: string, message: TranslatableMessage | string): Refusal {
+export function wrongSetting(setting: string, message: TranslatableMessage): Refusal {
   return new Refusal('usage', message, 'correct-setting', { setting })
 }

@@ -9,7 +9,7 @@ import { present } from '../../../../core/base/present.ts'
 import type { Result } from '../../../../core/base/result.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/limits.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { type RefusalData, type RefusalWords, refusal } from '../../base/diagnostics/refusal.ts'
+import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
@@ -194,9 +194,18 @@ function extractVoters(layout: VoterListLayout, options: VoterOptions): VoterLis
   }
 }
 
-function rejectLines(fault: LineError, ...[message, remedy, values]: RefusalWords): never {
-  const { error } = refusal('voters-invalid', message, remedy, { lines: fault.lines, ...values })
-  reject({ ok: false, error: { ...error, fault } })
+/** Rejects lines of a list. A `reason` in English is for commands, and clerks get the message for the fault's kind. */
+function rejectLines(
+  fault: LineError,
+  reason: TranslatableMessage | string,
+  remedy?: Remedy,
+  values?: object,
+): never {
+  const { kind, lines, name } = fault
+  const general = say.lists.faults[kind]({ line: lines[0]!, lines: lines.join(', '), name })
+  const isEnglish = typeof reason === 'string'
+  const { error } = refusal('voters-invalid', isEnglish ? general : reason, remedy, { lines, ...values })
+  reject({ ok: false, error: { ...error, ...(isEnglish && { detail: reason }), fault } })
 }
 
 function extractWeights({ rows, columns, mapping }: VoterListLayout): WeightColumn {

@@ -1,6 +1,7 @@
 /** Says how a vote stands, and what an officer can do now or why not, as plain data for commands and programs. */
 
 import type { Awaited } from '../../../client/group/member.ts'
+import { jointOf } from '../../../client/group/model.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { mapValues } from '../../../core/base/collections.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
@@ -12,7 +13,7 @@ import { oneLine } from '../base/format/text.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { uuidsOf } from '../network/queries/records.ts'
 import type { Asker, Offer, Scope } from './offer.ts'
-import { listOffers } from './offers.ts'
+import { findOffer, listOffers } from './offers.ts'
 import type { ChangeScope } from './requests/changes.ts'
 import { readGroupForActs } from './requests/subjects.ts'
 import { readDecisions } from './succession.ts'
@@ -56,12 +57,13 @@ export async function fetchSituation(
     readDecisions(connection),
   ])
   const { status, waitsFor } = group.selected.length > 1 ? group.slowest : group.selected[0]!
-  const offers: Readonly<Record<string, Offer<Partial<ChangeScope> & Scope>>> = listOffers(group, {
-    ...keys,
-    decisions,
-    genesis: connection.genesis,
-    now: Date.now(),
-  })
+  const asker = { ...keys, decisions, genesis: connection.genesis, now: Date.now() }
+  // A ballot paper or a motion is declared by itself, unless the id names all of them.
+  const declared = group.selected.length > 1 ? group : jointOf(group, group.selected[0]!)
+  const offers: Readonly<Record<string, Offer<Partial<ChangeScope> & Scope>>> = {
+    ...listOffers(group, asker),
+    declare: findOffer('declare', declared, asker),
+  }
   return {
     status,
     ...present({ waitsFor }),

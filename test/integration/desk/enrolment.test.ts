@@ -319,10 +319,12 @@ describe('the tasks of an election with an exchange', () => {
     extend(chain, [...chunks, ...signatures])
     extend(chain, [], drafts[2]!.opensAt)
     const exchangesWithVoters = [drafts[0]!.uuid, drafts[1]!.uuid]
-    const exchanges = drafts.map(({ uuid }) => ({
-      record: recordOf(chain, uuid),
-      ceremony: electionCeremony(chain.state, uuid)!,
-    }))
+    const exchanges = drafts.map(({ uuid }) =>
+      memberOf({
+        record: recordOf(chain, uuid),
+        ceremony: electionCeremony(chain.state, uuid)!,
+      }),
+    )
     const held = heldExchanges({ exchanges, files: { exchangesWithVoters } } as unknown as ElectionSnapshot)
     assert.deepEqual(
       held.map(({ record }) => record.draft.uuid),

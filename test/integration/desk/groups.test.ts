@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
 import { entriesOf } from '../../../apps/desk/model/listing.ts'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
-import type { ElectionSummary } from '../../../core/ledger/proofs/outline.ts'
+import type { ListedElection } from '../../../apps/office/network/queries/members.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import {
   aDraftAtTheDesk,
@@ -87,13 +87,13 @@ describe('several groups of voters', () => {
     }))
 
   it('are one entry in the list of elections, in the phase that says most', () => {
-    const about = { opensAt: 0, closesAt: 1, phase: 'tallied' } as unknown as ElectionSummary
+    const about = { opensAt: 0, closesAt: 1, status: 'tallied' } as unknown as ListedElection
     const id = 'A'.repeat(28)
     const members = ['Athens', 'Piraeus'].map((name, i) => ({ uuid: `${id}1${i + 1}`, name }))
     const poll = { id, kind: 'poll', name: 'Pool: part 2', members } as const
     const entries = entriesOf(
       [
-        { ...about, uuid: `${id}12`, name: 'Pool: part 2: Piraeus', phase: 'open' },
+        { ...about, uuid: `${id}12`, name: 'Pool: part 2: Piraeus', status: 'open' },
         { ...about, uuid: 'AAAAAAAAAAAAAA', name: 'Bridge: old' },
         { ...about, uuid: `${id}11`, name: 'Pool: part 2: Athens' },
       ],
@@ -102,7 +102,7 @@ describe('several groups of voters', () => {
     assert.deepEqual(
       entries.map((entry) => [
         entry.name,
-        entry.first.phase,
+        entry.first.status,
         ...(entry.electorates ?? []).map((group) => group.name),
       ]),
       [

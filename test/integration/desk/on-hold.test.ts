@@ -5,6 +5,7 @@ import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { mail } from '../../../apps/desk/model/tasks/mail.ts'
 import type { ElectionSnapshot } from '../../../apps/desk/model/tasks/task.ts'
 import { singleMember } from '../../../apps/office/network/queries/selection.ts'
+import { scheduleOf } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { electorateUuid } from '../../../core/ledger/record/poll.ts'
 import { statusOf } from '../../../core/ledger/record/status.ts'
@@ -56,7 +57,14 @@ describe('the desk during a hold', () => {
   it('lists a poll as open if a later group can still vote', () => {
     const groups = openThenHeld()
       .toReversed()
-      .map((record, i) => ({ ...record, ...record.draft, uuid: electorateUuid('A'.repeat(28), i) }))
+      .map((record, i) => ({
+        ...record,
+        ...record.draft,
+        ...scheduleOf(record),
+        uuid: electorateUuid('A'.repeat(28), i),
+        administrator: '',
+        hasSafeguards: true,
+      }))
     const outline = { id: 'A'.repeat(28), kind: 'poll', name: 'Pool', members: groups } as const
     const [poll] = entriesOf(groups, new Map(groups.map(({ uuid }) => [uuid, outline])))
     assert.equal(statusOf(poll!.first), 'open')

@@ -11,7 +11,7 @@ import {
 import { runCommand } from '../processes/command-line.ts'
 import { type DeskBrowser, type DeskScene, PASSPHRASE } from './desk.ts'
 import { visibleHtml } from './page-rules.ts'
-import { offersIn, ownOffers, press, wordsIn } from './plain-clerk.ts'
+import { DUE, offersIn, ownOffers, press, wordsIn } from './plain-clerk.ts'
 
 /** The registrars' changes that the desk asks for on its page `change`. */
 const CHANGES = ['move', 'shorten', 'close', 'withdraw', 'cancel', 'end'] as const
@@ -94,6 +94,15 @@ export async function assertSameOffers(doors: RegistrarAtDoors, uuid: string): P
     const isOffered = situation.acts[act]!.isPossible || (act === 'close' && situation.acts.count!.isPossible)
     assert.equal(isTaken, isOffered, `the offer and the plan of ${act} differ: ${outcome}`)
   }
+
+  // The desk first asks for what its own files know of paper ballots.
+  const { text } = await browser.open(`election?election=${uuid}`)
+  for (const act of ['release', 'declare'])
+    if (situation.acts[act]!.isPossible && !/href="(?:totals|paper)\?/.test(DUE.exec(text)?.[0] ?? ''))
+      assert.ok(
+        text.includes(`href="${act}?`),
+        `the desk does not offer ${act}: ${wordsIn(visibleHtml(text))}`,
+      )
 }
 
 async function askCommand({ registrar, scene }: RegistrarAtDoors, uuid: string): Promise<Situation> {

@@ -105,7 +105,9 @@ export function seriesText(group: ElectionGroup, genesis: CertifiedGenesis): str
     ]),
     '',
     ...custodyText(custodyOf(members[0]!, genesis)),
-    `psephos election show UUID has the details of a ${roster ? 'motion' : 'paper'}.`,
+    roster
+      ? 'psephos election show UUID has the details of a motion.'
+      : 'psephos election show UUID has the details of a paper.',
   ].join('\n')
 }
 

@@ -83,7 +83,7 @@ export async function planNamedChange(
 ): Promise<ChangePlan | NamedRelease> {
   const { client, key } = session
   const named = groupForActs(await client.group(id))
-  const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
+  const group = isOfAllElectorates(change.kind, named) ? await readJoint(client, named) : named
 
   const endsMeeting = change.kind === 'cancel' && group.roster !== undefined
   const members = endsMeeting
@@ -132,7 +132,7 @@ export async function planNamedDeclaration(
   id: string,
   { reason, lot = [], leaveTie: leavesTies, acceptDifference: acceptsDifference }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
-  const group = await readWithPoll(client, await fetchModel(client, id))
+  const group = await readJoint(client, await fetchModel(client, id))
   requireCurrent(selectedRecords(group))
   const plan = planDeclaration(group, key, {
     lots: lotsFrom(group, lot),
@@ -189,10 +189,10 @@ export async function planNamedRetraction(
   return planRetraction(currentRecords(asked), request, session.key)
 }
 
-/** Reads the poll of a group that is one of its electorates. Any other group stays as it is. */
-async function readWithPoll(client: Client, named: GroupModel): Promise<GroupModel> {
+/** Reads the poll of an electorate, or the meeting of a roster. Any other group stays as it is. */
+async function readJoint(client: Client, named: GroupModel): Promise<GroupModel> {
   const around = named.only ? await readGroupForActs(client, named.id) : named
-  return groupForActs(around.addsUp ? around : named)
+  return groupForActs(around.addsUp || named.roster ? around : named)
 }
 
 /** Whether all voting has ended, and a count waits. */

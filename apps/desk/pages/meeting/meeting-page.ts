@@ -6,10 +6,11 @@ import { without } from '../../../../core/base/lists.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { type Meeting, meetingOf } from '../../../office/acts/meeting/acts.ts'
-import { type ActPlan, approve, hashOfPlan } from '../../../office/acts/plan.ts'
+import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../office/acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../../../office/acts/requests/disclosure.ts'
 import { type UnreportedAct, wordView } from '../../../office/acts/view.ts'
 import { isFailure } from '../../../office/base/error.ts'
+import type { SigningSession } from '../../../office/network/session.ts'
 import { beginSigning } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { electionZone } from '../../model/load-election.ts'
@@ -84,11 +85,13 @@ export function linkIn(
   return linkTo(path, rosterIdOf(meeting), more)
 }
 
-interface MeetingAct<P extends ActPlan> {
+interface MeetingAct<P extends ActPlan, Outcome = unknown> {
   /** The hash of the plan that the clerk has seen. */
   readonly shown: string
   readonly plan: (meeting: Meeting) => P | Promise<P>
-  readonly act: UnreportedAct<P>
+  readonly act: UnreportedAct<P, Outcome>
+  /** Signs what follows from the approved plan alone. */
+  readonly onSigned?: (outcome: Outcome, plan: ApprovedPlan<P>, session: SigningSession) => Promise<void>
   /** The page and the form that asked for the act. */
   readonly path: string
   readonly form: SubmittedForm
@@ -98,11 +101,11 @@ interface MeetingAct<P extends ActPlan> {
  * Plans an act with the meeting read anew, and signs it in the background if its hash is still the shown one.
  * Leads to the meeting's page, which shows how it ends. An act with consequences first gets a page of its own.
  */
-export async function signMeetingAct<P extends ActPlan>(
+export async function signMeetingAct<P extends ActPlan, Outcome>(
   request: DeskPageRequest,
   known: Meeting,
   office: DeskOffice,
-  asked: MeetingAct<P>,
+  asked: MeetingAct<P, Outcome>,
 ): Promise<PageResponse> {
   const { work, network, folder } = request
   const goTo = linkIn(known, 'meeting')
@@ -121,7 +124,9 @@ export async function signMeetingAct<P extends ActPlan>(
         preview,
         session.key,
       )
-      await asked.act.sign(approve(plan, asked.form.text(SEEN_FIELD) || asked.shown), session)
+      const approved = approve(plan, asked.form.text(SEEN_FIELD) || asked.shown)
+      const outcome = await asked.act.sign(approved, session)
+      await asked.onSigned?.(outcome, approved, session)
     } finally {
       network!.forget(known.id)
     }
@@ -133,7 +138,7 @@ export async function signMeetingAct<P extends ActPlan>(
 async function previewConsequences<P extends ActPlan>(
   request: DeskPageRequest,
   known: Meeting,
-  { shown, plan: makePlan, path, form, act }: MeetingAct<P>,
+  { shown, plan: makePlan, path, form, act }: Omit<MeetingAct<P>, 'onSigned'>,
 ): Promise<{ readonly screen: PageResponse } | DisclosureOptions> {
   let bare: P
   try {

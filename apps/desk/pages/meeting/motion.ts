@@ -1,6 +1,6 @@
 /** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
 
-import { isOnFloor } from '../../../../client/queries/motions.ts'
+import { isOnFloor, type MeetingMotion } from '../../../../client/queries/motions.ts'
 import { countDistinct } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
@@ -11,7 +11,6 @@ import {
   planMotion,
   planWording,
   signMotion,
-  signWording,
   type WordingPlan,
 } from '../../../office/acts/meeting/acts.ts'
 import { buildMotionDraft, type MotionWording, writtenQuestion } from '../../../office/acts/meeting/drafts.ts'
@@ -172,6 +171,7 @@ async function submit(
     return withContentAbove(screen, largePanel(errorHtml(texts, error)))
   }
 
+  seatIn(request, meeting).worded = wording
   // The clerk has typed the wording, and has seen only which number it gets.
   const reason = texts.meeting.reasons.reworded
   const shown = hashOfPlan(planWording(meeting, wording, reason, Number(form.text('number'))))
@@ -181,7 +181,8 @@ async function submit(
       ...planWording(fresh, wording, reason),
       acts: planReplacements(fresh, reason).flatMap(({ acts = [] }) => acts),
     }),
-    act: { view: WORDING.view, sign: (plan, session) => putMotion(request, plan, session) },
+    act: WORDING,
+    onSigned: (motion, plan, session) => signAsRegistrar(request, motion, plan, session),
     path: 'motion',
     form,
   })
@@ -193,17 +194,15 @@ function planReplacements(meeting: Meeting, reason: string): MotionPlan[] {
   return replaced.map((motion) => planMotion(meeting, motion, 'cancel', reason))
 }
 
-/** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
-async function putMotion(
+/** A chair who is also a registrar signs the drafted motion, and signs the cancellation of the earlier one. */
+async function signAsRegistrar(
   request: DeskPageRequest,
+  motion: MeetingMotion,
   plan: ApprovedPlan<WordingPlan>,
   session: SigningSession,
 ): Promise<void> {
   const { content } = plan
   const meeting = meetingOf(plan.meeting)
-  seatIn(request, meeting).worded = content.wording
-  const motion = await signWording(plan, session)
-
   const { registrar: key } = await meetingKeys(request, meeting)
   if (key === undefined) return
   const roll = await loadMotionRoll(request, meeting, motion)

@@ -322,7 +322,8 @@ async function requestOnMotion(
   return (await sendRequests(session, asked))[0]!
 }
 
-function requireSitting({ roster: { record } }: MeetingProceedings): void {
-  if (hasEndedWithoutResult(record)) throw new Refusal('motion-moved-on', say.motionError.ended)
-  acceptedRoll(record)
+function requireSitting(meeting: MeetingProceedings): void {
+  const roster = memberOf(meeting.roster)
+  if (hasEndedWithoutResult(roster)) throw new Refusal('motion-moved-on', say.motionError.ended)
+  acceptedRoll(roster)
 }

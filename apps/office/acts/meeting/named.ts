@@ -1,6 +1,7 @@
 /** Plans the acts of a meeting for commands and programs, which give motions by their numbers. */
 
 import { join } from 'node:path'
+import { memberOf } from '../../../../client/group/member.ts'
 import type { MeetingProceedings } from '../../../../client/queries/motions.ts'
 import { usageError } from '../../base/error.ts'
 import { readText, replaceFile } from '../../base/files/read-write.ts'
@@ -38,9 +39,9 @@ export async function planNamedMotion(
   { act, number, motions: path, reason }: NamedMotionAct,
 ): Promise<MotionPlan> {
   const motion = motionOnFloor(meeting, number)
-  const { record } = meeting.roster
+  const roster = memberOf(meeting.roster)
   const roll = path
-    ? motionRoll(motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), record, path), record, number)
+    ? motionRoll(motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), roster, path), roster, number)
     : undefined
   const asked = act !== 'sign' && requestsFor(motion, act, key.publicKey, motion.time)
   const usual = asked ? ((asked.unsigned[0] ?? asked.signed[0])?.reason ?? 'In the meeting') : ''
@@ -65,12 +66,10 @@ export function completeWording({
 }
 
 /** Writes the rolls of all motions into the directory of the members' codes, and returns the file's path. */
-export async function writeMotions(
-  { roster: { record } }: MeetingProceedings,
-  directory: string,
-): Promise<string> {
-  acceptedRoll(record)
+export async function writeMotions(meeting: MeetingProceedings, directory: string): Promise<string> {
+  const roster = memberOf(meeting.roster)
+  acceptedRoll(roster)
   const file = join(directory, MOTIONS_FILE)
-  await replaceFile(file, await motionsText(record, directory), 0o600)
+  await replaceFile(file, await motionsText(roster, directory), 0o600)
   return file
 }

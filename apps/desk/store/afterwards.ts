@@ -7,7 +7,6 @@ import { isoTime } from '../../../core/base/iso-time.ts'
 import { mapAsync } from '../../../core/base/lists.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { figuresAfterRecount, mayBeMiscounted, stateOf } from '../../office/documents/report/result-state.ts'
-import { toMember } from '../../office/importing/drafts/appearance/published.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
@@ -65,20 +64,12 @@ export function loadAfterwards(folder: ElectionFolder): Promise<ClosingSteps> {
 }
 
 /** Returns the time of the latest printed declaration of these elections, unless that print may be wrong. */
-export function printedAt(
-  after: ClosingSteps,
-  members: readonly (Member | Member['record'])[],
-): number | undefined {
-  return after.isPrintedByBallots || !members.map(toMember).some(mayBeMiscounted)
-    ? after.printedDeclaration
-    : undefined
+export function printedAt(after: ClosingSteps, members: readonly Member[]): number | undefined {
+  return after.isPrintedByBallots || !members.some(mayBeMiscounted) ? after.printedDeclaration : undefined
 }
 
 /** Whether the last recount and its report are up to date. */
-export function isCurrent(
-  { record: recount, calls = 0 }: ClosingSteps,
-  member: Member | Member['record'],
-): boolean {
+export function isCurrent({ record: recount, calls = 0 }: ClosingSteps, member: Member): boolean {
   return recount?.state === stateOf(member) && (recount.calls ?? 0) === calls
 }
 
@@ -93,23 +84,17 @@ export async function isRecounted(desk: DeskFolder, members: readonly Member[]):
 }
 
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
-export async function loadFigures(
-  folder: ElectionFolder,
-  member: Member | Member['record'],
-): Promise<ElectionFigures> {
+export async function loadFigures(folder: ElectionFolder, member: Member): Promise<ElectionFigures> {
   const after = await loadAfterwards(folder)
-  return figuresAfterRecount(toMember(member), after.record?.problem !== undefined)
+  return figuresAfterRecount(member, after.record?.problem !== undefined)
 }
 
 /**
  * Returns the last day on which the election can be contested. Unless the clerk has set that day, it is
  * `CONTEST_MS` after voting closes.
  */
-export function contestDay(
-  { contestUntil }: Partial<ClosingSteps>,
-  member: Member | Member['record'],
-): string {
-  const { closesAt, cancelledAt = closesAt } = toMember(member)
+export function contestDay({ contestUntil }: Partial<ClosingSteps>, member: Member): string {
+  const { closesAt, cancelledAt = closesAt } = member
   return contestUntil ?? isoTime(cancelledAt + CONTEST_MS).slice(0, 10)
 }
 

@@ -76,10 +76,11 @@ import { requireCurrent } from '../../network/require-version.ts'
 import { weightsOf, weightWarning } from '../../register/codes/weight-report.ts'
 import { allot } from '../../register/rolls/series/allot.ts'
 import { type ActPlan, toProblems } from '../plan.ts'
-import { budgetWarnings, findBudgetFault } from './budgets.ts'
 import { custodyProblems } from './custody.ts'
 import { asElection, rulesIn } from './preview.ts'
 import {
+  budgetWarnings,
+  findBudgetFault,
   findNamesakes,
   namesakeWarnings,
   seatWarnings,

@@ -14,13 +14,13 @@ import type { VerdictLocale } from '../../../client/verdict/texts.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { companionOf, type WithCompanion } from '../../../core/ledger/record/companion.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { Texts } from '../../locales/compiled/office.ts'
 import { say } from '../base/diagnostics/message.ts'
 import type { Remedy } from '../base/diagnostics/refusal.ts'
 import { canShowTimesIn, machineTimeZone } from '../base/format/local-time.ts'
 import { oneLine } from '../base/format/text.ts'
 import { namesOf } from '../network/party-names.ts'
+import { type MemberOrRecord, toRecord } from '../network/queries/records.ts'
 import type { SignatureProgress } from '../network/queries/signatures.ts'
 import type { SigningSession } from '../network/session.ts'
 import type { WordedBallot } from './draft/worded-ballot.ts'
@@ -61,7 +61,7 @@ export interface View {
   /** A shorter text for the button. */
   readonly button?: Text
   /** The elections, or the name of their group. The desk has them in its frame. */
-  readonly subject?: readonly (Member | ElectionRecord | string)[]
+  readonly subject?: readonly (MemberOrRecord | string)[]
   readonly parts: Part
   /** The desk puts these parts below its button. */
   readonly details?: Part
@@ -142,9 +142,7 @@ export function joinTexts(texts: readonly (Text | false | undefined)[], separato
 
 export function wordView(view: View, viewer: Viewer, locale: ViewLocale): WordedView {
   const { title, action = title, button = action, ways = [] } = view
-  const subject = (view.subject ?? []).map((one) =>
-    typeof one === 'object' && 'record' in one ? one.record : one,
-  )
+  const subject = (view.subject ?? []).map((one) => (typeof one === 'string' ? one : toRecord(one)))
   const [first] = subject
   const named = subject.map((one) => (typeof one === 'string' ? `"${one}"` : electionName(one))).join(', ')
   return {
@@ -228,7 +226,7 @@ function wordSigning(
 
 /** Returns the zone in which officers see and type an election's times. */
 export function zoneOfElection(election: Member | WithCompanion, fallback?: string): string {
-  const { timeZone } = 'record' in election ? companionOf(election.record) : companionOf(election)
+  const { timeZone } = 'record' in election ? election : companionOf(election)
   return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : (fallback ?? machineTimeZone())
 }
 

@@ -1,7 +1,6 @@
 /** Words the differences between a corrected copy and its original. Each certified difference is in a row. */
 
 import { provisionLines } from '../../../../client/changes/provisions.ts'
-import type { Member } from '../../../../client/group/member.ts'
 import { quorumLines } from '../../../../client/rules/lines.ts'
 import { compact, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
@@ -9,9 +8,8 @@ import { companionOf, type WithCompanion } from '../../../../core/ledger/record/
 import { allTrustees } from '../../../../core/ledger/record/trustees.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
-import { toMember } from '../../importing/drafts/appearance/published.ts'
 import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../importing/drafts/differences.ts'
-import { draftNames } from '../../network/queries/records.ts'
+import { draftNames, type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import type { Part, ViewLocale } from '../view.ts'
 import { ENGLISH_VIEWS } from '../view-lines.ts'
 import { describeDecision, describeRule } from './ballot.ts'
@@ -34,7 +32,7 @@ type Path = DraftDifference['path']
 
 /** Compares each copy with its original. A difference that all share has one row. */
 export function listDifferences(
-  originals: readonly (Member | ElectionRecord)[],
+  originals: readonly MemberOrRecord[],
   copies: readonly WithCompanion[],
   locale: ViewLocale,
 ): readonly DifferenceRow[] {
@@ -50,7 +48,7 @@ export function listDifferences(
 
   return byElectorate(
     draftNames(copies),
-    copies.map((copy, i) => listRows(toMember(originals[i]!).record, copy, { ...locale, name: String })),
+    copies.map((copy, i) => listRows(toRecord(originals[i]!), copy, { ...locale, name: String })),
     (row) => JSON.stringify(row),
     (row, name) => ({ ...row, label: `${name}: ${row.label}` }),
   )
@@ -58,14 +56,14 @@ export function listDifferences(
 
 /** Whether an officer who knows the originals needs only the differences. */
 export function areDifferencesPlain(
-  originals: readonly (Member | ElectionRecord)[],
+  originals: readonly MemberOrRecord[],
   copies: readonly WithCompanion[],
 ): boolean {
   return listDifferences(originals, copies, ENGLISH_VIEWS).every(({ isPlain }) => isPlain)
 }
 
 export function viewDifferences(
-  originals: readonly (Member | ElectionRecord)[],
+  originals: readonly MemberOrRecord[],
   copies: readonly WithCompanion[],
 ): Part {
   return ({ differences: t }, locale) => {

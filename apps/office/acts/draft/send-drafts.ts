@@ -21,6 +21,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ignoring, isFailure, orFail } from '../../base/error.ts'
 import { PIECES_AT_ONCE } from '../../importing/drafts/appearance/limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
+import { type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 
@@ -96,7 +97,9 @@ export function requireUncancelled(record: ElectionRecord): void {
   throw new Refusal('election-exists', t.rename({ text: t.ended({ name: record.draft.name }) }))
 }
 
-export function idTaken({ draft, administrator }: ElectionRecord): Refusal {
+/** Refuses an id under which another administrator has published this election. */
+export function idTaken(election: MemberOrRecord): Refusal {
+  const { draft, administrator } = toRecord(election)
   return new Refusal('id-taken', t.taken({ uuid: draft.uuid, key: toHex(administrator) }), 'other-uuid')
 }
 

@@ -8,16 +8,15 @@ import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { votersOnPaper } from '../../../../core/ledger/record/course.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
-import { toMember } from '../../importing/drafts/appearance/published.ts'
+import { type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import { isTooOld } from '../../network/require-version.ts'
 
 /**
  * Returns a string that identifies the state of a closed election. The string changes when the result
  * changes or is declared, or when the agreed totals of the paper ballots change.
  */
-export function stateOf(election: Member | ElectionRecord): string {
-  const { record } = toMember(election)
+export function stateOf(election: MemberOrRecord): string {
+  const record = toRecord(election)
   const agreed = agreedTotals(record)
   const phase = statusOf(record) === 'declared' ? 'declared' : record.phase
   const rule = mayBeMiscounted({ record }) ? ' by ballots' : ''

@@ -1,12 +1,11 @@
 /** Implements `psephos roll return-key`, and words the advice of other commands to run it. */
 
 import { shell } from '../../../core/base/shell.ts'
-import type { AccompaniedDraft } from '../../../core/ledger/record/companion.ts'
 import { planReturnKeys, type ReturnKeyStatus, returnKeyAct } from '../../office/acts/roll/return-key.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { joinLines } from '../../office/base/lists.ts'
-import { codeTermsOf } from '../../office/register/codes/wanted-spares.ts'
+import { codeTermsOf, type NewDraft } from '../../office/register/codes/wanted-spares.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -22,7 +21,7 @@ export function returnKeyAdvice(context: CommandContext): string {
 }
 
 /** Says who makes the codes of a new draft with return codes; nothing for other drafts. */
-export function printerAdvice(draft: AccompaniedDraft, context: CommandContext): readonly OutputPassage[] {
+export function printerAdvice(draft: NewDraft, context: CommandContext): readonly OutputPassage[] {
   if (!codeTermsOf(draft).returnCodes) return []
   return [
     "With return codes, only the draft's first registrar can make the codes.",

@@ -228,10 +228,7 @@ describe('voting codes at the desk', () => {
         await takeOver(browser, `${LIST}Dora;;\n`)
         assert.match((await browser.send('compare', sign)).text, /people-differ/)
         const other = Buffer.from(publicCredentialsJson(aRoll(4), false))
-        assert.match(
-          (await browser.send('compare', { ...sign, roll: other })).text,
-          /not the list that was published/,
-        )
+        assert.match((await browser.send('compare', { ...sign, roll: other })).text, /roll-unknown/)
         await takeOver(browser, LIST)
         assert.match((await browser.send('compare', sign)).text, /You have signed the list/)
         assert.equal(recordOf(chain, election).roll?.signers.length, 2)

@@ -11,8 +11,11 @@ export function wantedSpares(allowed = 0): WantedSpares {
   return allowed === MAX_SPARES ? 'usual' : allowed
 }
 
+/** A draft that an administrator has just published. */
+export type NewDraft = AccompaniedDraft
+
 /** Returns what a new draft asks of the registrar who makes its codes. */
-export function codeTermsOf(draft: AccompaniedDraft): {
+export function codeTermsOf(draft: NewDraft): {
   readonly spares: WantedSpares
   readonly returnCodes: boolean
 } {

@@ -14,7 +14,7 @@ import { aDeskDraft, bringList, cosign, SECOND, seenIn } from '../../../support/
 import { assertLacks, assertShows, including } from '../../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../../support/desk/signing.ts'
 import { signingForm } from '../../../support/desk/signing-form.ts'
-import { letterTexts, texts } from '../../../support/desk/texts.ts'
+import { letterTexts, officeTexts, texts } from '../../../support/desk/texts.ts'
 import { aPreparation, aRoll, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDeskDraft()
@@ -47,7 +47,7 @@ describe('the desks of two registrars', () => {
       for (const batch of batches) extend(chain, batch)
       const browser = await second.restart()
       const cut = await browser.post('compare', { election, passphrase, file: file.subarray(0, -1) })
-      assertShows(cut, texts.errors['handover-damaged'])
+      assertShows(cut, officeTexts.handoverError.damaged)
 
       await bringList(browser, election, LIST.replace('Cy', 'Di'))
       await browser.post('compare', { election, file })

@@ -134,9 +134,9 @@ describe('the comparison of people: the desk of a second registrar', () => {
       for (const register of Object.values(FALSE_REGISTERS))
         assert.match(await compare(browser, register), /people-differ/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])
-        assert.match(await compare(browser, register), /two files do not belong together/)
+        assert.match(await compare(browser, register), /register-(unfit|invalid)/)
       const secret = 'name,credential\nAda,ABCDE-FGHJKL-MNPQR-STUVWX\n'
-      assert.match(await compare(browser, secret), /secret codes.*ask for register\.csv/)
+      assert.match(await compare(browser, secret), /register-secret/)
       assert.match(await compare(browser), /href="#register"/)
       assert.equal(recordOf(chain, election).roll, undefined)
       assert.match(await compare(browser, REGISTER), /You have signed the list/)

@@ -67,6 +67,27 @@ describe('spare codes at the desk', () => {
       { spares: 0 },
     ))
 
+  it('are not offered to a voter who was struck off without this desk', () =>
+    withSpares(async (scene) => {
+      const { uuid: election, save, as } = scene
+      await bring(scene.browser, election)
+      await scene.browser.send('codes', { election, passphrase })
+      const download = async (query = '') =>
+        (await scene.browser.open(`roll?election=${election}${query}`)).bytes
+      const register = await save('register.csv', await download('&register=1'))
+      succeeded(await scene.cosign(await save('roll.json', await download())))
+      scene.open()
+      const list = await save('paper.csv', 'Name,Number\nAda,11\n')
+      for (const registrar of ['registrar 1', 'registrar 2'])
+        succeeded(await as(registrar, 'roll', 'strike', election, list, '--register', register, '--yes'))
+
+      const browser = await scene.restart()
+      const ada = words(await findVoter(browser, election, 'Ada'))
+      assertShows(ada, officeTexts.spares.onPaper({ name: 'Ada' }))
+      assertLacks(ada, texts.spares.causes.lost)
+      assertShows(words(await findVoter(browser, election, 'Ben')), texts.spares.causes.lost)
+    }))
+
   it('are made, printed, given out, looked up and kept for a copy', () =>
     withSpares(async (scene) => {
       const { uuid: election, save, path } = scene

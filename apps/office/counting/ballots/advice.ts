@@ -13,19 +13,3 @@ export function optionText(flag: string, names: readonly string[]): string {
   const list = plain.some((name) => name.includes(',')) ? `${plain.join('; ')};` : plain.join(', ')
   return shell`${flag} "${list}"`
 }
-
-/** Returns an option that names columns. */
-export function columnsOption(
-  flag: '--leave-out' | '--places' | '--copies',
-  ...columns: readonly { readonly name: string }[]
-): string {
-  return optionText(
-    flag,
-    columns.map(({ name }) => name),
-  )
-}
-
-/** Adds a sentence to a text that may already end with a full stop. */
-export function appendSentence(text: string, sentence: string): string {
-  return `${text.replace(/\.$/, '')}. ${sentence}`
-}

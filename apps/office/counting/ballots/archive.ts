@@ -6,6 +6,7 @@
 import { fromUtf8, jsonOf, toHex } from '../../../../core/base/bytes.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import type { Result } from '../../../../core/base/result.ts'
+import { isTexts } from '../../../../core/base/unknown.ts'
 import type { ArchiveFile } from '../../../../core/election/archive/archive.ts'
 import { archiveDirectory, isNamedByHash } from '../../../../core/election/archive/read-archive.ts'
 import { parseEvent, parseSetup } from '../../../../core/election/archive/read-events.ts'
@@ -36,48 +37,48 @@ export function readArchivedRankings(
   bytes: Uint8Array,
   number: number | undefined,
 ): Result<FileRankings, RankingsRejection> {
-  return catchRejection(() => readQuestion(splitArchive(orReject(archiveDirectory(bytes)).files), number))
-}
+  return catchRejection(() => {
+    const parts = splitArchive(orReject(archiveDirectory(bytes)).files)
+    const { election } = parts
+    const result = parts.result()
+    if (result === '')
+      rejectFile('this election has no result yet; if a copy corrects it, give the archive of the copy')
+    const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result
+    if (!election || !Array.isArray(rows)) rejectFile('the archive is malformed; psephos audit says where')
+    if (exchangeIn(election.questions))
+      rejectFile('this is an exchange of credentials, in which nobody ranked anything')
 
-function readQuestion(parts: ArchiveParts, wanted: number | undefined): FileRankings {
-  const { election } = parts
-  const result = parts.result()
-  if (result === '')
-    rejectFile('this election has no result yet; if a copy corrects it, give the archive of the copy')
-  const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result
-  if (election === undefined || !Array.isArray(rows))
-    rejectFile('the archive is malformed; psephos audit says where')
-  if (exchangeIn(election.questions) !== undefined)
-    rejectFile('this is an exchange of credentials, in which nobody ranked anything')
+    const { index, question } = chooseQuestion(election, number)
+    const { question: title, answers, extra = '' } = question
+    const row: unknown = rows[index]
+    const ballots = Array.isArray(row) && row.length === 0 ? [] : asBallots(row)
+    if (!ballots?.every((ballot) => ballot.length === answers.length))
+      rejectFile(`the result of question ${index + 1} is malformed`)
 
-  const { index, question } = chooseQuestion(election, wanted)
-  const { question: title, answers, extra = '' } = question
-  const row: unknown = rows[index]
-  const ballots = Array.isArray(row) && row.length === 0 ? [] : asBallots(row)
-  if (ballots === undefined || ballots.some((ballot) => ballot.length !== answers.length))
-    rejectFile(`the result of question ${index + 1} is malformed`)
-
-  const { method, settings, hasLot } = statedMethod(question) ?? {}
-  const roll = jsonOf(parts.roll())
-  return {
-    title,
-    answers,
-    ballots,
-    seats: settings?.seats,
-    // The names of the grades are the only array of strings in the field `extra`.
-    grades: Object.values(Object(jsonOf(extra))).find(isTexts),
-    method,
-    settings,
-    kind: method && KINDS[method],
-    hasLot,
-    archived: { ...election, index },
-    elections: [election.uuid],
-    voters: Array.isArray(roll) ? roll.length : 0,
-    account: compact([
-      'the electronic ballots that the archive states; psephos audit proves them',
-      hasLot && 'without the lot that decides a tie; give its order with --tie-order',
-    ]),
-  }
+    const { method, settings, hasLot } = statedMethod(question) ?? {}
+    const roll = jsonOf(parts.roll())
+    return {
+      title,
+      answers,
+      ballots,
+      seats: settings?.seats,
+      // The names of the grades are the only array of strings in the field `extra`.
+      grades: Object.values(Object(jsonOf(extra)))
+        .filter(isTexts)
+        .find(({ length }) => length > 0),
+      method,
+      settings,
+      kind: method && KINDS[method],
+      hasLot,
+      archived: { ...election, index },
+      elections: [election.uuid],
+      voters: Array.isArray(roll) ? roll.length : 0,
+      account: compact([
+        'the electronic ballots that the archive states; psephos audit proves them',
+        hasLot && 'without the lot that decides a tie; give its order with --tie-order',
+      ]),
+    }
+  })
 }
 
 function chooseQuestion(
@@ -86,7 +87,7 @@ function chooseQuestion(
 ): { readonly index: number; readonly question: NumbersQuestion } {
   const ranked = questions.flatMap((question, index) => (isNumbers(question) ? { index, question } : []))
   const [chosen, other] = ranked.filter(({ index }) => wanted === undefined || index + 1 === wanted)
-  if (chosen !== undefined && other === undefined) return chosen
+  if (chosen && !other) return chosen
 
   const listed = ranked
     .map(({ index, question }) => `${index + 1} "${oneLine(question.question)}"`)
@@ -96,10 +97,6 @@ function chooseQuestion(
       ? 'voters ranked or graded nothing in this election; psephos audit shows its result'
       : `these questions are ranked or graded: ${listed}; choose one with --question`,
   )
-}
-
-function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.length > 0 && value.every((item) => typeof item === 'string')
 }
 
 /** Returns the election of an archive, even without a result; undefined if the archive is malformed. */

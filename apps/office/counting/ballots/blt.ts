@@ -11,7 +11,7 @@
  *     "Ann"            the names of the answers, then the title
  */
 
-import { compact } from '../../../../core/base/lists.ts'
+import { compact, includesAny } from '../../../../core/base/lists.ts'
 import { count } from '../../base/format/text.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import {
@@ -58,7 +58,11 @@ export function readBlt(text: string): FileRankings {
 
   const withdrawn = lines
     .slice(0, start)
-    .flatMap(({ line, text }) => splitWords(text).map((word) => parseAnswer(negate(word), size, line)))
+    .flatMap(({ line, text }) =>
+      splitWords(text).map((word) =>
+        parseAnswer(word.startsWith('-') ? word.slice(1) : `-${word}`, size, line),
+      ),
+    )
 
   return {
     ...expandBallots(entries, answers),
@@ -85,10 +89,6 @@ function splitWords(text: string): readonly string[] {
   return words.filter(Boolean)
 }
 
-function negate(word: string): string {
-  return word.startsWith('-') ? word.slice(1) : `-${word}`
-}
-
 function parseAnswer(word: string, size: number, line: number): number {
   if (/^\d+$/.test(word) && Number(word) >= 1 && Number(word) <= size) return Number(word) - 1
   return rejectFile(`line ${line}: ${quote(word)} is not the number of an answer; there are ${size}`)
@@ -103,10 +103,7 @@ interface OpenBallot {
 /** Adds a place such as `2=3`. An answer that a later line ranks again shows that a new ballot has begun. */
 function addPlace(ballot: OpenBallot, word: string, size: number, line: number): void {
   const place = word === '-' ? [] : word.split('=').map((number) => parseAnswer(number, size, line))
-  if (
-    ballot.line !== line &&
-    place.some((answer) => ballot.places.some((earlier) => earlier.includes(answer)))
-  )
+  if (ballot.line !== line && ballot.places.some((earlier) => includesAny(earlier, place)))
     rejectFile(`line ${ballot.line}: the 0 at the end of the ballot is missing`)
   ballot.places.push(place)
 }
@@ -124,10 +121,9 @@ function parseBallots(
   for (const { line, text } of lines) {
     const words = splitWords(text)
     if (!hasZeros) open = undefined
-    if (open === undefined && words.join() === '0')
-      rejectFile(`line ${line} ends the ballots, but more follow`)
+    if (!open && words.join() === '0') rejectFile(`line ${line} ends the ballots, but more follow`)
     for (const word of words) {
-      if (open === undefined) {
+      if (!open) {
         if (!/^\d{1,9}(?:\.00?)?$/.test(word))
           rejectFile(`line ${line}: ${quote(word)} is not a number of ballots`)
         open = { line, count: Number(word), places: [] }

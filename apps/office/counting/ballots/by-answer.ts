@@ -6,39 +6,27 @@ import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Optional } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
-import { columnsOption, optionText } from './advice.ts'
+import { optionText } from './advice.ts'
 import { isAmong, numberIn, rankIn, wordKey } from './cells.ts'
 import { isOwnHeading } from './count-note.ts'
 import {
   type BallotColumn,
   type BallotTable,
   type CountColumns,
-  columnText,
+  columnsOption,
   countCopies,
   nameAnswers,
   rowText,
+  warnOfRows,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
-import {
-  expandBallots,
-  type FileRankings,
-  listSome,
-  neededKind,
-  quote,
-  type RankingOptions,
-  rejectFile,
-} from './rankings.ts'
+import { expandBallots, type FileRankings, quote, rejectFile } from './rankings.ts'
 
 /** Reads the columns of the answers. */
-export function readByAnswer(
-  table: BallotTable,
-  parts: CountColumns,
-  mapping: BallotMapping,
-  options: RankingOptions,
-): FileRankings {
-  const { hasHeading, rows, number } = table
+export function readByAnswer(table: BallotTable, parts: CountColumns, mapping: BallotMapping): FileRankings {
+  const { headingRow, rows, number, grades } = table
   const { used } = parts
-  const isUnnamed = !hasHeading && mapping.answers === undefined
+  const isUnnamed = !headingRow && !mapping.answers
   const answers = mapping.answers ?? nameAnswers(used, table)
   const counts = rows.map((row) => countCopies(row, parts, table))
 
@@ -52,34 +40,38 @@ export function readByAnswer(
     )
 
   const ballots = rows.map(({ cells, number: line }) =>
-    used.map(
-      (column, i) =>
-        number(cells[column.at] ?? '') ??
+    used.map((column, i) => {
+      const cell = cells[column.at] ?? ''
+      return (
+        number(cell) ??
         rejectFile(
-          `line ${line}: ${quote(cells[column.at]!)} for ${answers[i]} ` +
-            (options.grades ? 'is none of the grades; ' : 'is neither a whole number nor a mark; ') +
+          `line ${line}: ${quote(cell)} for ${answers[i]} ` +
+            (grades ? 'is none of the grades; ' : 'is neither a whole number nor a mark; ') +
             'correct the cell, or name the words for grades, best first, with --grades. ' +
             `To count without the column, give ${columnsOption('--leave-out', column)}`,
-          say.rankings.cell({ line, text: quote(cells[column.at]!), isGraded: Boolean(options.grades) }),
-        ),
-    ),
+          say.rankings.cell({ line, text: quote(cell), isGraded: Boolean(grades) }),
+        )
+      )
+    }),
   )
   refuseCrosses(table, used)
-  refuseOtherGrades(table, texts, options)
+  // A list that psephos wrote has the position of each grade.
+  const isOwn = isOwnHeading(headingRow?.cells[0])
+  if (grades && !isOwn) refuseOtherGrades(texts, grades, table)
 
-  const hasOrdinals = options.grades === undefined && texts.some(rankIn)
-  const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
+  const hasOrdinals = !grades && texts.some(rankIn)
+  const isWord = (text: string): boolean => isAmong(text, grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
-  const names = isUnnamed ? (options.answers ?? answers) : answers
+  const names = (isUnnamed && table.answers) || answers
   return {
     ...expandBallots(entries, answers),
-    ...(texts.some(isWord) && { kind: 'grades', grades: options.grades }),
+    ...(texts.some(isWord) && { kind: 'grades', grades }),
     ...(hasOrdinals && { kind: 'places' }),
     isUnnamed,
     account: [`a row for each ballot, a column for each answer: ${listText(names)}`],
     warnings: compact([
-      neededKind(options) === 'places' && warnOfJoinedPlaces(table, ballots),
-      warnOfNumberedGrades(table, texts, options),
+      table.isRanked && warnOfJoinedPlaces(table, ballots),
+      grades && !isOwn && warnOfNumberedGrades(texts, grades),
     ]),
   }
 }
@@ -89,12 +81,10 @@ export function readByAnswer(
  * refuses a sheet in which one number would count by its name, and another by its position.
  */
 function refuseOtherGrades(
-  { headingRow, number }: BallotTable,
   texts: readonly string[],
-  { grades = [] }: RankingOptions,
+  grades: readonly string[],
+  { number }: BallotTable,
 ): void {
-  if (isOwnHeading(headingRow?.cells[0])) return
-
   const bareNames = grades.map((name) => numberInName(name) ?? name)
   // A number that several grades have, as in "B1" and "C1", names none of them.
   const labels = bareNames.map((label, i) =>
@@ -116,7 +106,7 @@ function refuseOtherGrades(
   const positions = numbers.filter((text) => grades[numberIn(text)! - 1] !== undefined)
   const moved = positions.find((text) => number(text) !== numberIn(text))
   const unnamed = positions.find((text) => namedBy(text) === 0)
-  if (moved !== undefined && unnamed !== undefined)
+  if (moved && unnamed)
     rejectFile(
       `${quote(moved)} would count as the grade ${quote(grades[number(moved)! - 1]!)}, but ` +
         `${quote(unnamed)} as a position from the best grade; write the whole names of the grades in the ` +
@@ -125,13 +115,7 @@ function refuseOtherGrades(
 }
 
 /** Warns of numbers that stand for grades. They can be stars, of which the most are best. */
-function warnOfNumberedGrades(
-  { headingRow }: BallotTable,
-  texts: readonly string[],
-  { grades }: RankingOptions,
-): Optional<string> {
-  if (grades === undefined || isOwnHeading(headingRow?.cells[0])) return false
-
+function warnOfNumberedGrades(texts: readonly string[], grades: readonly string[]): Optional<string> {
   const [best = 0, worst = 0] = [grades[0], grades.at(-1)].map((name = '') =>
     rankIn(name) ? Number.NaN : Number(numberInName(name)?.replace(',', '.')),
   )
@@ -158,10 +142,10 @@ function warnOfNumberedGrades(
 function warnOfJoinedPlaces({ rows }: BallotTable, ballots: readonly NumbersBallot[]): Optional<string> {
   const isBeyond = (ballot: NumbersBallot): boolean =>
     ballot.some(Boolean) && ballot.every((place) => place === 0 || place > ballot.length)
-  const odd = rows.filter((_, i) => isBeyond(ballots[i]!)).map(rowText)
-  return (
-    odd.length > 0 &&
-    `the best place exceeds the number of answers in ${listSome(odd)}. Write each place in its own cell`
+  return warnOfRows(
+    rows.filter((_, i) => isBeyond(ballots[i]!)),
+    'the best place exceeds the number of answers in',
+    'Write each place in its own cell',
   )
 }
 
@@ -173,10 +157,10 @@ function refuseCrosses({ rows, number }: BallotTable, used: readonly BallotColum
   for (const row of rows) {
     const marked = used.filter(({ at }) => number(row.cells[at] ?? '') === 1)
     const notCrossed = marked.find(({ at }) => !isCross(row.cells[at]!))
-    if (notCrossed !== undefined && marked.some(({ at }) => isCross(row.cells[at]!)))
+    if (notCrossed && marked.some(({ at }) => isCross(row.cells[at]!)))
       rejectFile(
         `${rowText(row)} has a cross that can mean yes or no; write 1 for yes, and nothing for no. ` +
-          `If ${columnText(notCrossed)} is no answer, give ${columnsOption('--leave-out', notCrossed)}`,
+          `If ${notCrossed.title} is no answer, give ${columnsOption('--leave-out', notCrossed)}`,
       )
   }
 }

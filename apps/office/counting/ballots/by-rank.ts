@@ -5,23 +5,22 @@
 
 import { maxOf } from '../../../../core/base/collections.ts'
 import { isAmong, memoizeCells } from './cells.ts'
-import { type BallotTable, type CountColumns, columnText, countCopies } from './layout.ts'
+import { type BallotTable, type CountColumns, columnTitles, countCopies } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import { resolveNames } from './names.ts'
-import { type FileRankings, listSome, type RankingOptions } from './rankings.ts'
+import { type FileRankings, listSome } from './rankings.ts'
 
 /** Reads the columns of the places. Without known answers, each name in them is an answer. */
 export function readByRank(
   table: BallotTable,
   parts: CountColumns,
   mapping: Omit<BallotMapping, 'columns'>,
-  options: RankingOptions,
 ): FileRankings {
   const { used } = parts
   const { nameSeparator, namesAre = 'names' } = mapping
-  const answers = options.answers ?? mapping.answers
+  const answers = table.answers ?? mapping.answers
   const divide = memoizeCells((cell: string) =>
-    nameSeparator === undefined ? [cell] : splitNames(cell, nameSeparator, answers),
+    nameSeparator ? splitNames(cell, nameSeparator, answers) : [cell],
   )
 
   const entries = table.rows.map((row) => ({
@@ -34,10 +33,7 @@ export function readByRank(
   return {
     ...read,
     kind: namesAre,
-    account: [
-      `a row for each ballot, with its answers in ${listSome(used.map(columnText))}`,
-      ...read.account,
-    ],
+    account: [`a row for each ballot, with its answers in ${listSome(columnTitles(used))}`, ...read.account],
   }
 }
 

@@ -39,27 +39,23 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const loaded = await loadFiles(paths, options)
   const plan = planCount(loaded, options)
   const { method, answers, grades, settings } = plan
-  const { mistakes, most: max, withdrawn = [] } = settings
-
-  const known = {
-    ...options,
-    method,
-    answers,
-    grades,
-    withdrawn,
-    mistakes,
-    points: max,
-  }
-  const general = checkUnusedOptions(loaded, plan, options)
+  const { mistakes, most: points, withdrawn = [] } = settings
+  const known = { ...options, method, answers, grades, withdrawn, mistakes, points }
+  const general = checkUnusedOptions(loaded, method, options)
   const files = loaded.map((loadedFile, i) => {
-    const { seats = settings.seats } = loadedFile
-    const note =
-      seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
-    const warnings = [...(i === 0 ? general : []), ...(loadedFile.warnings ?? [])]
-    const ballots = catchRejection(() =>
-      prepareKnownBallots({ ...loadedFile, account: [...loadedFile.account, ...note], warnings }, known),
-    )
-    return { ...ofFile(loadedFile.file, ballots), file: loadedFile.file }
+    const { file, seats = settings.seats, warnings = [] } = loadedFile
+    const account = compact([
+      ...loadedFile.account,
+      seats !== settings.seats && `seats: the file states ${seats}, this count has ${settings.seats}`,
+    ])
+    const noted = { ...loadedFile, account, warnings: i === 0 ? [...general, ...warnings] : warnings }
+    return {
+      ...ofFile(
+        file,
+        catchRejection(() => prepareKnownBallots(noted, known)),
+      ),
+      file,
+    }
   })
 
   const ballots = files.flatMap((file) => file.ballots)
@@ -67,7 +63,13 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const plain = { ...plan, outcome: countBallots(method, ballots, settings) }
   const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
 
-  const missing = findLackingVotes(loaded, options)
+  // Any file that is not from an election can have the paper ballots.
+  const lacksPaper =
+    !options.noPaper && loaded.every(isFromElection) && loaded.some(({ lacks }) => lacks?.includes('paper'))
+  const missing = compact<Lack>([
+    lacksElectorate(loaded, options.electorates) && 'part-of-poll',
+    lacksPaper && 'paper',
+  ])
   const quorum = missing.length > 0 ? undefined : findUnreachedQuorum(loaded, ballots.length + spoiled.length)
   const isQuorumOpen = loaded.some(
     ({ lacks, companion }) => lacks?.includes('quorum') || (missing.length > 0 && companion?.rules?.quorum),
@@ -75,15 +77,15 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const lacks: readonly Lack[] = quorum || isQuorumOpen ? [...missing, 'quorum'] : missing
 
   const isDecided = lacks.length === 0
-  const hasLot = settings.tieOrder === undefined && !isListedOrderStated(loaded)
+  const hasLot = !settings.tieOrder && !isListedOrderStated(loaded)
   const tie = isDecided && hasLot ? findDecisiveTie(plain, ballots) : undefined
-  const untied = tie === undefined ? plain : cutAtTie(plain, tie)
+  const untied = tie ? cutAtTie(plain, tie) : plain
   const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
 
   return {
     ...counted,
     lacks,
-    elections: loaded.flatMap(({ elections = [] }) => elections),
+    elections: collect(loaded, ({ elections }) => elections),
     hasLot: hasLot || undefined,
     quorum,
     title: files[0]!.title,
@@ -95,17 +97,11 @@ export async function countFiles(paths: readonly string[], options: CountOptions
 
 /** Whether an election has announced that the first of its answers wins a tie. Any other order is an accident. */
 function isListedOrderStated(files: readonly LoadedFile[]): boolean {
-  const isAnnounced = files.some(({ elections = [], method }) => elections.length > 0 && method !== undefined)
-  return isAnnounced && !files.some(({ hasLot }) => hasLot)
+  return files.some((file) => isFromElection(file) && file.method) && !files.some(({ hasLot }) => hasLot)
 }
 
-/** Names the votes that a file lacks, unless the other files can have them. */
-function findLackingVotes(files: readonly LoadedFile[], options: CountOptions): readonly Lack[] {
-  const lacksPaper =
-    !options.noPaper &&
-    files.every(({ elections = [] }) => elections.length > 0) &&
-    files.some(({ lacks }) => lacks?.includes('paper'))
-  return compact([lacksElectorate(files, options.electorates) && 'part-of-poll', lacksPaper && 'paper'])
+function isFromElection({ elections }: LoadedFile): boolean {
+  return Boolean(elections?.length)
 }
 
 /** Returns the number of ballots in a file, valid or not. */
@@ -116,13 +112,13 @@ export function countFileBallots({ ballots, spoiled }: CountedFile): number {
 /** Returns a warning for each option that the count ignores. Refuses `--marks` if it means other marks. */
 function checkUnusedOptions(
   files: readonly LoadedFile[],
-  { method }: CountPlan,
+  method: CountPlan['method'],
   options: CountOptions,
 ): readonly string[] {
   const { marks, grades, points, ties, question, answers, sheet, encoding, noneWithdrawn, noPaper } = options
   const none = (test: (file: LoadedFile) => unknown): boolean => !files.some(test)
   const hasNoGrades = none(({ kind }) => kind === 'grades')
-  if (marks !== undefined && hasNoGrades) refuseOtherMarks(files, marks, grades)
+  if (marks && hasNoGrades) refuseOtherMarks(files, marks, grades)
   const ignoresGrades = KINDS[method] !== 'grades' && none(({ table, kind }) => table && !kind)
   const reasons = {
     '--marks': marks && hasNoGrades && 'no file has grades in words',
@@ -141,7 +137,7 @@ function checkUnusedOptions(
 
     '--encoding':
       encoding && none(({ isWorkbook, archived }) => !isWorkbook && !archived) && 'no file is a text',
-    '--no-paper': noPaper && none(({ elections }) => elections?.length) && 'no file is from an election',
+    '--no-paper': noPaper && none(isFromElection) && 'no file is from an election',
     '--electorates': options.electorates && none(isPartOfPoll) && 'no file is a part of a poll',
     '--none-withdrawn':
       noneWithdrawn && !none(({ withdrawn }) => withdrawn?.length) && 'a file itself withdraws an answer',

@@ -11,10 +11,8 @@ import { joinLines, type Optional } from '../../base/lists.ts'
 import { partsText } from '../../base/terminal/parts-text.ts'
 import { memoizeCells } from './cells.ts'
 import { countFileBallots, type FileCount } from './count-file.ts'
+import { KINDS } from './kinds.ts'
 import { LISTED_MAX } from './rankings.ts'
-
-const GIVE_ORDER =
-  'To decide the tie, list all answers with --tie-order, as the lot or your rules order them.'
 
 const NO_WINNER = {
   'part-of-poll':
@@ -37,16 +35,19 @@ export function countText(counted: FileCount): string {
   return compact([
     counted.title !== undefined && oneLine(counted.title),
     outcomeText(counted),
-    counted.openTie && GIVE_ORDER,
+    counted.openTie &&
+      'To decide the tie, list all answers with --tie-order, as the lot or your rules order them.',
     invalidText(counted),
   ]).join('\n\n')
 }
 
 function outcomeText(counted: FileCount): string {
-  const { quorum } = counted
-  const [lack] = counted.lacks
-  if (lack === undefined) return partsText(explainCount(counted, PLAIN_ENGLISH))
-  if (quorum === undefined) return NO_WINNER[lack]
+  const {
+    quorum,
+    lacks: [lack],
+  } = counted
+  if (!lack) return partsText(explainCount(counted, PLAIN_ENGLISH))
+  if (!quorum) return NO_WINNER[lack]
 
   const figures = `${count(quorum.needed, 'ballot')}, and this count has ${quorum.reached}`
   if (quorum.isCertain) return `Nothing is decided: the quorum was not reached. It needs ${figures}.`
@@ -58,8 +59,13 @@ function outcomeText(counted: FileCount): string {
 
 /** Returns the count as JSON. `files` says how each file was read, and names all that was left out. */
 export function fileCountView(counted: FileCount): object {
-  const { title, quorum, openTie, answers } = counted
-  const [lack] = counted.lacks
+  const {
+    title,
+    quorum,
+    openTie,
+    answers,
+    lacks: [lack],
+  } = counted
   const withheld = lack !== 'quorum' ? lack : quorum?.isCertain ? 'no-quorum' : 'changes'
 
   const files = counted.files.map((countedFile) => {
@@ -92,8 +98,8 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
   const faults = files.flatMap(({ file, ballots, lines, spoiled }) => {
     const reasons = new Map(spoiled.map((line) => [line, 'an overvote, or too many empty places']))
     for (const [i, ballot] of ballots.entries())
-      if (invalid.has(index++) && lines !== undefined) reasons.set(lines[i]!, reason(ballot))
-    if (lines === undefined) return []
+      if (invalid.has(index++) && lines) reasons.set(lines[i]!, reason(ballot))
+    if (!lines) return []
     const where = files.length === 1 ? 'line' : `${file}, line`
     return sortBy(reasons, ([key]) => key).map(([line, why]) => `${where} ${line}: ${why}`)
   })
@@ -104,7 +110,7 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
       'Invalid ballots:',
       ...faults.slice(0, LISTED_MAX).map((fault) => `  ${oneLine(fault)}`),
       more > 0 && `  and ${count(more, 'more line')}`,
-      settings.mistakes === undefined &&
+      !settings.mistakes &&
         mistakesOf(method) === 'invalid' &&
         'If your rules count a part of such ballots, say so with --mistakes.',
     )
@@ -120,7 +126,7 @@ function explainFault(
 ): string {
   const stands = (answer: number): boolean => !withdrawn.includes(answer)
 
-  if (method.startsWith('majority-judgment')) {
+  if (KINDS[method] === 'grades') {
     const at = ballot.findIndex((grade, answer) => stands(answer) && (grade < 1 || grade > grades))
     return ballot[at] === 0
       ? `${answers[at]} has no grade`

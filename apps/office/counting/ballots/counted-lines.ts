@@ -5,7 +5,14 @@
 
 import { wholeNumberIn } from '../../importing/tables/numbers.ts'
 import { type NamedEntry, resolveNames } from './names.ts'
-import { type FileRankings, lineText, type RankingOptions, rejectFile, splitLines } from './rankings.ts'
+import {
+  addWarning,
+  type FileRankings,
+  lineText,
+  type RankingOptions,
+  rejectFile,
+  splitLines,
+} from './rankings.ts'
 
 /** A sign between the digits of a number: a separator, a fraction bar or an exponent. */
 const INNER_SIGN = String.raw`(?:[.,．，'’٫٬\p{Zs}]| ?[/⁄] ?|[Ee][+-]?)`
@@ -73,8 +80,7 @@ export function readCountedLines(text: string, options: RankingOptions): FileRan
     'If they only number the lines, replace each with 1'
 
   return {
-    ...read,
-    ...(isNumbered && { warnings: [...(read.warnings ?? []), doubt] }),
+    ...(isNumbered ? addWarning(read, doubt) : read),
     seats,
     kind: 'places',
     account: ['a line for each ranking, with its number of ballots', ...read.account],
@@ -85,7 +91,7 @@ export function readCountedLines(text: string, options: RankingOptions): FileRan
 /** Finds the count of a line. An unclear number that is a part of a known answer is no count. */
 function findCount(ballot: string, answers: readonly string[] = []): RegExpExecArray | undefined {
   const match = COUNTS.map((pattern) => pattern.exec(ballot)).find((match) => match !== null)
-  if (match === undefined || wholeNumberIn(match[1]!) !== undefined) return match
+  if (!match || wholeNumberIn(match[1]!) !== undefined) return match
   return answers.some((name) => name.includes(match[0])) ? undefined : match
 }
 

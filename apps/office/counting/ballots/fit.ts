@@ -7,7 +7,7 @@ import { isMost } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isAmong, isMark, memoizeCells, wordKey } from './cells.ts'
 import { type BallotKind, isStrictRanking, KINDS } from './kinds.ts'
-import { type FileRankings, quote, rejectFile } from './rankings.ts'
+import { addWarning, type FileRankings, quote, rejectFile } from './rankings.ts'
 
 export interface FitOptions {
   readonly method: CountingMethod
@@ -24,14 +24,14 @@ export function fitToMethod(read: FileRankings, options: FitOptions): FileRankin
   const { method } = options
   const { kind, ballots } = read
   const needed = KINDS[method]
-  if (kind === undefined) return fitBareNumbers(read, options)
+  if (!kind) return fitBareNumbers(read, options)
 
   if (kind === 'grades') {
     if (needed === 'points') rejectKind(read, method, kind)
     return needed === 'marks' ? convertToMarks(read, options) : matchGrades(read, options)
   }
 
-  if (needed === 'marks' && (kind === 'names' || (kind === 'marks' && read.method === undefined)))
+  if (needed === 'marks' && (kind === 'names' || (kind === 'marks' && !read.method)))
     return renumber(read, () => 1)
   if (kind === needed || (kind === 'names' && needed === 'places')) return read
   // Ballots with only ones mean the same as first places, as marks and as points.
@@ -39,8 +39,8 @@ export function fitToMethod(read: FileRankings, options: FitOptions): FileRankin
 
   if (kind === 'marks')
     rejectKind(read, method, kind, '. If the names in a cell are ranked, name its column with --places')
-  const canBeMarks = needed === 'marks' && kind === 'places' && read.table !== undefined
-  return rejectKind(
+  const canBeMarks = needed === 'marks' && kind === 'places' && read.table
+  rejectKind(
     read,
     method,
     kind,
@@ -50,10 +50,18 @@ export function fitToMethod(read: FileRankings, options: FitOptions): FileRankin
 
 /** Checks numbers whose meaning the file does not show. */
 function fitBareNumbers(read: FileRankings, { method, points, grades = [] }: FitOptions): FileRankings {
-  const { ballots, warnings = [] } = read
+  const { ballots } = read
   const needed = KINDS[method]
   const isRanking = (ballot: NumbersBallot): boolean => isStrictRanking(ballot) && ballot.includes(2)
-  if (needed === 'points' && points === undefined && isMost(ballots.filter(showsKind), isRanking))
+  // A blank ballot or a single 1 cannot tell places from points.
+  if (
+    needed === 'points' &&
+    points === undefined &&
+    isMost(
+      ballots.filter((ballot) => sumOf(ballot) > 1),
+      isRanking,
+    )
+  )
     rejectKind(
       read,
       method,
@@ -64,18 +72,21 @@ function fitBareNumbers(read: FileRankings, { method, points, grades = [] }: Fit
     rejectKind(read, method, isMost(ballots, isRanking) ? 'places' : 'points')
 
   const [best = ''] = grades
-  if (needed === 'grades' && !read.table && /^\P{L}*\d/u.test(best)) {
-    const doubt = `1 counts as the best grade, ${quote(best)}. If the highest number is best, use a spreadsheet`
-    return { ...read, warnings: [...warnings, doubt] }
-  }
+  if (needed === 'grades' && !read.table && /^\P{L}*\d/u.test(best))
+    return addWarning(
+      read,
+      `1 counts as the best grade, ${quote(best)}. If the highest number is best, use a spreadsheet`,
+    )
 
   // In a sheet, the order of the grades says which number is best.
   if (needed !== 'places' || (read.table && grades.length > 0)) return read
   const marked = ballots.filter((ballot) => ballot.some(Boolean))
   if (!isMost(marked, (ballot) => !isStrictRanking(ballot)))
     return { ...read, account: [...read.account, 'each number is a place, and 1 is the best'] }
-  const doubt = `most ballots share or skip places. For ${method}, 1 is best; points need --method score`
-  return { ...read, warnings: [...warnings, doubt] }
+  return addWarning(
+    read,
+    `most ballots share or skip places. For ${method}, 1 is best; points need --method score`,
+  )
 }
 
 /** Refuses ballots that the method cannot count, and names the methods that can. */
@@ -85,15 +96,11 @@ function rejectKind(
   has: BallotKind | 'names',
   advice = '',
 ): never {
-  const fitting = Object.entries(KINDS).filter(([, kind]) => kind === (has === 'names' ? 'places' : has))
-  const methods = fitting.map(([name]) => name).join(' or ')
-  const stray = table !== undefined ? '. If a column is no answer, name it with --leave-out' : ''
+  const methods = Object.keys(KINDS)
+    .filter((name) => KINDS[name as CountingMethod] === (has === 'names' ? 'places' : has))
+    .join(' or ')
+  const stray = table ? '. If a column is no answer, name it with --leave-out' : ''
   rejectFile(`it has ${has}, but ${method} counts ${KINDS[method]}; use --method ${methods}${advice}${stray}`)
-}
-
-/** Whether a ballot can tell places from points. A blank ballot or a single 1 fits both. */
-function showsKind(ballot: NumbersBallot): boolean {
-  return sumOf(ballot) > 1
 }
 
 /** Turns grades into marks. Of two grades such as "Yes" and "No", the first is the mark by default. */
@@ -127,6 +134,6 @@ function renumber(read: FileRankings, change: (number: number) => number): FileR
   const convert = memoizeCells(
     (ballot: NumbersBallot): NumbersBallot => ballot.map((number) => number && changed(number)),
   )
-  const irregular = new Map([...(read.irregular ?? [])].map(([ballot, places]) => [convert(ballot), places]))
+  const irregular = new Map(read.irregular?.entries().map(([ballot, places]) => [convert(ballot), places]))
   return { ...read, ballots: read.ballots.map(convert), irregular }
 }

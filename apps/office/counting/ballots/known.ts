@@ -1,7 +1,6 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
 
 import { compact, countWhere, itemsAt } from '../../../../core/base/lists.ts'
-import { present } from '../../../../core/base/present.ts'
 import type { Result } from '../../../../core/base/result.ts'
 import { isSameValue } from '../../../../core/base/same-value.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
@@ -37,7 +36,7 @@ export function readKnownBallots(
   const encoding =
     options.encoding ?? options.mapping?.encoding ?? chooseSpelling(bytes, [...known.answers, ...grades])
   return catchRejection(() => {
-    const read = orReject(readRankings(bytes, { ...options, ...present({ encoding }) }))
+    const read = orReject(readRankings(bytes, { ...options, encoding }))
     const { answers, withdrawn = [], isUnnamed } = read
     if (isUnnamed) rejectFile(`it does not name its answers; they are ${listText(options.answers)}`)
     const names = itemsAt(answers, withdrawn)

@@ -1,6 +1,7 @@
 /** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
 
 import { unique } from '../../../../core/base/lists.ts'
+import type { Optional } from '../../base/lists.ts'
 import {
   findMappedColumns,
   findTypedColumn,
@@ -9,9 +10,11 @@ import {
 } from '../../importing/tables/mapping.ts'
 import { expandExponent, normaliseSigns, wholeNumberIn } from '../../importing/tables/numbers.ts'
 import { columnCells, type TableRow } from '../../importing/tables/table.ts'
-import { columnsOption } from './advice.ts'
+import { optionText } from './advice.ts'
 import { isAmong, memoizeCells, numberIn, wordKey } from './cells.ts'
 import { isOwnHeading } from './count-note.ts'
+import { isLabel } from './headings.ts'
+import { type BallotKind, KINDS } from './kinds.ts'
 import type { BallotMapping, BallotRole } from './mapping.ts'
 import { lineText, listSome, numberAnswers, quote, type RankingOptions, rejectFile } from './rankings.ts'
 
@@ -20,14 +23,23 @@ export interface BallotColumn {
   readonly heading: string
   /** Names the column in an option: its heading if that is printable and unique, or else its number. */
   readonly name: string
+  /** Names the column in a message. */
+  readonly title: string
+  /** Whether the heading is a usual label, such as "Ward". */
+  readonly isLabel: boolean
   /** The cell of each ballot. */
   readonly cells: readonly string[]
   /** The different texts in `cells`, without the empty one. */
   readonly texts: readonly string[]
 }
 
-export interface BallotTable {
-  readonly hasHeading: boolean
+/** A sheet, with the options by which it is read. */
+export interface BallotTable extends Omit<RankingOptions, 'headingRow'> {
+  /** What the numbers in the cells must mean. */
+  readonly kind: BallotKind
+  readonly isRanked: boolean
+  /** Whether the user has named the answers or the places. Then no other column is unclear. */
+  readonly isSettled: boolean
   readonly headingRow: TableRow | undefined
   /** The heading of every column, also of the empty ones. */
   readonly headings: readonly string[]
@@ -72,12 +84,17 @@ export function layOutTable(
 
   const headings = listHeadings(headingRow, rows)
   const columns = headings.map((_, at) => columnAt({ headings, rows }, at))
+  const { method = 'stv', grades, answers, places, isInherited } = options
+  const kind = grades ? 'grades' : KINDS[method]
   return {
-    hasHeading: headingRow !== undefined,
+    ...options,
+    kind,
+    isRanked: kind === 'places',
+    isSettled: Boolean(places ?? (answers && !isInherited)),
     headingRow,
     headings,
     rows,
-    columns: columns.filter((column) => column.heading !== '' || column.texts.length > 0),
+    columns: columns.filter((column) => column.heading || column.texts.length > 0),
     leftOut: sheetRows.filter((row) => row !== headingRow && !isBallot(row)).map(rowText),
     number: createNumberReader(sheetRows, options),
   }
@@ -87,10 +104,13 @@ function columnAt({ headings, rows }: Pick<BallotTable, 'headings' | 'rows'>, at
   const cells = columnCells(rows, at)
   const heading = headings[at] ?? ''
   const isUnique = /^\P{C}+$/u.test(heading) && !isAmong(heading, headings.slice(0, at))
+  const numbered = `column ${at + 1}`
   return {
     at,
     heading,
-    name: isUnique ? heading : `column ${at + 1}`,
+    name: isUnique ? heading : numbered,
+    title: heading ? `column ${quote(heading)}` : numbered,
+    isLabel: isLabel(heading),
     cells,
     texts: dropEmpty(unique(cells)),
   }
@@ -115,21 +135,19 @@ export function findCountColumns(
     return indexes.value.map((at) => table.columns.find((column) => column.at === at) ?? columnAt(table, at))
   }
 
-  const answer = findColumns('answer')
-  const place = findColumns('place')
-  const copies = findColumns('copies')
+  const [answer, place, copies] = [findColumns('answer'), findColumns('place'), findColumns('copies')]
   if (answer.length > 0 === place.length > 0)
     rejectFile('the mapping must have columns either under "answer" or under "place"')
   if (copies.length > 1) rejectFile('the mapping has several columns under "copies"; name only one')
   const twice = [...answer, ...place, ...copies].find(
     ({ at }, i, mapped) => mapped.findIndex((column) => column.at === at) < i,
   )
-  if (twice !== undefined) rejectFile(`the mapping has ${columnText(twice)} twice; name each column once`)
+  if (twice !== undefined) rejectFile(`the mapping has ${twice.title} twice; name each column once`)
 
   if (place.length > 0) return { role: 'place', used: place, copies: copies[0] }
   const isNamed = answers
     ? answers.length === answer.length
-    : !table.hasHeading || answer.every((column) => column.heading)
+    : !table.headingRow || answer.every((column) => column.heading)
   if (!isNamed)
     rejectFile(`the mapping needs ${answer.length} "answers", a name for each column under "answer"`)
   return { role: 'answer', used: answer, copies: copies[0] }
@@ -140,13 +158,28 @@ export function rolesIn({ role, used, copies }: CountColumns): RoleColumns<Ballo
   return { [role]: used.map(({ at }) => at), ...(copies && { copies: [copies.at] }) }
 }
 
+export function columnTitles(columns: readonly BallotColumn[]): readonly string[] {
+  return columns.map(({ title }) => title)
+}
+
 export function columnHeadings(columns: readonly BallotColumn[]): readonly string[] {
   return columns.map(({ heading }) => heading)
 }
 
 /** Returns the default names of the answers in these columns: their headings, or else their numbers. */
-export function nameAnswers(used: readonly BallotColumn[], { hasHeading }: BallotTable): readonly string[] {
-  return hasHeading ? columnHeadings(used) : numberAnswers(used.length)
+export function nameAnswers(used: readonly BallotColumn[], table: BallotTable): readonly string[] {
+  return table.headingRow ? columnHeadings(used) : numberAnswers(used.length)
+}
+
+/** Returns an option that names columns. */
+export function columnsOption(
+  flag: '--leave-out' | '--places' | '--copies',
+  ...columns: readonly BallotColumn[]
+): string {
+  return optionText(
+    flag,
+    columns.map(({ name }) => name),
+  )
 }
 
 /** Returns the number of ballots that a row stands for. */
@@ -164,7 +197,7 @@ export function countCopies(
   return (
     (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
     rejectFile(
-      `line ${line}: ${quote(cell)} in ${columnText(copies)} is no number of ballots; correct it. ` +
+      `line ${line}: ${quote(cell)} in ${copies.title} is no number of ballots; correct it. ` +
         `To count without the column, give ${columnsOption('--leave-out', copies)}`,
     )
   )
@@ -180,9 +213,9 @@ export function rowText({ number, cells }: TableRow): string {
   return lineText({ line: number, text: dropEmpty(cells).join(', ') })
 }
 
-/** Names a column in a message. */
-export function columnText({ heading, at }: BallotColumn): string {
-  return heading === '' ? `column ${at + 1}` : `column ${quote(heading)}`
+/** Quotes some rows between a finding and its advice, unless there are none. */
+export function warnOfRows(rows: readonly TableRow[], finding: string, advice: string): Optional<string> {
+  return rows.length > 0 && `${finding} ${listSome(rows.map(rowText))}. ${advice}`
 }
 
 /** Finds a column by its heading, or else by its number or letter: "3", "C" or "column 3". */
@@ -214,6 +247,6 @@ export function isLetter(text: string): boolean {
 export function requireColumn(table: BallotTable, name: string): BallotColumn {
   return (
     findColumn(table, name) ??
-    rejectFile(`it has no column ${quote(name)}, only ${listSome(table.columns.map(columnText))}`)
+    rejectFile(`it has no column ${quote(name)}, only ${listSome(columnTitles(table.columns))}`)
   )
 }

@@ -6,6 +6,7 @@ import { checkCompanion } from '../../../../client/archive/companion.ts'
 import { mistakesOf } from '../../../../client/counting/explain.ts'
 import { maxOf, setOf } from '../../../../core/base/collections.ts'
 import {
+  collect,
   compact,
   countWhere,
   includesAny,
@@ -98,13 +99,13 @@ export async function loadFiles(
     const encoding = isGuessed ? offerEncoding(bytes) : undefined
     const bare = ofFile(file, readRankings(bytes, { ...known, ...present({ encoding }) }))
     const read = bare.archived
-      ? await addRules(input, bare, options, options.noPaper === true || !hasOnlyArchives)
-      : addNote(file, bare, loaded[0]?.archived !== undefined)
+      ? await addRules(input, bare, options, options.noPaper || !hasOnlyArchives)
+      : addNote(file, bare, loaded[0])
     refuseSameBallots(file, read, loaded)
 
     const { method, grades, isUnnamed, warnings = [] } = read
     const twin = loaded.find((_, i) => Buffer.compare(inputs[i]!.bytes, bytes) === 0)
-    const answers = isUnnamed ? (options.answers ?? read.answers) : read.answers
+    const answers = (isUnnamed && options.answers) || read.answers
     if (answers.length !== read.answers.length || (isUnnamed && files.length > 1 && !options.answers))
       throw usageError(`${file} has ${read.answers.length} answers without names; name them with --answers`)
 
@@ -117,7 +118,7 @@ export async function loadFiles(
       answers,
       account:
         read.table && !known.answers && !isMapped ? [...read.account, inferredText(answers)] : read.account,
-      warnings: twin === undefined ? warnings : [...warnings, `it equals ${twin.file}. Both are counted`],
+      warnings: twin ? [...warnings, `it equals ${twin.file}. Both are counted`] : warnings,
     })
     known = { answers, ...present({ method, grades }), ...known }
   }
@@ -139,13 +140,13 @@ async function findBytesMax(file: string): Promise<number> {
 }
 
 /** Adds what a file's note states. Beside an archive, the archive's rules apply instead. */
-function addNote(file: string, read: FileRankings, hasArchive: boolean): FileRankings {
+function addNote(file: string, read: FileRankings, first?: FileRankings): FileRankings {
   const noted = ofFile(
     file,
     catchRejection(() => applyNote(read)),
   )
   const { elections, lacks } = noted
-  return hasArchive ? { ...read, elections, lacks } : noted
+  return first?.archived ? { ...read, elections, lacks } : noted
 }
 
 /** Refuses a file with the ballots of an election that an earlier file has. A poll's id begins its electorates'. */
@@ -157,8 +158,7 @@ function refuseSameBallots(
   const isShared = (id: string): boolean =>
     elections.some((election) => election === id || pollIdIn(election) === id || election === pollIdIn(id))
   const twin = earlier.find((earlierFile) => earlierFile.elections?.some(isShared))
-  if (twin !== undefined)
-    throw usageError(`${twin.file} and ${file} have the ballots of the same election; give only one`)
+  if (twin) throw usageError(`${twin.file} and ${file} have the ballots of the same election; give only one`)
 }
 
 /** Leaves out each archive that a copy among the others corrects. An export of a poll writes both. */
@@ -174,7 +174,7 @@ async function dropCorrected(inputs: readonly Input[]): Promise<readonly Input[]
   }[] = []
   for (const input of archives) {
     const election = findArchivedElection(input.bytes)
-    if (election === undefined) continue
+    if (!election) continue
     const { companion } = checkCompanion(election, await readCompanion(input.file))
     const electorate = archivedElectorate(election, companion)
     links.push({ input, uuid: election.uuid, corrects: companion?.corrects, electorate })
@@ -212,7 +212,7 @@ function requireOneMeaning(name: string, files: readonly LoadedFile[]): void {
 /** Refuses options for a sheet if there is none, and the numbers of rows if there are several. */
 function checkSheetOptions(sheets: number, options: BallotLoadOptions): void {
   const { leaveOut, places, copies, mapping, headingRow, skipRows } = options
-  if (sheets === 0 && (leaveOut ?? places ?? copies) !== undefined)
+  if (sheets === 0 && (leaveOut ?? places ?? copies))
     throw usageError(
       '--leave-out, --places and --copies name columns of a spreadsheet; for an answer, use --withdraw',
     )
@@ -236,8 +236,8 @@ async function addRules(
   options: BallotLoadOptions,
   isPaperStated: boolean,
 ): Promise<FileRankings> {
-  const { archived, method, settings } = read
-  if (archived === undefined) return read
+  const { method, settings } = read
+  const archived = read.archived!
   const { isVoided, hasPaper, electorates } = (await loadArchiveStatus(file, archived.uuid)) ?? {}
   if (isVoided)
     throw new OfficeError(
@@ -248,14 +248,14 @@ async function addRules(
   const { status, companion } = checkCompanion(archived, await readCompanion(file))
   const note = companionNote(status)
 
-  const isStated = options.withdraw !== undefined || options.noneWithdrawn === true
+  const isStated = options.withdraw ?? options.noneWithdrawn
   const counting = options.method ?? method
   const unstated = compact([
-    counting && mistakesOf(counting) && options.mistakes === undefined && '--mistakes RULE',
+    counting && mistakesOf(counting) && !options.mistakes && '--mistakes RULE',
     !isStated && '--withdraw NAMES or --none-withdrawn',
     !isPaperStated && 'the file of the paper ballots or --no-paper',
   ])
-  if (note !== undefined && unstated.length > 0)
+  if (note && unstated.length > 0)
     throw new OfficeError('rankings-invalid', `${file}: ${note} Or give ${unstated.join(', and ')}.`)
   if (companion?.provisions?.withdrawals && !isStated)
     throw usageError(
@@ -282,12 +282,12 @@ async function addRules(
     ]),
   }
 
-  if (method === undefined || settings === undefined) return part
+  if (!settings) return part
   const rule = companion?.rules?.questions[archived.index]
   return {
     ...part,
     ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
-    warnings: note === undefined ? [] : ['this count checks no quorum; psephos election result does'],
+    warnings: note ? ['this count checks no quorum; psephos election result does'] : [],
   }
 }
 
@@ -300,7 +300,7 @@ export function lacksElectorate(files: readonly LoadedFile[], stated = 0): boole
 
   return [...polls].some(([id, parts]) => {
     const length = maxOf(parts, ({ pollSize = 0 }) => pollSize, stated)
-    if (length !== parts.flatMap(({ elections = [] }) => elections).length) return true
+    if (length !== collect(parts, ({ elections }) => elections).length) return true
     const uuids = id === undefined ? [] : tabulate(length, (number) => electorateUuid(id, number))
     return uuids.some((uuid) => !parts.some(({ electorate }) => electorate === uuid))
   })

@@ -45,18 +45,18 @@ export function resolveNames(entries: readonly NamedEntry[], known?: readonly st
   for (const { line, cells, count } of entries)
     for (const [place, names] of cells.map(splitNames).entries())
       for (const name of names === 'overvote' ? [] : names) {
-        if (known !== undefined && !knownKeys.has(key(name)))
+        if (known && !knownKeys.has(key(name)))
           rejectFile(
             `line ${line}: ${quote(name)} is none of the answers ${listText(known)}`,
             say.rankings.unknown({ name: quote(name), answers: known }),
           )
         const before = seen.get(key(name))
-        const best = before !== undefined && before.place <= place ? before : { name, line, place }
+        const best = before && before.place <= place ? before : { name, line, place }
         seen.set(key(name), { ...best, times: (before?.times ?? 0) + count })
       }
 
   const guessed = known ? [] : [...seen.values()]
-  if (known === undefined) {
+  if (!known) {
     refuseBars(entries)
     refuseUnclear(guessed, entries.length)
     refuseRankedBlanks(entries, guessed)
@@ -81,7 +81,7 @@ export function resolveNames(entries: readonly NamedEntry[], known?: readonly st
       }),
     ],
     // A misspelled name would count as a separate answer.
-    isDoubtful: known === undefined,
+    isDoubtful: !known,
   }
 }
 
@@ -124,7 +124,7 @@ function refuseUnclear(names: readonly SeenName[], rows: number): void {
     const twin = names.find(
       (_, j) => j !== i && ([letters[i], bare].includes(letters[j]) || words[i] === words[j]),
     )
-    if (twin !== undefined) refuseName(`can be the same answer as ${quote(twin.name)};`)
+    if (twin) refuseName(`can be the same answer as ${quote(twin.name)};`)
   }
 }
 
@@ -159,10 +159,10 @@ function isNoName(text: string): boolean {
 function refuseRankedBlanks(entries: readonly NamedEntry[], names: readonly SeenName[]): void {
   for (const { line, cells } of entries) {
     const at = cells.findIndex((cell) => NAME_OR_EMPTY.test(cell))
-    if (at !== -1 && !cells.slice(at).every(isNoName))
+    const name = cells[at]?.trim()
+    if (name && !cells.slice(at).every(isNoName))
       rejectFile(
-        `line ${line}: ${quote(cells[at]!.trim())} can be a name or an empty place; ` +
-          describeRemedy([...names, { name: cells[at]!.trim() }]),
+        `line ${line}: ${quote(name)} can be a name or an empty place; ${describeRemedy([...names, { name }])}`,
       )
   }
 }

@@ -58,13 +58,13 @@ export function readTallySheet(text: string): FileRankings {
   for (const line of splitLines(text)) {
     const [, places] = /^\s*V:\s*(\S*)/i.exec(line.text) ?? []
     const [, option, name = ''] = /Option\s+(\w)-*>:(.+)$/i.exec(line.text) ?? []
-    if (places !== undefined && option === undefined) {
+    if (places !== undefined && !option) {
       size ??= names.size || places.length
       if (places.length !== size || /[^-0-9A-Z]/.test(places))
         rejectFile(`${lineText(line)} does not have a place or a dash for each of the ${size} answers`)
       const ballot = [...places].map((place) => (place === '-' ? 0 : Number.parseInt(place, 36)))
       entries.push({ line: line.line, count: 1, ballot })
-    } else if (option !== undefined) names.set(Number.parseInt(option, 36) - 1, name.trim())
+    } else if (option) names.set(Number.parseInt(option, 36) - 1, name.trim())
     else if (/[\p{L}\p{N}]/u.test(line.text)) leftOut.push(lineText(line))
   }
 

@@ -19,7 +19,7 @@ export function findUnreachedQuorum(
 ): UnreachedQuorum | undefined {
   const archives = files.filter(({ archived }) => archived)
   const rules = archives.find(({ companion }) => companion?.rules?.quorum)?.companion?.rules
-  if (rules?.quorum === undefined) return undefined
+  if (!rules?.quorum) return undefined
 
   const voters = sumOf(archives, (archive) => Math.max(archive.voters ?? 0, archive.ballots.length))
   const roll = { voters, totalWeight: BigInt(voters), isWeighted: false }

@@ -11,7 +11,7 @@ import type { RefusalData } from '../../base/diagnostics/refusal.ts'
 import { reject } from '../../base/diagnostics/rejection.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 import type { ReadOptions } from '../../importing/tables/read.ts'
-import { type BallotKind, KINDS } from './kinds.ts'
+import type { BallotKind } from './kinds.ts'
 import type { BallotMapping, MappedSheet } from './mapping.ts'
 
 /** What ballots can lack for a verdict: other electorates, paper ballots, or a quorum that is known to be reached. */
@@ -95,16 +95,15 @@ export interface RankingOptions extends ReadOptions {
   readonly skipRows?: readonly number[]
 }
 
-/** Returns what the numbers in the cells must mean. */
-export function neededKind({ method = 'stv', grades }: RankingOptions): BallotKind {
-  return grades === undefined ? KINDS[method] : 'grades'
-}
-
 export type RankingsRejection = RefusalData<string>
 
 /** Stops reading a file, up to the surrounding `catchRejection`. Commands print `detail`, the desk `words`. */
 export function rejectFile(detail: string, words?: TranslatableMessage): never {
   reject({ ok: false, error: { code: 'rankings-invalid', detail, words } })
+}
+
+export function addWarning(read: FileRankings, warning: string): FileRankings {
+  return { ...read, warnings: [...(read.warnings ?? []), warning] }
 }
 
 /** The answers in one place of a ranking. An `overvote` has several, but the file does not say which. */
@@ -171,7 +170,10 @@ export interface NumberedLine {
 
 /** Returns the lines of a text that are not empty, trimmed and with their numbers. */
 export function splitLines(text: string): readonly NumberedLine[] {
-  return text.split('\n').flatMap((line, i) => (line.trim() === '' ? [] : { line: i + 1, text: line.trim() }))
+  return text
+    .split('\n')
+    .map((text, i) => ({ line: i + 1, text: text.trim() }))
+    .filter(({ text }) => text)
 }
 
 /** Maximum length of a text that a message quotes from a file. */
@@ -179,7 +181,7 @@ const QUOTED_LENGTH_MAX = 60
 
 /** Quotes the beginning of a text. */
 export function quote(text: string): string {
-  return text.length > QUOTED_LENGTH_MAX ? `"${text.slice(0, QUOTED_LENGTH_MAX)}…"` : `"${text}"`
+  return `"${text.slice(0, QUOTED_LENGTH_MAX)}${text.length > QUOTED_LENGTH_MAX ? '…' : ''}"`
 }
 
 /** Names a line and quotes it. */

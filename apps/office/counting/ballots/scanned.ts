@@ -45,11 +45,11 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
     const written = read.irregular?.get(ballot)
     const places = written && dropWithdrawn(written, withdrawn)
     let counting: NumbersBallot | undefined = ballot
-    if (places !== undefined) {
+    if (places) {
       const named = places.flat().filter((answer) => answer !== 'overvote')
       overvotes += Number(places.includes('overvote'))
       repeats += Number(hasRepeats(named))
-      if (rule !== undefined) counting = cutAtOvervote(places, ballot.length, rule)
+      if (rule) counting = cutAtOvervote(places, ballot.length, rule)
       else if (places.includes('overvote')) counting = undefined
     }
 
@@ -61,7 +61,7 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
 
     const line = read.lines?.[i] ?? i + 1
     const isMarked = !isBlank(ballot) || places?.includes('overvote')
-    if (counting === undefined || (isMarked && isBlank(counting))) spoiled.push(line)
+    if (!counting || (isMarked && isBlank(counting))) spoiled.push(line)
     else {
       ballots.push(counting)
       lines.push(line)
@@ -75,7 +75,7 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
       `${count(repeats, 'ballot')} with an answer twice: it keeps its best place, the other is empty`,
     skipAtMost !== undefined && `a ballot ends at more than ${count(skipAtMost, 'empty place')} in a row`,
   ])
-  return { ...read, ballots, ...(read.lines !== undefined && { lines }), spoiled, account }
+  return { ...read, ballots, ...(read.lines && { lines }), spoiled, account }
 }
 
 /** Removes withdrawn answers. If a place had no others, the later places move up. */

@@ -7,7 +7,7 @@
 
 import type { CountedNumbers } from '../../../../client/counting/count-numbers.ts'
 import { mistakesOf } from '../../../../client/counting/explain.ts'
-import { compact, unique, without } from '../../../../core/base/lists.ts'
+import { compact, indexesWhere, unique, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import type { CountingMethod } from '../../../../core/election/counting/count.ts'
 import type { MistakeRule } from '../../../../core/election/counting/preferences.ts'
@@ -40,10 +40,9 @@ export type CountPlan = Omit<CountedNumbers, 'outcome'>
 export function planCount(files: readonly LoadedFile[], options: CountOptions): CountPlan {
   const first = files[0]!
   const method = options.method ?? requireAgreement(files, '--method', (file) => file.method)
-  if (method === undefined)
-    throw usageError('say with --method how to count; psephos count --help explains the methods')
+  if (!method) throw usageError('say with --method how to count; psephos count --help explains the methods')
 
-  const answers = first.archived === undefined ? (options.answers ?? first.answers) : first.answers
+  const answers = (!first.archived && options.answers) || first.answers
   const twice = findRepeat(options.answers?.map(wordKey) ?? [])
   if (twice !== undefined) throw usageError(`--answers: "${twice}" stands twice; name every answer once`)
 
@@ -75,16 +74,15 @@ export function planCount(files: readonly LoadedFile[], options: CountOptions): 
     ...files.flatMap((file) => translateIndexes(file, file.withdrawn ?? [], answers)),
     ...named,
   ])
-  const tieOrder =
-    options.tieOrder === undefined
-      ? findStatedOrder(files, answers)
-      : parseTieOrder(options.tieOrder, answers, withdrawn)
+  const tieOrder = options.tieOrder
+    ? parseTieOrder(options.tieOrder, answers, withdrawn)
+    : findStatedOrder(files, answers)
 
   const settings = {
     ...stated,
     answers: answers.length,
     seats,
-    looksBack: options.ties === undefined ? stated?.looksBack === true : options.ties === 'earlier-rounds',
+    looksBack: options.ties ? options.ties === 'earlier-rounds' : stated?.looksBack === true,
     ...present({ tieOrder, grades: grades.length, most: options.points, mistakes }),
     ...(withdrawn.length > 0 && { withdrawn }),
   }
@@ -109,7 +107,7 @@ function findStatedOrder(
 ): readonly number[] | undefined {
   const [first, ...others] = files.flatMap((file) => {
     const order = file.settings?.tieOrder
-    return order === undefined ? [] : [unique([...translateIndexes(file, order, answers), ...answers.keys()])]
+    return order ? [unique([...translateIndexes(file, order, answers), ...answers.keys()])] : []
   })
   if (others.some((order) => order.join() !== first?.join()))
     throw usageError('the files state different orders for ties; choose with --tie-order')
@@ -133,21 +131,21 @@ function refuseUnused(
   mistakes: MistakeRule | undefined,
   options: CountOptions,
 ): void {
-  if (options.mistakes !== undefined && mistakesOf(method) === undefined)
+  if (options.mistakes && !mistakesOf(method))
     throw usageError('--mistakes is only for instant-runoff, stv and scottish-stv')
   if (options.skipAtMost !== undefined && !mistakes?.startsWith('skip'))
     throw usageError('--skip-at-most needs --mistakes skip-empty or --mistakes skip-all')
-  if (options.noneWithdrawn && options.withdraw !== undefined)
+  if (options.noneWithdrawn && options.withdraw)
     throw usageError('give either --withdraw or --none-withdrawn')
   if (options.points !== undefined && KINDS[method] === 'places')
     throw usageError(
       `${method} counts places, not points; leave out --points, or give --method score if the ballots have points`,
     )
-  if (options.grades !== undefined && KINDS[method] === 'points')
+  if (options.grades && KINDS[method] === 'points')
     throw usageError(
       `${method} counts points, and the highest number is best; leave out --grades, or give --method majority-judgment`,
     )
-  if (options.marks !== undefined && method !== 'approval') throw usageError('--marks is only for approval')
+  if (options.marks && method !== 'approval') throw usageError('--marks is only for approval')
 }
 
 function findAnswers(
@@ -156,7 +154,7 @@ function findAnswers(
   answers: readonly string[],
 ): readonly number[] {
   return names.map((name) => {
-    const [answer, namesake] = [...answers.keys()].filter((at) => wordKey(answers[at]!) === wordKey(name))
+    const [answer, namesake] = indexesWhere(answers, (answer) => wordKey(answer) === wordKey(name))
     if (answer !== undefined && namesake === undefined) return answer
     const fault = answer === undefined ? 'there is no answer' : 'several answers are called'
     throw usageError(`${option}: ${fault} "${name}"; the answers are: ${answers.join('; ')}`)

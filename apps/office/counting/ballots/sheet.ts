@@ -8,7 +8,7 @@ import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import type { Separator } from '../../importing/tables/delimited.ts'
 import { asciiDigits } from '../../importing/tables/numbers.ts'
 import type { TableFile } from '../../importing/tables/read.ts'
-import { type TableRow, type TableSheet, unclearText } from '../../importing/tables/table.ts'
+import { type TableSheet, unclearText } from '../../importing/tables/table.ts'
 import { layOutTable } from './layout.ts'
 import { proposeColumns } from './proposal/propose.ts'
 import { warnOfSecondHeading } from './proposal/row-warnings.ts'
@@ -37,7 +37,7 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
   // A format can round places and points.
   const sheet = {
     ...shown,
-    rows: shown.rows.map((row) => withAsciiNumbers({ ...row, cells: row.stored ?? row.cells })),
+    rows: shown.rows.map((row) => ({ ...row, cells: withAsciiNumbers(row.stored ?? row.cells) })),
   }
 
   const fileHash = hash('sha256', file.bytes)
@@ -47,13 +47,13 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
     (stated?.sheet ?? sheet.name)?.trim() !== sheet.name?.trim()
   const source = present({ encoding, separator, sheet: sheet.name || undefined, fileHash })
 
-  const formulas = sheet.unclear?.filter((cell) => cell.fault === 'formula') ?? []
-  const causes = formulas.slice(0, 1).map(unclearText)
+  const formula = sheet.unclear?.find((cell) => cell.fault === 'formula')
+  const causes = formula ? [unclearText(formula)] : []
   const read = catchRejection<FileRankings, RankingsRejection>(() => {
     const rows = proposeRows(sheet.rows, options, isOtherFile)
     const table = layOutTable(sheet.rows, rows, options)
-    if (stated?.skippedRows === undefined || isOtherFile) causes.push(...warnOfSecondHeading(table))
-    const { mapping, doubts } = proposeColumns(table, options, isOtherFile)
+    if (!stated?.skippedRows || isOtherFile) causes.push(...warnOfSecondHeading(table))
+    const { mapping, doubts } = proposeColumns(table, isOtherFile)
     const { warnings = [], ...rest } = readMappedBallots(sheet, { ...source, ...rows, ...mapping }, options)
     return { ...rest, warnings: compact([...causes, ...doubts, ...warnings, warnOfEmptyEnd(text)]) }
   })
@@ -64,17 +64,18 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
 
 function chooseSheet({ sheets }: TableFile, wanted: string | undefined): TableSheet {
   if (sheets.length === 0) rejectFile('there is no ballot in it', say.rankings.empty)
-  const [sheet, ...others] = sheets.filter(
+  const [sheet, other] = sheets.filter(
     ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),
   )
-  if (sheet !== undefined && others.length === 0) return sheet
+  if (sheet && !other) return sheet
   const names = sheets.map(({ name = '' }) => quote(name))
   return rejectFile(`it has the sheets ${names.join(', ')}; name one with --sheet`, say.rankings.sheets)
 }
 
 /** Writes numbers such as "１２" or "١٢" with the digits 0 to 9, so that every check sees them as numbers. */
-function withAsciiNumbers(row: TableRow): TableRow {
+function withAsciiNumbers(cells: readonly string[]): readonly string[] {
   const isOtherNumber = (cell: string): boolean => /^(?!\d+$)\p{Nd}+$/u.test(cell)
-  if (!row.cells.some(isOtherNumber)) return row
-  return { ...row, cells: row.cells.map((cell) => (isOtherNumber(cell) ? asciiDigits(cell) : cell)) }
+  return cells.some(isOtherNumber)
+    ? cells.map((cell) => (isOtherNumber(cell) ? asciiDigits(cell) : cell))
+    : cells
 }

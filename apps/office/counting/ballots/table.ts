@@ -28,12 +28,13 @@ import { classifyHeading } from './headings.ts'
 import {
   type BallotColumn,
   type BallotTable,
-  columnText,
+  columnTitles,
   countCopies,
   findCountColumns,
   layOutTable,
   rolesIn,
   rowText,
+  warnOfRows,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import { type FileRankings, listSome, quote, type RankingOptions, rejectFile } from './rankings.ts'
@@ -56,17 +57,26 @@ export function readMappedBallots(
     (cell) =>
       cell.fault === 'formula' && counted.has(cell.column) && cell.row >= top && !skipped.has(cell.row),
   )
-  if (lost !== undefined) rejectFile(unclearText(lost))
+  if (lost) rejectFile(unclearText(lost))
 
-  const read = (role === 'place' ? readByRank : readByAnswer)(table, parts, mapping, options)
+  const read = (role === 'place' ? readByRank : readByAnswer)(table, parts, mapping)
   const isOwn = isOwnHeading(table.columns[0]?.heading)
   const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
 
-  const cast = rows.filter((row) => countCopies(row, parts, table) > 0)
+  // A row with a text only outside the ballot's columns can be a note, or lack separators.
+  const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
+  const blank = rows.filter(
+    (row) =>
+      countCopies(row, parts, table) > 0 &&
+      used.every(({ at }) => !row.cells[at]) &&
+      !meantBlank.test(row.cells.join('')),
+  )
+  // Two stray quotation marks can have joined ballots.
+  const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
   const hidden = countWhere(rows, ({ isHidden }) => isHidden)
   const remarks = compact([
     hidden > 0 && `also counted: ${count(hidden, 'hidden row')}`,
-    copies !== undefined && `each row counts as often as "${copies.name}" says`,
+    copies && `each row counts as often as "${copies.name}" says`,
   ])
   const start = compact([
     sheet.name !== undefined && `only the sheet ${quote(sheet.name)} is counted`,
@@ -88,17 +98,28 @@ export function readMappedBallots(
       rows: takeEndRows(rows),
     },
     account: [...read.account, ...start, ...remarks],
-    leftOut: [...table.leftOut, ...others.map(columnText)],
+    leftOut: [...table.leftOut, ...columnTitles(others)],
     warnings: compact([
       ...(read.warnings ?? []),
       warnOfEmptyRows(sheet.rows.filter(({ number }) => number >= top)),
-      warnOfBlankRows(cast, used, isOwn),
-      warnOfShiftedRows(table, role === 'place' ? [] : used),
-      warnOfJoinedRows(rows),
-      !used.some(({ at }) => at === 0) && warnOfComments(rows),
+      warnOfRows(
+        blank,
+        'counted as blank ballots:',
+        'Delete a line that is a note, or add missing separators',
+      ),
+      warnOfRows(
+        findShiftedRows(table, role === 'place' ? [] : used),
+        'more or fewer cells than the heading:',
+        'Check that each vote is in its column',
+      ),
+      joined.length > 0 &&
+        `a ballot with several lines begins on line ${listSome(rowNumbers(joined))}. ` +
+          'If these lines are several ballots, remove the quotation marks that join them',
+      used.every(({ at }) => at > 0) &&
+        warnOfRows(findCommentedRows(rows), 'counted despite # or //:', 'Delete a line that must not count'),
       ...others.map((column) => warnOfRepeatedVoters(column, rows)),
     ]),
-    isDoubtful: read.isDoubtful === true || remarks.length > 0,
+    isDoubtful: read.isDoubtful || remarks.length > 0,
   }
 }
 
@@ -128,68 +149,31 @@ export function warnOfEmptyEnd(text: string): Optional<string> {
   return empty > 0 && `not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`
 }
 
-/** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
-function warnOfBlankRows(
-  rows: readonly TableRow[],
-  used: readonly BallotColumn[],
-  isOwn: boolean,
-): Optional<string> {
-  const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
-  const blank = rows
-    .filter(({ cells }) => used.every(({ at }) => !cells[at]) && !meantBlank.test(cells.join('')))
-    .map(rowText)
-  return (
-    blank.length > 0 &&
-    `counted as blank ballots: ${listSome(blank)}. Delete a line that is a note, or add missing separators`
-  )
-}
-
-/** Warns of rows that are wider than the heading, or that have a vote but end before one of `answers`. */
-function warnOfShiftedRows(
+/** Finds the rows that are wider than the heading, or that have a vote but end before one of `answers`. */
+function findShiftedRows(
   { rows, headingRow }: BallotTable,
   answers: readonly BallotColumn[],
-): Optional<string> {
-  const shifted = rows.filter((row) => {
+): readonly TableRow[] {
+  return rows.filter((row) => {
     const extra = countExtraCells(row, headingRow)
     const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
     return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyRank(row.cells[at] ?? '')))
   })
-  return (
-    shifted.length > 0 &&
-    `more or fewer cells than the heading: ${listSome(shifted.map(rowText))}. ` +
-      'Check that each vote is in its column'
-  )
-}
-
-/** Warns of rows with several lines. Two stray quotation marks can have joined ballots. */
-function warnOfJoinedRows(rows: readonly TableRow[]): Optional<string> {
-  const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
-  return (
-    joined.length > 0 &&
-    `a ballot with several lines begins on line ${listSome(rowNumbers(joined))}. ` +
-      'If these lines are several ballots, remove the quotation marks that join them'
-  )
-}
-
-/** Warns of rows that someone may have tried to take out of the count. */
-function warnOfComments(rows: readonly TableRow[]): Optional<string> {
-  const marked = findCommentedRows(rows).map(rowText)
-  return (
-    marked.length > 0 && `counted despite # or //: ${listSome(marked)}. Delete a line that must not count`
-  )
 }
 
 /** Warns if a column of addresses, names or ids has the same voter in several rows. */
-function warnOfRepeatedVoters(column: BallotColumn, rows: readonly TableRow[]): Optional<string> {
-  const { heading, cells, texts } = column
+function warnOfRepeatedVoters(
+  { title, heading, cells, texts }: BallotColumn,
+  rows: readonly TableRow[],
+): Optional<string> {
   const hasNames = (classifyHeading(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
   if (!hasNames && !texts.some((text) => text.includes('@'))) return false
 
   const repeated = [...Map.groupBy(rowNumbers(rows), (_, i) => wordKey(cells[i]!))]
-    .filter(([key, numbers]) => key !== '' && numbers.length > 1)
+    .filter(([key, numbers]) => key && numbers.length > 1)
     .map(([key, numbers]) => `${quote(key)} (lines ${listSome(numbers)})`)
   return (
     repeated.length > 0 &&
-    `${columnText(column)} has several rows for ${listSome(repeated)}. Each of these rows is counted`
+    `${title} has several rows for ${listSome(repeated)}. Each of these rows is counted`
   )
 }

@@ -3,7 +3,7 @@
 import { mistakesOf } from '../../../../client/counting/explain.ts'
 import { addTo } from '../../../../core/base/collections.ts'
 import { csvLine } from '../../../../core/base/csv.ts'
-import { itemsAt, sortNumbers, unique } from '../../../../core/base/lists.ts'
+import { indexesWhere, itemsAt, sortNumbers, unique, without } from '../../../../core/base/lists.ts'
 import { listPreferences } from '../../../../core/election/counting/preferences.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
 import { joinLines } from '../../base/lists.ts'
@@ -42,9 +42,8 @@ export function formatBallotsBlt(content: BallotsToWrite): string | undefined {
   const counts = new Map<string, number>()
   for (const ballot of ballots) {
     const places = listCountingPlaces(ballot, content)
-    if (places === undefined) continue
-    const line = [...places.map((equal) => equal.map((answer) => answer + 1).join('=')), 0].join(' ')
-    addTo(counts, line)
+    if (places)
+      addTo(counts, [...places.map((equal) => equal.map((answer) => answer + 1).join('=')), 0].join(' '))
   }
 
   return joinLines(
@@ -63,10 +62,9 @@ function listCountingPlaces(
   ballot: NumbersBallot,
   { method, settings: { mistakes, withdrawn = [] } }: BallotsToWrite,
 ): readonly (readonly number[])[] | undefined {
-  const ranked = [...ballot.keys()].filter((answer) => ballot[answer]! > 0 && !withdrawn.includes(answer))
+  const ranked = without(indexesWhere(ballot, Boolean), withdrawn)
   const rule = mistakesOf(method, mistakes)
-  if (rule !== undefined && ranked.length > 0)
-    return listPreferences(ballot, rule, withdrawn)?.map((answer) => [answer])
+  if (rule && ranked.length > 0) return listPreferences(ballot, rule, withdrawn)?.map((answer) => [answer])
   const places = sortNumbers(unique(itemsAt(ballot, ranked)))
   return places.map((place) => ranked.filter((answer) => ballot[answer] === place))
 }

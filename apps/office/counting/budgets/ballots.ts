@@ -63,18 +63,29 @@ export function hasPoints(type: VoteType): boolean {
 }
 
 /** Reads all ballots. Rejects the file at the first one that is unclear. */
-export function extractBallots(sections: PabulibSections, form: BallotForm): readonly FileBallot[] {
-  const { VOTES } = sections
+export function extractBallots(
+  { PROJECTS, VOTES }: PabulibSections,
+  { type, meta, ids }: BallotForm,
+): readonly FileBallot[] {
   if (VOTES.rows.length === 0) return []
+  const isWritten = VOTES.columns.includes('points')
+  if (isWritten && !hasPoints(type))
+    rejectBudget(`VOTES has points, but vote_type is ${type}; correct one of them`)
+  // Places give points such as 3, 2, 1. This is safe to assume only if the stated scores can confirm it.
+  const isByPlace = !isWritten && hasPoints(type)
+  if (isByPlace && (type !== 'ordinal' || !PROJECTS.columns.includes('score')))
+    rejectBudget('the file does not say how many points a ballot gives; add a column points to VOTES')
+  const max = (isByPlace ? wholeAt(meta, 'max_length') : undefined) ?? ids.length
 
-  const pointsOf = createPointsReader(sections, form)
-  const numbers = new Map(form.ids.map((id, project) => [id, project]))
+  const numbers = new Map(ids.map((id, project) => [id, project]))
   return VOTES.rows.map((row) => {
     const projects = splitItems(cellOf(VOTES, row, 'vote')!).map(
       ({ text, line }) =>
         numbers.get(text) ?? rejectBudget(`there is no project "${text}"; correct the ballot`, line),
     )
-    const points = pointsOf(projects, cellOf(VOTES, row, 'points'))
+    const points = isWritten
+      ? splitItems(cellOf(VOTES, row, 'points')).map(toWhole)
+      : projects.map((_, place) => (isByPlace ? Math.max(0, max - place) : 1))
     if (points.length !== projects.length)
       rejectBudget(
         'the ballot does not have one number of points for each of its projects; correct it or remove it',
@@ -84,22 +95,10 @@ export function extractBallots(sections: PabulibSections, form: BallotForm): rea
   })
 }
 
-function createPointsReader(
-  { PROJECTS, VOTES }: PabulibSections,
-  { type, meta, ids }: BallotForm,
-): (projects: readonly number[], points: PabulibCell | undefined) => readonly number[] {
-  if (VOTES.columns.includes('points')) {
-    if (!hasPoints(type)) rejectBudget(`VOTES has points, but vote_type is ${type}; correct one of them`)
-    return (_, points) => splitItems(points!).map(toWhole)
-  }
-  if (!hasPoints(type)) return (projects) => projects.map(() => 1)
-
-  // Places give points such as 3, 2, 1. This is safe to assume only if the stated scores can confirm it.
-  if (type !== 'ordinal' || !PROJECTS.columns.includes('score'))
-    rejectBudget('the file does not say how many points a ballot gives; add a column points to VOTES')
-  const length = meta.get('max_length')
-  const max = length === undefined ? ids.length : toWhole(length)
-  return (projects) => projects.map((_, place) => Math.max(0, max - place))
+/** Returns the whole number under a key of META, if the file has it. */
+export function wholeAt(meta: BallotForm['meta'], key: string): number | undefined {
+  const cell = meta.get(key)
+  return cell && toWhole(cell)
 }
 
 /** Adds up the points for each of so many projects. */
@@ -132,7 +131,7 @@ function listChecks(form: BallotForm): readonly (readonly [string, (ballot: File
   for (const [name, measure] of Object.entries(MEASURES))
     for (const side of ['min', 'max']) {
       const cell = meta.get(`${side}_${name}`)
-      if (cell === undefined) continue
+      if (!cell) continue
       const limit = name === 'sum_cost' ? toCents(cell) : toWhole(cell)
       const isBeyond = (value: number): boolean => (side === 'min' ? value < limit : value > limit)
       checks.push([`breaks ${cell.name} ${cell.text}`, (ballot) => measure(ballot, form).some(isBeyond)])

@@ -3,7 +3,7 @@
 import { fundingLines } from '../../../../client/rules/budget.ts'
 import { budgetView as viewProjects } from '../../../../client/verdict/projects.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
-import { compact, sortBy, sortDescending } from '../../../../core/base/lists.ts'
+import { compact, itemsAt, sortBy, sortDescending } from '../../../../core/base/lists.ts'
 import type { ProjectReason } from '../../../../core/election/verdict/budget-types.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { count, oneLine } from '../../base/format/text.ts'
@@ -11,6 +11,7 @@ import { questionText } from '../../base/terminal/result-drawing.ts'
 import { shortenNames } from '../../base/terminal/short-names.ts'
 import { listSome } from '../ballots/rankings.ts'
 import { type BudgetCount, compareWithFile, compareWithoutFaulty } from './count-budget.ts'
+import { listIds } from './write.ts'
 
 /** The `result` of a project in JSON, unless it is "not funded". Its `reason` says more. */
 const RESULTS: Partial<Record<ProjectReason, string>> = {
@@ -29,11 +30,11 @@ export function budgetText(counted: BudgetCount): string {
     name === budget.ids[i] ? name : `${budget.ids[i]} ${name}`,
   )
   const view = viewProjects(title, { rule, names, verdict }, ENGLISH_VERDICTS)
-  const remarks = compact([
+  const reasons = compact([
+    ...view.reasons,
     verdict.status === 'tied' && 'Decide the tie with --tie-order.',
     ...faultLines(counted),
   ])
-  const reasons = [...view.reasons, ...remarks]
   const text = questionText({ ...view, reasons, rule: fundingLines(names, rule, ENGLISH_VERDICTS) })
   return `${text.replace(/^\n+/, '')}\n\n${fileLines(counted).map(oneLine).join('\n')}`
 }
@@ -41,9 +42,9 @@ export function budgetText(counted: BudgetCount): string {
 /** Returns a count as JSON. Projects are named by their ids, and amounts are in units of the currency. */
 export function budgetView(counted: BudgetCount): object {
   const { budget, funding, rule, verdict } = counted
-  const { shares, comparison } = verdict
+  const { status, spent, left, shares, comparison } = verdict
   const idsOf = (projects: readonly number[] | undefined): readonly string[] | undefined =>
-    projects?.map((project) => budget.ids[project]!)
+    projects && itemsAt(budget.ids, projects)
 
   return {
     title: budget.meta.get('description')?.text,
@@ -51,14 +52,14 @@ export function budgetView(counted: BudgetCount): object {
     minimumVotes: rule.minimumVotes ?? 1,
     ballots: budget.voters,
     blankLines: findBlankLines(counted),
-    hasOnlyTotals: budget.ballots === undefined,
+    hasOnlyTotals: !budget.ballots,
     currency: rule.currency,
     amount: rule.amount,
-    status: verdict.status,
+    status,
     funded: idsOf(verdict.funded),
-    spent: verdict.spent,
-    left: verdict.left,
-    ties: (verdict.shares?.turns ?? verdict.ties).map((tie) => ({
+    spent,
+    left,
+    ties: (shares?.turns ?? verdict.ties).map((tie) => ({
       answers: idsOf(tie.answers),
       chosen: idsOf(tie.chosen),
     })),
@@ -95,36 +96,38 @@ export function budgetView(counted: BudgetCount): object {
 
 /** Says whether the faulty ballots change the winners, and lists them by their fault. */
 function faultLines(counted: BudgetCount): readonly string[] {
-  const { budget, withoutFaulty } = counted
-  if (withoutFaulty === undefined) return []
+  const { faulty, ids } = counted.budget
+  if (faulty.length === 0) return []
 
   const changed = compareWithoutFaulty(counted)
   const effect =
     changed.length === 0
       ? 'the winners are the same'
-      : `the result differs for these projects: ${idsText(counted, changed)}`
+      : `the result differs for these projects: ${listIds(ids, changed)}`
   return [
-    `The count includes ${count(budget.faulty.length, 'faulty ballot')}. Without faulty ballots, ${effect}.`,
-    ...[...groupBy(budget.faulty, ({ fault }) => fault)].map(
+    `The count includes ${count(faulty.length, 'faulty ballot')}. Without faulty ballots, ${effect}.`,
+    ...[...groupBy(faulty, ({ fault }) => fault)].map(
       ([fault, ballots]) => `Line ${listSome(ballots.map(({ line }) => line))}: the ballot ${fault}.`,
     ),
   ]
 }
 
 function fileLines(counted: BudgetCount): readonly string[] {
-  const { voters, ballots } = counted.budget
+  const {
+    budget: { voters, ballots, ids },
+    unappliedComments,
+  } = counted
   const differing = compareWithFile(counted)
 
   const blank = findBlankLines(counted)
-  const { unappliedComments } = counted
   return compact([
     voters !== undefined && `${count(voters, 'ballot')}.`,
     blank.length > 0 && `Blank ballots among them: ${blank.length} (line ${listSome(blank)}).`,
-    ballots === undefined && 'The file has no single ballots, so its totals could not be checked.',
+    !ballots && 'The file has no single ballots, so its totals could not be checked.',
     differing &&
       (differing.length === 0
         ? 'The column "selected" of the file names the same projects.'
-        : `The column "selected" of the file differs for these projects: ${idsText(counted, differing)}.`),
+        : `The column "selected" of the file differs for these projects: ${listIds(ids, differing)}.`),
     unappliedComments !== '' && `Comment in the file, which the count does not apply: ${unappliedComments}`,
   ])
 }
@@ -132,8 +135,4 @@ function fileLines(counted: BudgetCount): readonly string[] {
 /** Returns the lines that count as blank ballots. A note in a spreadsheet looks the same. */
 function findBlankLines({ budget: { ballots = [], sections } }: BudgetCount): readonly number[] {
   return ballots.flatMap(({ projects }, i) => (projects.length === 0 ? [sections.VOTES.rows[i]!.number] : []))
-}
-
-function idsText({ budget }: BudgetCount, projects: readonly number[]): string {
-  return projects.map((project) => budget.ids[project]).join(', ')
 }

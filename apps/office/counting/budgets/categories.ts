@@ -1,6 +1,6 @@
 /** Reads the categories of a Pabulib file, with their budgets and their limits for a ballot. */
 
-import { unique } from '../../../../core/base/lists.ts'
+import { includesAll, indexesWhere, unique } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import type { ProjectCategory } from '../../../../core/election/rules/types.ts'
 import { amountIn } from '../../importing/tables/amounts.ts'
@@ -30,9 +30,9 @@ export function extractCategories(
     const spell = ({ text }: PabulibCell): string =>
       listed.includes(text) ? text : (listed.find((name) => nameKey(name) === nameKey(text)) ?? text)
     const cells = columnOf(section, column)?.map((cell) => splitItems(cell).map(spell))
-    if (cells === undefined) return []
+    if (!cells) return []
     const names = unique([...listed, ...cells.flat()])
-    const isListed = names.every((name) => listed.includes(name))
+    const isListed = includesAll(listed, names)
 
     const [amounts, minCosts, maxCosts, minLengths, maxLengths] = PREFIXES.map((prefix) => {
       const key = `${prefix}_per_${column}`
@@ -46,7 +46,7 @@ export function extractCategories(
     if (column !== 'category' && !usedNames.includes(column)) return []
 
     return names.flatMap((name, i): ProjectCategory[] => {
-      const projects = [...cells.keys()].filter((project) => cells[project]!.includes(name))
+      const projects = indexesWhere(cells, (cell) => cell.includes(name))
       const spending = toRange(minCosts?.[i], maxCosts?.[i])
       const choices = toRange(minLengths?.[i], maxLengths && Math.min(maxLengths[i]!, projects.length))
       const isEmpty = name === '' || projects.length === 0

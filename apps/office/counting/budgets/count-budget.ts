@@ -1,5 +1,6 @@
 /** Decides which projects of a budget file are funded, by the same rules as an election. */
 
+import { indexesWhere, sortNumbers } from '../../../../core/base/lists.ts'
 import { decideBudget } from '../../../../core/election/verdict/budget.ts'
 import type { BudgetVerdict } from '../../../../core/election/verdict/budget-types.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
@@ -51,9 +52,9 @@ export async function countBudgetFile(
 export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}): BudgetCount {
   const vote = deriveVote(budget, options)
   const { rule, withdrawn, unclear } = vote
-  if (unclear !== undefined) throw usageError(unclear)
-  if (rule.equalShares && (budget.ballots === undefined || hasPoints(budget.type))) {
-    const content = budget.ballots === undefined ? 'only totals' : `${budget.type} ballots`
+  if (unclear) throw usageError(unclear)
+  if (rule.equalShares && (!budget.ballots || hasPoints(budget.type))) {
+    const content = budget.ballots ? `${budget.type} ballots` : 'only totals'
     throw usageError(`Equal Shares needs approval ballots, but the file has ${content}; use --funding greedy`)
   }
 
@@ -71,13 +72,13 @@ export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}):
 /** Lists the projects that only the count funds, or only the file. Undefined if the file names no result. */
 export function compareWithFile({ budget, verdict }: BudgetCount): readonly number[] | undefined {
   const { selected, selectedOtherwise } = budget
-  if (selected === undefined) return undefined
+  if (!selected) return undefined
   const differing = verdict.projects.filter(({ project, reason }) =>
     reason === 'part-funded'
       ? !selected.includes(project) && !selectedOtherwise.includes(project)
       : selected.includes(project) !== (reason === 'funded'),
   )
-  return differing.map(({ project }) => project).sort((a, b) => a - b)
+  return sortNumbers(differing.map(({ project }) => project))
 }
 
 /** Lists the projects whose funding depends on the faulty ballots. */
@@ -90,7 +91,8 @@ export function compareWithoutFaulty({
     ['funded', 'part-funded', 'tied'].find((reason) =>
       projects.some((one) => one.project === project && one.reason === reason),
     )
-  return [...budget.ids.keys()].filter(
-    (project) => fundingOf(verdict, project) !== fundingOf(withoutFaulty, project),
+  return indexesWhere(
+    budget.ids,
+    (_, project) => fundingOf(verdict, project) !== fundingOf(withoutFaulty, project),
   )
 }

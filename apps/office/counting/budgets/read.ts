@@ -10,7 +10,7 @@
  * A ballot that repeats a project or breaks a limit is listed as faulty. Amounts can have two decimal places.
  */
 
-import { compact, without } from '../../../../core/base/lists.ts'
+import { compact, indexesWhere, without } from '../../../../core/base/lists.ts'
 import type { CodedError, Result } from '../../../../core/base/result.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import type { Optional } from '../../base/lists.ts'
@@ -24,6 +24,7 @@ import {
   hasPoints,
   LIMIT_KEYS,
   VOTE_TYPES,
+  wholeAt,
 } from './ballots.ts'
 import { extractCategories } from './categories.ts'
 import { GREEDY_CUSTOM } from './fundings.ts'
@@ -31,6 +32,7 @@ import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
 import {
   cellOf,
   columnOf,
+  indexMeta,
   type PabulibCell,
   type PabulibSection,
   type PabulibSections,
@@ -104,64 +106,63 @@ export function readPabulib(text: string): Result<PabulibBudget, CodedError> {
 }
 
 function parseBudget(sections: PabulibSections): PabulibBudget {
-  const { PROJECTS } = sections
-  const form = parseForm(sections)
+  const { META, PROJECTS, VOTES } = sections
+  const form = parseForm(indexMeta(sections), PROJECTS)
   const { meta, ids, type } = form
   const ballots = extractBallots(sections, form)
 
   const totalsColumn = hasPoints(type) ? 'score' : 'votes'
   const stated = ballots.length === 0 ? columnOf(PROJECTS, totalsColumn)?.map(toWhole) : undefined
-  const [voters, minimum] = [meta.get('num_votes'), meta.get(MINIMUM_KEY)].map(
-    (cell) => cell && toWhole(cell),
-  )
-  const hasOnlyTotals = stated !== undefined && voters !== 0
+  const voters = wholeAt(meta, 'num_votes')
+  const minimumVotes = wholeAt(meta, MINIMUM_KEY) ?? 0
+  const hasOnlyTotals = stated && voters !== 0
   const names = columnOf(PROJECTS, 'name')
   const marks = columnOf(PROJECTS, 'selected')?.map(toWhole)
-  const usedKeys = [
-    ...USED_KEYS,
-    ...form.usedNames,
-    ...(meta.get('rule')?.text === GREEDY_CUSTOM ? ['leftover_budget'] : []),
-  ]
+  const usedKeys = [...USED_KEYS, ...form.usedNames, ...(hasOnlyTotals ? [] : LIMIT_KEYS)]
+  if (meta.get('rule')?.text === GREEDY_CUSTOM) usedKeys.push('leftover_budget')
+  const usedColumns = [...form.usedNames, ...(hasOnlyTotals ? [totalsColumn] : ['votes', 'score'])]
 
   return {
     ...form,
     sections,
     amount: toCents(requireKey(meta, 'budget'), meta.get('currency')?.text),
-    minimumVotes: minimum ?? 0,
+    minimumVotes,
     names: ids.map((id, project) => names?.[project]?.text || id),
     ...(hasOnlyTotals
       ? { totals: stated, ballots: undefined, voters }
       : { totals: addUpBallots(ballots, PROJECTS, form), ballots, voters: ballots.length }),
-    faulty: findFaultyBallots(ballots, sections.VOTES, form),
-    selected: marks?.flatMap((mark, project) => (mark === 1 ? [project] : [])),
-    selectedOtherwise: marks?.flatMap((mark, project) => (mark > 1 ? [project] : [])) ?? [],
-    leftOut: hasOnlyTotals
-      ? listLeftOut(sections, meta, usedKeys, [totalsColumn, ...form.usedNames])
-      : listLeftOut(sections, meta, [...usedKeys, ...LIMIT_KEYS], ['votes', 'score', ...form.usedNames]),
+    faulty: findFaultyBallots(ballots, VOTES, form),
+    selected: marks && indexesWhere(marks, (mark) => mark === 1),
+    selectedOtherwise: indexesWhere(marks ?? [], (mark) => mark > 1),
+    leftOut: compact([
+      describeUnused('META', META.columns, ['key', 'value']),
+      describeUnused('META', [...meta.keys()], usedKeys),
+      describeUnused('PROJECTS', PROJECTS.columns, [
+        'project_id',
+        'cost',
+        'name',
+        'selected',
+        ...usedColumns,
+      ]),
+      describeUnused('VOTES', VOTES.columns, ['voter_id', 'vote', 'points']),
+    ]),
   }
 }
 
-function parseForm({ META, PROJECTS }: PabulibSections): BallotForm {
-  const meta = new Map(
-    META.rows.map((row) => {
-      const name = cellOf(META, row, 'key')!.text
-      return [name, { ...cellOf(META, row, 'value')!, name }]
-    }),
-  )
-
+function parseForm(meta: BallotForm['meta'], PROJECTS: PabulibSection): BallotForm {
   const { text, line } = requireKey(meta, 'vote_type')
   const type =
     VOTE_TYPES.find((known) => known === text) ??
     rejectBudget(`vote_type is "${text}"; write one of ${VOTE_TYPES.join(', ')}`, line)
   const unmarked = meta.get('default_score')
-  if (unmarked !== undefined && toWhole(unmarked) !== 0)
+  if (unmarked && toWhole(unmarked) !== 0)
     rejectBudget('default_score must be 0; write all points on the ballots', unmarked.line)
 
   const ids = columnOf(PROJECTS, 'project_id')!
   if (ids.length === 0 || ids.length > PROJECTS_MAX)
     rejectBudget(`there are ${ids.length} projects; a file can have 1 to ${PROJECTS_MAX}`)
   const divided = ids.find((id) => id.text.includes(','))
-  if (divided !== undefined) rejectBudget(`remove the comma from project_id "${divided.text}"`, divided.line)
+  if (divided) rejectBudget(`remove the comma from project_id "${divided.text}"`, divided.line)
   checkStated(meta.get('num_projects'), ids.length, 'PROJECTS')
   const costs = columnOf(PROJECTS, 'cost')!.map((cell) => toCents(cell, meta.get('currency')?.text))
   return { meta, type, ids: ids.map((id) => id.text), costs, ...extractCategories(meta, PROJECTS) }
@@ -194,29 +195,22 @@ function checkStated(
   section: string,
   remedy = 'get the complete file, or correct the number',
 ): void {
-  if (stated === undefined || toWhole(stated) === actual) return
-  const fault = `${stated.name} is ${stated.text}, but the section ${section} gives ${actual}`
-  rejectBudget(`${fault}; ${remedy}`, stated.line)
+  if (stated && toWhole(stated) !== actual)
+    rejectBudget(
+      `${stated.name} is ${stated.text}, but the section ${section} gives ${actual}; ${remedy}`,
+      stated.line,
+    )
 }
 
 function requireKey(meta: BallotForm['meta'], key: string): PabulibCell {
   return meta.get(key) ?? rejectBudget(`META has no line for ${key}; add it`)
 }
 
-function listLeftOut(
-  { META, PROJECTS, VOTES }: PabulibSections,
-  meta: BallotForm['meta'],
-  usedKeys: readonly string[],
-  usedColumns: readonly string[],
-): readonly string[] {
-  const unused = (section: string, names: readonly string[], used: readonly string[]): Optional<string> => {
-    const others = without(names, used)
-    return others.length > 0 && `${section}: ${others.join(', ')}`
-  }
-  return compact([
-    unused('META', META.columns, ['key', 'value']),
-    unused('META', [...meta.keys()], usedKeys),
-    unused('PROJECTS', PROJECTS.columns, ['project_id', 'cost', 'name', 'selected', ...usedColumns]),
-    unused('VOTES', VOTES.columns, ['voter_id', 'vote', 'points']),
-  ])
+function describeUnused(
+  section: string,
+  names: readonly string[],
+  used: readonly string[],
+): Optional<string> {
+  const others = without(names, used)
+  return others.length > 0 && `${section}: ${others.join(', ')}`
 }

@@ -42,31 +42,28 @@ export function splitSections(text: string): PabulibSections {
   const parts: TableRow[][] = []
   for (const row of rows) {
     const title = SECTIONS.find((name) => row.cells.length === 1 && row.cells[0]!.toUpperCase() === name)
-    if (title === undefined && parts.length > 0) parts.at(-1)!.push(row)
+    if (!title && parts.length > 0) parts.at(-1)!.push(row)
     else if (title === SECTIONS[parts.length]) parts.push([])
     else rejectBudget('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
   }
 
   const [meta = [], projects = [], votes = []] = parts
   const [comment] = [projects, votes].flatMap((part) => findCommentedRows(part.slice(1)))
-  if (comment !== undefined)
-    rejectBudget('this seems to be a comment; remove the line, or its # or //', comment.number)
+
+  if (comment) rejectBudget('this seems to be a comment; remove the line, or its # or //', comment.number)
 
   const sections = {
     META: parseSection('META', meta),
     PROJECTS: parseSection('PROJECTS', projects),
     VOTES: parseSection('VOTES', votes),
   }
-  checkBallotLines(sections.VOTES.rows, text)
-  return sections
-}
-
-/** Refuses a line without a semicolon, because it would count as a blank ballot. */
-function checkBallotLines(rows: readonly TableRow[], text: string): void {
+  // A line without a semicolon would count as a blank ballot.
   const lines = text.split(/\r\n?|\n/)
-  const bare = rows.find(({ number, cells }) => cells.length === 1 && !lines[number - 1]?.includes(';'))
-  if (bare !== undefined)
-    rejectBudget('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
+  const bare = sections.VOTES.rows.find(
+    ({ number, cells }) => cells.length === 1 && !lines[number - 1]?.includes(';'),
+  )
+  if (bare) rejectBudget('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
+  return sections
 }
 
 function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
@@ -79,6 +76,7 @@ function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): 
   if (columns.includes('') || hasRepeats(columns))
     rejectBudget('give each column a heading of its own', head?.number)
 
+  const [key] = REQUIRED[name]
   const lines = new Map<string, number>()
   for (const row of rows) {
     if (row.cells.length > columns.length)
@@ -86,21 +84,17 @@ function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): 
         'there are more cells than headings; put quotation marks around a text with ";"',
         row.number,
       )
-    const id = cellOf({ columns }, row, REQUIRED[name][0])!
-    if (id.text === '') rejectBudget(`${id.name} is empty; fill it in`, id.line)
-    if (lines.has(id.text))
-      rejectBudget(`${id.name} "${id.text}" is also on line ${lines.get(id.text)}; keep only one`, id.line)
-    lines.set(id.text, id.line)
+    const id = row.cells[columns.indexOf(key)]
+    if (!id) rejectBudget(`${key} is empty; fill it in`, row.number)
+    if (lines.has(id))
+      rejectBudget(`${key} "${id}" is also on line ${lines.get(id)}; keep only one`, row.number)
+    lines.set(id, row.number)
   }
   return { columns, rows }
 }
 
 /** Returns a row's cell in a column, or undefined if the section has no such column. */
-export function cellOf(
-  { columns }: Pick<PabulibSection, 'columns'>,
-  row: TableRow,
-  name: string,
-): PabulibCell | undefined {
+export function cellOf({ columns }: PabulibSection, row: TableRow, name: string): PabulibCell | undefined {
   const column = columns.indexOf(name)
   return column === -1 ? undefined : { name, text: row.cells[column] ?? '', line: row.number }
 }
@@ -108,6 +102,12 @@ export function cellOf(
 /** Returns the cells of a column, or undefined if the section has no such column. */
 export function columnOf(section: PabulibSection, name: string): readonly PabulibCell[] | undefined {
   return section.columns.includes(name) ? section.rows.map((row) => cellOf(section, row, name)!) : undefined
+}
+
+/** Returns the values of META by their keys. */
+export function indexMeta({ META }: PabulibSections): ReadonlyMap<string, PabulibCell> {
+  const values = columnOf(META, 'value')!
+  return new Map(columnOf(META, 'key')!.map(({ text: name }, i) => [name, { ...values[i]!, name }]))
 }
 
 /** Splits a cell at its commas. */
@@ -139,18 +139,20 @@ export function toWhole({ name, text, line }: PabulibCell): number {
 
 /** Stops reading a budget file, up to the surrounding `catchRejection`. */
 export function rejectBudget(detail: string, line?: number): never {
-  reject(refuse('budget-malformed', line === undefined ? detail : `line ${line}: ${detail}`))
+  reject(refuse('budget-malformed', line ? `line ${line}: ${detail}` : detail))
 }
 
 /** Writes a file from the rows of each section. The first row has the headings. */
-export function sectionsText(tables: Readonly<Record<SectionName, readonly (readonly string[])[]>>): string {
+export function sectionsText(tables: Readonly<Record<SectionName, readonly (readonly unknown[])[]>>): string {
   const lines = SECTIONS.flatMap((name) => [name, ...tables[name].map((row) => row.map(cellText).join(';'))])
   return `${lines.join('\n')}\n`
 }
 
 /** Puts a cell on one line, and escapes it if it has a separator or could be a spreadsheet's formula. */
-function cellText(cell: string): string {
-  const text = cell.replace(/[\r\n\v\f\x85\u2028\u2029]+/g, ' ').trim()
+function cellText(cell: unknown): string {
+  const text = String(cell)
+    .replace(/[\r\n\v\f\x85\u2028\u2029]+/g, ' ')
+    .trim()
   const isNumber = /^-?[\d.]+$/.test(text)
   return /[";]|^['=+\-@]/.test(text) && !isNumber ? csvLine([text]) : text
 }

@@ -5,6 +5,7 @@
  * from a sentence that it knows word for word.
  */
 
+import { objectFrom } from '../../../../core/base/collections.ts'
 import { compact, intersect, unique, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { shell } from '../../../../core/base/shell.ts'
@@ -76,22 +77,25 @@ export function findStatedRule(budget: PabulibBudget, options: RuleOptions = {})
       find((text) => text.startsWith(COMMENTS[kind])).map((text) => text.slice(COMMENTS[kind].length, -1)),
     match: (sentence) => sentence.exec(find((text) => sentence.test(text))[0] ?? '') ?? undefined,
   }
-  const takeIds = (kind: 'withdrawn' | 'tieOrder'): readonly string[] | undefined => {
-    const listed = comments.take(kind).at(-1)
-    return listed === undefined ? undefined : intersect(listed.split(', '), budget.ids)
-  }
+  const takeIds = (kind: 'withdrawn' | 'tieOrder'): readonly string[] | undefined =>
+    comments
+      .take(kind)
+      .map((listed) => intersect(listed.split(', '), budget.ids))
+      .at(-1)
 
-  const stated = options.funding === undefined ? readFunding(budget, options, comments) : {}
+  const stated = options.funding ? {} : readFunding(budget, options, comments)
   const chosen: Additions & RuleOptions = { ...(typeof stated === 'object' && stated), ...options }
   const { funding = 'greedy' } = chosen
-  const tieOrder = options.tieOrder ?? takeIds('tieOrder')
-  const { withdrawn, fault, ...named } = findProjects(budget.ids, takeIds('withdrawn'), {
-    ...chosen,
-    ...present({ tieOrder }),
-  })
+  const order = options.tieOrder ?? takeIds('tieOrder')
+  const { withdrawn, fault, tieOrder, exclusive } = findProjects(
+    budget.ids,
+    takeIds('withdrawn'),
+    order,
+    chosen,
+  )
   const minimumVotes = options.minimumVotes ?? budget.minimumVotes
   const categories = budget.categories.map(({ amount, ...category }) =>
-    present({ ...category, amount: options.funding === undefined ? amount : undefined }),
+    present({ ...category, amount: options.funding ? undefined : amount }),
   )
 
   const rule: BudgetRule = present({
@@ -101,10 +105,10 @@ export function findStatedRule(budget: PabulibBudget, options: RuleOptions = {})
     costs: budget.costs.map((cost) => cost / CENTS),
     tooCostly: funding === 'greedy-no-skip' ? ('stop' as const) : ('skip' as const),
     minimumVotes: minimumVotes > 1 ? minimumVotes : undefined,
-    tieOrder: named.tieOrder,
+    tieOrder,
     categories: categories.length > 0 ? categories : undefined,
-    exclusive: named.exclusive,
-    ...Object.fromEntries(PERCENT_FIELDS.map((field) => [field, chosen[field]])),
+    exclusive,
+    ...objectFrom(PERCENT_FIELDS, (field) => chosen[field]),
     poolLeftover: chosen.poolLeftover,
     equalShares: parseShares(funding),
   })
@@ -123,7 +127,7 @@ function readFunding(budget: PabulibBudget, options: RuleOptions, comments: Comm
   if (meta.get('comment')?.text.includes(COMMENTS.undecided))
     return `the file says that its election has funded no project; to count it anyway, ${remedy}`
   const division = [...meta.keys()].find((key) => key.startsWith('budget_per_') && !usedNames.includes(key))
-  if (division !== undefined) return `${division} does not fit the projects; to ignore it, ${remedy}`
+  if (division) return `${division} does not fit the projects; to ignore it, ${remedy}`
 
   const stated = meta.get('rule')?.text
   switch (stated) {
@@ -134,7 +138,7 @@ function readFunding(budget: PabulibBudget, options: RuleOptions, comments: Comm
       if (meta.has(MINIMUM_KEY) || (options.minimumVotes ?? options.minimumPercent) !== undefined) return {}
       return `the file's rule is ${stated}, but it names no minimum; give one with --minimum-votes`
     case 'greedy-exclusive':
-      if (options.exclusive !== undefined) return {}
+      if (options.exclusive) return {}
       return `the file's rule is ${stated}, but only its comment can name the projects; name each group with --exclusive, or ${remedy}`
   }
   const funding = FUNDINGS.find((name) => name === stated)
@@ -155,8 +159,7 @@ function readCustomRule(
     const funding = FUNDINGS.find((name) => name === own)
     const groups = take('exclusive').map((ids) => ids.split(', '))
     const percents = PERCENT_FIELDS.flatMap((field) => take(field).map((text) => [field, text] as const))
-    if (funding === undefined || percents.some(([, text]) => !/^\d\d?(\.\d\d?)?$/.test(text)))
-      return undefined
+    if (!funding || percents.some(([, text]) => !/^\d\d?(\.\d\d?)?$/.test(text))) return undefined
     const numbers = Object.fromEntries(percents.map(([field, text]) => [field, Number(text)]))
     return { funding, ...pool, ...numbers, ...(groups.length > 0 && { exclusive: groups }) }
   }
@@ -195,7 +198,12 @@ function describeConflict(rule: BudgetRule): string | undefined {
 }
 
 /** Converts the ids that a rule names into indexes. A list with a fault is left out, and the first fault is returned. */
-function findProjects(ids: readonly string[], commented: readonly string[] = [], options: RuleOptions) {
+function findProjects(
+  ids: readonly string[],
+  commented: readonly string[] = [],
+  ties: readonly string[] | undefined,
+  options: RuleOptions,
+) {
   const faults: string[] = []
   const refuse = (text: string): undefined => void faults.push(text)
   const find = (named: readonly string[], option: string): number[] | undefined => {
@@ -210,7 +218,7 @@ function findProjects(ids: readonly string[], commented: readonly string[] = [],
   const withdrawn = unique(
     compact([find(commented, 'comment'), find(options.withdraw ?? [], '--withdraw')]).flat(),
   )
-  const ordered = options.tieOrder && find(options.tieOrder, '--tie-order')
+  const ordered = ties && find(ties, '--tie-order')
   const order = ordered && unique([...ordered, ...withdrawn])
   const missing = ids.filter((_, project) => order && !order.includes(project))
   const tieOrder =

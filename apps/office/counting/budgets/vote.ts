@@ -6,10 +6,10 @@ import { present } from '../../../../core/base/present.ts'
 import type { ProjectMarks } from '../../../../core/election/budgets/marks.ts'
 import type { BudgetBallot } from '../../../../core/election/rules/types.ts'
 import { oneLine } from '../../base/format/text.ts'
-import type { FileBallot } from './ballots.ts'
+import { type FileBallot, wholeAt } from './ballots.ts'
 import { toRange } from './categories.ts'
 import type { PabulibBudget } from './read.ts'
-import { CENTS, columnOf, toCents, toWhole } from './sections.ts'
+import { CENTS, columnOf, toCents } from './sections.ts'
 import { findStatedRule, type RuleOptions, type StatedRule } from './stated-rule.ts'
 
 /** Its rule also has the limits and the kind of the ballot. `parseRules` has not checked it. */
@@ -27,9 +27,11 @@ export interface PabulibVote extends StatedRule {
 export function deriveVote(budget: PabulibBudget, options: RuleOptions = {}): PabulibVote {
   const { meta, type, ids, ballots = [] } = budget
   const stated = findStatedRule(budget, options)
-  const [minLength, maxLength, minPoints, maxPoints, minSum, maxSum] = ['length', 'points', 'sum_points']
-    .flatMap((name) => [meta.get(`min_${name}`), meta.get(`max_${name}`)])
-    .map((cell) => cell && toWhole(cell))
+  const [minLength, maxLength, minPoints, maxPoints, minSum, maxSum] = [
+    'length',
+    'points',
+    'sum_points',
+  ].flatMap((name) => [wholeAt(meta, `min_${name}`), wholeAt(meta, `max_${name}`)])
   const [minCost, maxCost] = [meta.get('min_sum_cost'), meta.get('max_sum_cost')].map(
     (cell) => cell && toCents(cell) / CENTS,
   )
@@ -45,7 +47,7 @@ export function deriveVote(budget: PabulibBudget, options: RuleOptions = {}): Pa
   const common = { projects: names, min: choices.min, max, ...(blank && { blank }) }
 
   let ballot: BudgetBallot | undefined
-  const unsupported: string[] = []
+  let unsupported: readonly string[] = []
   if (type === 'ordinal') {
     const values = tabulate(
       max,
@@ -53,10 +55,10 @@ export function deriveVote(budget: PabulibBudget, options: RuleOptions = {}): Pa
     )
     ballot = { kind: 'ranks', ...common, values }
     if (ballots.some(({ points }) => points.some((value, place) => place < max && value !== values[place])))
-      unsupported.push('places that give different points on different ballots')
+      unsupported = ['places that give different points on different ballots']
   } else if (type === 'cumulative' || type === 'scoring') {
     const most = maxPoints ?? maxSum ?? maxOf(ballots, ({ points }) => Math.max(...points), 1)
-    const total = Math.min(maxSum ?? most * ids.length, most * ids.length)
+    const total = Math.min(maxSum ?? Infinity, most * ids.length)
     ballot = {
       kind: 'points',
       ...common,
@@ -64,12 +66,11 @@ export function deriveVote(budget: PabulibBudget, options: RuleOptions = {}): Pa
       max: total,
       most: Math.min(most, total),
     }
-    const others = compact([
+    unsupported = compact([
       (minPoints ?? 0) > 1 && `min_points ${minPoints}`,
       choices.min > 1 && `min_length ${minLength}`,
       max < Math.min(total, ids.length) && `max_length ${maxLength}`,
     ])
-    unsupported.push(...others)
   } else if (stated.rule.equalShares) ballot = { kind: 'approvals', ...common }
 
   return {

@@ -4,7 +4,7 @@
  * The file of an election has no place or dates, and ballots only if they became public, which Pabulib's checker reports as errors.
  */
 
-import { compact, intersect, unique, without } from '../../../../core/base/lists.ts'
+import { compact, intersect, itemsAt, unique, without } from '../../../../core/base/lists.ts'
 import type { ProjectMarks } from '../../../../core/election/budgets/marks.ts'
 import type { BudgetRule } from '../../../../core/election/rules/types.ts'
 import type { BudgetVerdict, ProjectReason } from '../../../../core/election/verdict/budget-types.ts'
@@ -13,7 +13,7 @@ import type { Optional } from '../../base/lists.ts'
 import type { BudgetCount } from './count-budget.ts'
 import { GREEDY_CUSTOM, GREEDY_WITH_MINIMUM, LEFTOVERS, PERCENT_FIELDS } from './fundings.ts'
 import { COMMENTS, MINIMUM_KEY, splitComments, stripNumber } from './read.ts'
-import { cellOf, type PabulibSection, sectionsText } from './sections.ts'
+import { type PabulibSection, sectionsText } from './sections.ts'
 
 /** The result of an election's budget question. */
 export interface ElectionBudget {
@@ -36,7 +36,7 @@ export interface ElectionBudget {
   readonly verdict?: BudgetVerdict
 }
 
-type Rows = readonly (readonly string[])[]
+type Rows = readonly (readonly unknown[])[]
 
 const VOTE_TYPES = { approvals: 'approval', points: 'cumulative', ranks: 'ordinal' } as const
 /** The comments that state a rule. A new rule replaces them. */
@@ -47,9 +47,9 @@ export function formatElectionBudget(budget: ElectionBudget): string {
   const { answers, rule, votes, verdict, marks, withdrawn = [] } = budget
   const ids = answers.map((_, project) => String(project + 1))
   // Programs that read such a file expect the projects in the order in which they are funded.
-  const order = [...(rule.tieOrder ?? answers.keys())]
-    .filter((project) => !withdrawn.includes(project) && !rule.cannotWin?.includes(project))
-    .sort((a, b) => compareVotes(votes[a]!, votes[b]!))
+  const order = without(rule.tieOrder ?? [...answers.keys()], [...withdrawn, ...(rule.cannotWin ?? [])]).sort(
+    (a, b) => compareVotes(votes[a]!, votes[b]!),
+  )
   const kind = rule.ballot?.kind ?? 'approvals'
   const capped = (rule.categories ?? []).filter(({ amount }) => amount !== undefined)
   const labels = capped.map(({ name }, i) => `${i + 1} ${name.replaceAll(',', '')}`)
@@ -67,7 +67,8 @@ export function formatElectionBudget(budget: ElectionBudget): string {
     .filter(({ length }) => length > 1)
   const ruleComments = setRule(meta, { ...rule, exclusive }, ids)
   meta.set('currency', rule.currency)
-  if (capped.length > 0) {
+  const hasCaps = capped.length > 0
+  if (hasCaps) {
     meta.set('categories', labels.join())
     meta.set('budget_per_category', capped.map(({ amount }) => amount).join())
   }
@@ -83,17 +84,25 @@ export function formatElectionBudget(budget: ElectionBudget): string {
     ),
   ])
 
-  const head = ['project_id', 'cost', kind === 'approvals' ? 'votes' : 'score', 'name']
-  const rows = order.map((project) => [
-    ids[project]!,
-    String(rule.costs[project]),
-    String(votes[project]),
-    answers[project]!,
-    ...(capped.length > 0 ? [labels.filter((_, i) => capped[i]!.projects.includes(project)).join()] : []),
+  const head = compact([
+    'project_id',
+    'cost',
+    kind === 'approvals' ? 'votes' : 'score',
+    'name',
+    hasCaps && 'category',
   ])
+  const rows = order.map((project) =>
+    compact([
+      ids[project],
+      rule.costs[project],
+      votes[project],
+      answers[project],
+      hasCaps && labels.filter((_, i) => capped[i]!.projects.includes(project)).join(),
+    ]),
+  )
   return sectionsText({
     META: [['key', 'value'], ...meta],
-    PROJECTS: setSelected([capped.length > 0 ? [...head, 'category'] : head, ...rows], order, verdict),
+    PROJECTS: setSelected([head, ...rows], order, verdict),
     VOTES: listBallotRows(budget, order),
   })
 }
@@ -103,10 +112,10 @@ function listBallotRows({ rule, marks = [] }: ElectionBudget, kept: readonly num
   const values = rule.ballot?.values
   const rows = marks.map((own, i) => {
     const chosen = kept.filter((project) => own[project]! > 0).sort((a, b) => own[a]! - own[b]! || a - b)
-    const points = values ? [chosen.map((project) => values[own[project]! - 1]).join()] : []
-    return [String(i + 1), chosen.map((project) => project + 1).join(), ...points]
+    const points = values && chosen.map((project) => values[own[project]! - 1]).join()
+    return compact([i + 1, chosen.map((project) => project + 1).join(), points])
   })
-  return [['voter_id', 'vote', ...(values ? ['points'] : [])], ...rows]
+  return [compact(['voter_id', 'vote', values && 'points']), ...rows]
 }
 
 /** Writes a counted file again, with the rule that was used and the projects that it funds. */
@@ -116,10 +125,9 @@ export function formatCountedBudget({ budget, rule, withdrawn, verdict }: Budget
   const isKept = (comment: string): boolean =>
     !RULE_COMMENTS.some((start) => stripNumber(comment).startsWith(start))
   if (meta.has('comment')) meta.set('comment', splitComments(budget.meta).filter(isKept).join(''))
-  const withdrawnIds = withdrawn.map((project) => ids[project]).join(', ')
   addComments(meta, [
     'The rule and the column selected are those of a count by psephos.',
-    withdrawn.length > 0 && `${COMMENTS.withdrawn}${withdrawnIds}.`,
+    withdrawn.length > 0 && `${COMMENTS.withdrawn}${listIds(ids, withdrawn)}.`,
     ...setRule(meta, rule, ids),
     commentOnVerdict(rule, verdict, ids),
   ])
@@ -139,7 +147,7 @@ function setRule(meta: Map<string, string>, rule: BudgetRule, ids: readonly stri
     ? `equalshares${equalShares.completion === 'add1' ? '/add1' : ''}${equalShares.comparison ? '-comparison' : ''}`
     : byVotes
   const additions = [
-    ...exclusive.map((group) => `${COMMENTS.exclusive}${group.map((project) => ids[project]).join(', ')}.`),
+    ...exclusive.map((group) => `${COMMENTS.exclusive}${listIds(ids, group)}.`),
     ...PERCENT_FIELDS.flatMap((field) =>
       rule[field] === undefined ? [] : [`${COMMENTS[field]}${rule[field]}.`],
     ),
@@ -169,28 +177,27 @@ function commentOnVerdict(
   verdict: BudgetVerdict | undefined,
   ids: readonly string[],
 ): string | undefined {
-  if (verdict === undefined) return COMMENTS.undecided
+  if (!verdict) return COMMENTS.undecided
   if (verdict.status === 'tied') return 'A tie is open, so the file does not say which projects are funded.'
-  return (
-    tieOrder &&
-    `${COMMENTS.tieOrder}${without(tieOrder, cannotWin)
-      .map((project) => ids[project])
-      .join(', ')}.`
-  )
+  return tieOrder && `${COMMENTS.tieOrder}${listIds(ids, without(tieOrder, cannotWin))}.`
 }
 
 /** Sets the column `selected`, or removes it if the result is open. `order` has the project of each row. */
 function setSelected(rows: Rows, order: readonly number[], verdict: BudgetVerdict | undefined): Rows {
   const head = rows[0]!
   const at = head.includes('selected') ? head.indexOf('selected') : head.length
-  const isDecided = verdict !== undefined && verdict.status !== 'tied'
+  const isDecided = verdict && verdict.status !== 'tied'
   const marks: Partial<Record<ProjectReason, string>> = { funded: '1', 'part-funded': '2' }
   const reasons = new Map(verdict?.projects.map(({ project, reason }) => [project, reason]))
   const column = isDecided ? ['selected', ...order.map((project) => marks[reasons.get(project)!] ?? '0')] : []
   return rows.map((row, i) => row.toSpliced(at, 1, ...column.slice(i, i + 1)))
 }
 
-function rowsOf(section: PabulibSection): Rows {
-  const { columns, rows } = section
-  return [columns, ...rows.map((row) => columns.map((name) => cellOf(section, row, name)!.text))]
+function rowsOf({ columns, rows }: PabulibSection): Rows {
+  return [columns, ...rows.map(({ cells }) => columns.map((_, i) => cells[i] ?? ''))]
+}
+
+/** Lists projects by their ids. */
+export function listIds(ids: readonly string[], projects: readonly number[]): string {
+  return itemsAt(ids, projects).join(', ')
 }

@@ -3,7 +3,7 @@
 import { votesText } from '../../../../client/format/votes.ts'
 import type { Member } from '../../../../client/group/member.ts'
 import { sumBigInts, sumOf } from '../../../../core/base/collections.ts'
-import { collect, sortDescending } from '../../../../core/base/lists.ts'
+import { collect, sortBy, sortDescending } from '../../../../core/base/lists.ts'
 import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import {
@@ -50,7 +50,7 @@ export function sheetOf({ record }: Pick<Member, 'record'>): CountingSheet {
   return {
     questions: record.draft.questions.map((question, i) => {
       const budget = budgets[i]
-      if (budget === undefined || isLists(question)) return question
+      if (!budget || isLists(question)) return question
       return { ...question, budget, ...(!isNumbers(question) && { answers: numberProjects(budget) }) }
     }),
     hasDetails: needsDetails(record) || record.draft.questions.some(isNumbers),
@@ -164,7 +164,7 @@ export function shownPaperCounts(record: ElectionRecord, totals: PaperTotals): C
   const budgets = budgetsOf(record)
   return toProjectPoints(budgets, totals).counts.map((row, i) => {
     const budget = budgets[i]
-    if (budget === undefined || !isNumbers(budget.question)) return row
+    if (!budget || !isNumbers(budget.question)) return row
     return sumPiles(budget, totals.details?.numbers[i] ?? []).slice(budget.rule.ballot!.blank ? 0 : 1)
   })
 }
@@ -177,9 +177,11 @@ function indexTotals(
     questions.map(({ budget }) => budget),
     totals,
   )
-  const piles = new Map<string, number>()
-  for (const [question, row] of details?.numbers.entries() ?? [])
-    for (const { numbers, count } of row) piles.set(pileKey(question, numbers), count)
+  const piles = new Map(
+    details?.numbers.flatMap((row, question) =>
+      row.map(({ numbers, count }) => [pileKey(question, numbers), count] as const),
+    ),
+  )
 
   return (row) => {
     switch (row.kind) {
@@ -207,9 +209,10 @@ export function labelParts({ questions }: CountingSheet, row: TotalsRow, texts: 
   const question = questions[row.question]!
   if (row.kind === 'votes') return [choiceLabels(question, words.blank)[row.choice]!]
   if (row.kind === 'pile') return pileParts(question as NumbersQuestion, row.numbers, texts)
-  const { ballot } = question.budget?.rule ?? {}
-  if (ballot !== undefined) return [ballot.blank ? words.invalid : words.emptyOrInvalid]
-  const canBeEmpty = isNumbers(question) || (!isLists(question) && (question.blank || question.min === 0))
+  const ballot = question.budget?.rule.ballot
+  const canBeEmpty = ballot
+    ? ballot.blank
+    : isNumbers(question) || (!isLists(question) && (question.blank || question.min === 0))
   return [canBeEmpty ? words.invalid : words.emptyOrInvalid]
 }
 
@@ -235,7 +238,7 @@ export function pileParts(
   texts: Texts,
 ): readonly string[] {
   const { blank, invalid } = texts.totals.rows
-  if (question.budget === undefined) return ballotParts(question, numbers, blank)
+  if (!question.budget) return ballotParts(question, numbers, blank)
   const projects = projectsInPile(question.budget, numbers)
   return [
     projects?.length ? texts.paperBudgets.pile({ numbers: projects.join(' ') }) : projects ? blank : invalid,
@@ -254,7 +257,7 @@ export function ballotParts(
   if (marked.length === 0) return [blank]
 
   if (kindOf(question) === 'places')
-    return marked.sort((a, b) => a.number - b.number).map(({ name, number }) => `${number}. ${name}`)
+    return sortBy(marked, ({ number }) => number).map(({ name, number }) => `${number}. ${name}`)
 
   const grades = statedMethod(question)?.grades ?? []
   return marked.map(({ name, number }) => `${name}: ${grades[number - 1] ?? number}`)
@@ -272,7 +275,7 @@ export function findImbalance(
   hasPiles = true,
 ): Problem | undefined {
   const { details } = totals
-  if (details === undefined) return undefined
+  if (!details) return undefined
   const { questions } = record.draft
   const { weight, numbers } = details
   const invalid = questions.map((asked, i) => (isNumbers(asked) && !hasPiles ? weight : details.invalid[i]!))
@@ -284,7 +287,8 @@ export function findImbalance(
   if (index === undefined) return undefined
 
   const asked = questions[index]!
-  const text = (votes: bigint | number): string => votesText(votes, statedScale(record))
+  const scale = statedScale(record)
+  const text = (votes: bigint | number): string => votesText(votes, scale)
   const row = typed.counts[index]!
   const terms = isNumbers(asked)
     ? [countPiledBallots(numbers[index]!)]
@@ -293,9 +297,7 @@ export function findImbalance(
       : row
   const votes = terms.map(text).join(isLists(asked) ? ', ' : ' + ')
   const figures = { votes, invalid: text(invalid[index]!), whole: text(weight) }
-  const words = excess
-    ? describeExcess(budgets[index]!, excess, statedScale(record))
-    : say.totals.imbalance(figures)
+  const words = excess ? describeExcess(budgets[index]!, excess, scale) : say.totals.imbalance(figures)
   const message: Problem['message'] = (t) => `${oneLine(asked.question)} ${words(t)}`
   return { code: 'unbalanced', field: ['counts', index], message }
 }

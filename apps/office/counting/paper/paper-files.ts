@@ -5,7 +5,7 @@
  * Registrars must sign the same totals, so either all of them or none should use a scanner's file.
  */
 
-import { ok, type Result } from '../../../../core/base/result.ts'
+import type { Result } from '../../../../core/base/result.ts'
 import type { BudgetQuestion } from '../../../../core/election/budgets/project-votes.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import type { NumbersQuestion } from '../../../../core/election/question-types.ts'
@@ -16,6 +16,7 @@ import { maxPaperPiles, pilesOf } from '../../../../core/ledger/record/piles.ts'
 import type { ElectionRecord, PaperPile } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
+import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../base/limits.ts'
 import { readKnownBallots } from '../ballots/known.ts'
 import type { BallotMapping } from '../ballots/mapping.ts'
@@ -45,29 +46,24 @@ export function readPaperRankings(
 ): Result<PaperRankings, RefusalData<string>> {
   const question = record.draft.questions[index] as NumbersQuestion
   const budget = budgetsOf(record)[index]
-  const read = budget ? readBudgetPiles(bytes, budget) : readRankedPiles(bytes, record, index, mapping)
-  const most = maxPaperPiles(question)
-  if (!read.ok || read.value.piles.length <= most) return read
-  return refusal(
-    'totals-invalid',
-    say.rankings.tooMany({ count: String(read.value.piles.length), most: String(most) }),
-  )
+  return catchRejection(() => {
+    const read = budget ? readBudgetPiles(bytes, budget) : readRankedPiles(bytes, record, index, mapping)
+    const [count, most] = [read.piles.length, maxPaperPiles(question)]
+    if (count > most)
+      reject(refusal('totals-invalid', say.rankings.tooMany({ count: String(count), most: String(most) })))
+    return read
+  })
 }
 
-function readBudgetPiles(
-  bytes: Uint8Array,
-  budget: BudgetQuestion,
-): Result<PaperRankings, RefusalData<string>> {
-  const read = readProjectBallots(bytes, budget)
-  if (!read.ok) return read
-  const { piles, faulty, account } = read.value
+function readBudgetPiles(bytes: Uint8Array, budget: BudgetQuestion): PaperRankings {
+  const { piles, faulty, account } = orReject(readProjectBallots(bytes, budget))
   const faults = describeFaulty(faulty, PAPER_DIFFERENCES_MAX)
-  return ok({ piles: pilesOf(piles), spoiled: faulty.length, account, warnings: [], faults })
+  return { piles: pilesOf(piles), spoiled: faulty.length, account, warnings: [], faults }
 }
 
 function readRankedPiles(
   ...[bytes, record, index, mapping]: Parameters<typeof readPaperRankings>
-): Result<PaperRankings, RefusalData<string>> {
+): PaperRankings {
   const question = record.draft.questions[index] as NumbersQuestion
   // Schulze's method takes any numbers as they are, so it serves a question without a method.
   const { method = 'schulze', grades = [], settings } = statedMethod(question) ?? {}
@@ -85,16 +81,15 @@ function readRankedPiles(
   })
   if (!read.ok) {
     const { code, detail, words = describeFault(detail) } = read.error
-    return { ok: false, error: { code, detail: withoutOptions(detail), words, remedy: 'change-rankings' } }
+    reject({ ok: false, error: { code, detail: withoutOptions(detail), words, remedy: 'change-rankings' } })
   }
 
   const { ballots, spoiled, account, warnings } = read.value
   const piles = pilesOf(ballots.map((numbers) => ({ numbers, count: 1 })))
   const wrong = piles.flatMap(({ numbers }) => numbers).find((number) => number > PAPER_NUMBER_MAX)
-  if (wrong !== undefined)
-    return refusal('totals-invalid', say.rankings.tooHigh({ number: String(wrong), most: PAPER_NUMBER_MAX }))
-
-  return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(withoutOptions) })
+  if (wrong)
+    reject(refusal('totals-invalid', say.rankings.tooHigh({ number: String(wrong), most: PAPER_NUMBER_MAX })))
+  return { piles, spoiled: spoiled.length, account, warnings: warnings.map(withoutOptions) }
 }
 
 /** Words a rare fault for a clerk, who has no options: it names the line, and the layout that is always understood. */

@@ -8,7 +8,7 @@
 
 import { votesText } from '../../../../client/format/votes.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
-import { collect } from '../../../../core/base/lists.ts'
+import { collect, compact } from '../../../../core/base/lists.ts'
 import { memoize } from '../../../../core/base/memoize.ts'
 import type { Result } from '../../../../core/base/result.ts'
 import {
@@ -29,11 +29,11 @@ import { readTextBytes } from '../../base/files/decode-text.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import { readList } from '../../importing/tables/read.ts'
-import { type TableRow, unclearText } from '../../importing/tables/table.ts'
+import { unclearText } from '../../importing/tables/table.ts'
 import { isZip } from '../../importing/tables/workbook.ts'
 import { canBeRank, isEmptyRank, numberIn, splitHeadingNumber, wordKey } from '../ballots/cells.ts'
 import { checkSize, listSome, quote, type RankingsRejection, rejectFile } from '../ballots/rankings.ts'
-import { cellOf, splitSections } from '../budgets/sections.ts'
+import { cellOf, columnOf, indexMeta, splitSections } from '../budgets/sections.ts'
 
 /** Returns each project's name after its number. */
 export function numberProjects({ question, rule }: BudgetQuestion): readonly string[] {
@@ -62,7 +62,7 @@ export function marksInLine({ rule }: BudgetQuestion, text: string): ProjectMark
 
 /** Converts projects in the order of their places. If one is repeated, the marks are malformed. */
 function toMarks({ costs, ballot }: BudgetRule, listed: readonly (number | undefined)[]): ProjectMarks {
-  if (hasRepeats(listed.filter((project) => project !== undefined))) return []
+  if (hasRepeats(compact(listed))) return []
   const places = costs.map((_, project) => listed.indexOf(project) + 1)
   return ballot!.kind === 'ranks' ? places : places.map(Math.sign)
 }
@@ -102,11 +102,10 @@ export function packBallots(
   marks: ProjectMarks,
   line: number,
   count: number,
-): { readonly pile: PaperPile | undefined; readonly faulty?: FaultyBallots } {
+): { readonly pile?: PaperPile; readonly faulty?: FaultyBallots } {
   const [first] = listMarksFaults(budget, marks)
-  if (first === undefined) return { pile: { numbers: encodeMarks(budget, marks), count } }
-  if (first.code === 'malformed')
-    return { pile: undefined, faulty: { count, fault: say.paperBudgets.repeated({ line }) } }
+  if (!first) return { pile: { numbers: encodeMarks(budget, marks), count } }
+  if (first.code === 'malformed') return { faulty: { count, fault: say.paperBudgets.repeated({ line }) } }
 
   const sum =
     'limit' in first
@@ -117,7 +116,6 @@ export function packBallots(
         }
       : ({ kind: 'choices', reached: BigInt(first.reached), bound: BigInt(first.bound) } as const)
   return {
-    pile: undefined,
     faulty: { count, fault: say.paperBudgets.breaks({ line, ...wordSum(budget, sum) }) },
   }
 }
@@ -145,8 +143,14 @@ function wordSum(
     kind === 'spending'
       ? `${(Number(sum) / Number(100n * scale)).toFixed(hasCents(rule) ? 2 : 0)} ${rule.currency}`
       : votesText(sum, scale)
-  const values = { hasName: name !== undefined, name: [name ?? ''], isOver: reached > bound }
-  return { ...values, kind, reached: text(reached), bound: text(bound) }
+  return {
+    hasName: name !== undefined,
+    name: [name ?? ''],
+    isOver: reached > bound,
+    kind,
+    reached: text(reached),
+    bound: text(bound),
+  }
 }
 
 /** Says how many ballots break a rule, and names the first `most` faults. */
@@ -190,10 +194,10 @@ export function readProjectBallots(
 
 /** A file's ids need not be the election's numbers, so names decide if the file has them. */
 function readPabulibBallots(text: string, rule: BudgetRule): MarkedBallots {
-  const { META, PROJECTS, VOTES } = splitSections(text)
+  const sections = splitSections(text)
+  const { PROJECTS, VOTES } = sections
   const types = rule.ballot!.kind === 'ranks' ? ['ordinal'] : ['approval', 'choose-1']
-  const stated = META.rows.find((row) => cellOf(META, row, 'key')!.text === 'vote_type')
-  if (!types.includes((stated && cellOf(META, stated, 'value')!.text) ?? ''))
+  if (!types.includes(indexMeta(sections).get('vote_type')?.text ?? ''))
     refuseFile(say.paperBudgets.otherType({ type: types[0]! }))
 
   const find = indexProjects(rule)
@@ -202,33 +206,42 @@ function readPabulibBallots(text: string, rule: BudgetRule): MarkedBallots {
       const id = cellOf(PROJECTS, row, 'project_id')!.text
       const name = cellOf(PROJECTS, row, 'name')?.text || id
       const project = find(`${id}. ${name}`) ?? find(`${i + 1}. ${name}`) ?? find(name)
-      return [id, () => project ?? refuseProject(name, row)]
+      return [id, () => project ?? refuseProject(name, row.number)]
     }),
   )
-  const ballots = VOTES.rows.map((row) => {
-    const ids = cellOf(VOTES, row, 'vote')!.text.split(',')
-    const listed = ids.flatMap((id) => (id.trim() ? (byId.get(id.trim())?.() ?? refuseProject(id, row)) : []))
-    return { line: row.number, marks: toMarks(rule, listed) }
+  const ballots = columnOf(VOTES, 'vote')!.map(({ text, line }) => {
+    const listed = text
+      .split(',')
+      .flatMap((id) => (id.trim() ? (byId.get(id.trim())?.() ?? refuseProject(id, line)) : []))
+    return { line, marks: toMarks(rule, listed) }
   })
   return { ballots, account: [] }
 }
 
 function readTableBallots(bytes: Uint8Array, rule: BudgetRule): MarkedBallots {
-  const [sheet, ...others] = orReject(readList(bytes)).sheets
-  if (sheet === undefined || others.length > 0) refuseFile(sheet ? say.rankings.sheets : say.rankings.empty)
+  const [sheet, other] = orReject(readList(bytes)).sheets
+  if (!sheet || other) refuseFile(sheet ? say.rankings.sheets : say.rankings.empty)
   const formula = sheet.unclear?.find(({ fault }) => fault === 'formula')
-  if (formula !== undefined) rejectFile(unclearText(formula))
+  if (formula) rejectFile(unclearText(formula))
 
-  const [head, ...rows] = sheet.rows.map((row) => ({ ...row, cells: row.stored ?? row.cells }))
+  const [head, ...rows] = sheet.rows.map(({ number, cells, stored = cells }) => ({
+    line: number,
+    cells: stored,
+  }))
   const headings = head?.cells ?? []
   const { columns, read } = findLayout(headings, rule) ?? refuseFile(say.paperBudgets.layout)
   // A comma between the projects of a last column also separates the cells of a CSV file.
   const takesRest = columns.length === 1 && columns[0] === headings.length - 1
-  const ballots = rows.map((row) => {
-    if (!takesRest && row.cells.length > headings.length)
-      refuseFile(say.paperBudgets.extraCells({ line: row.number }))
-    const cells = takesRest ? row.cells.slice(columns[0]) : columns.map((column) => row.cells[column] ?? '')
-    return { line: row.number, marks: read(cells, row) }
+  const ballots = rows.map(({ line, cells }) => {
+    if (takesRest) return { line, marks: read(cells.slice(columns[0]), line) }
+    if (cells.length > headings.length) refuseFile(say.paperBudgets.extraCells({ line }))
+    return {
+      line,
+      marks: read(
+        columns.map((column) => cells[column] ?? ''),
+        line,
+      ),
+    }
   })
 
   const unused = headings
@@ -240,7 +253,7 @@ function readTableBallots(bytes: Uint8Array, rule: BudgetRule): MarkedBallots {
 interface Layout {
   readonly columns: readonly number[]
   /** Reads the cells of these columns. */
-  read(cells: readonly string[], row: TableRow): ProjectMarks
+  read(cells: readonly string[], line: number): ProjectMarks
 }
 
 function findLayout(headings: readonly string[], rule: BudgetRule): Layout | undefined {
@@ -250,7 +263,7 @@ function findLayout(headings: readonly string[], rule: BudgetRule): Layout | und
   if (!ofProjects.includes(-1)) {
     const twice = headings.find((_, column) => named[column] !== undefined && !ofProjects.includes(column))
     if (twice !== undefined) refuseFile(say.rankings.twice({ name: quote(twice) }))
-    const read: Layout['read'] = (cells, { number: line }) =>
+    const read: Layout['read'] = (cells, line) =>
       cells.map(
         (cell) =>
           numberIn(cell) ?? refuseFile(say.rankings.cell({ line, text: quote(cell), isGraded: false })),
@@ -264,20 +277,20 @@ function findLayout(headings: readonly string[], rule: BudgetRule): Layout | und
   const columns = places.filter(Boolean).map((_, i) => places.indexOf(i + 1))
   if (columns.length === 0 || columns.includes(-1)) return undefined
 
-  const read: Layout['read'] = (cells, row) => {
+  const read: Layout['read'] = (cells, line) => {
     // An empty cell is a place that the voter has skipped.
     const items = cells.flatMap((cell) =>
       isEmptyRank(cell) || find(cell) !== undefined ? cell : splitProjects(cell),
     )
     return toMarks(
       rule,
-      items.map((item) => (isEmptyRank(item) ? undefined : (find(item) ?? refuseProject(item, row)))),
+      items.map((item) => (isEmptyRank(item) ? undefined : (find(item) ?? refuseProject(item, line)))),
     )
   }
   return { columns, read }
 }
 
-function refuseProject(text: string, { number: line }: TableRow): never {
+function refuseProject(text: string, line: number): never {
   refuseFile(say.paperBudgets.unknown({ line, text: quote(text) }))
 }
 

@@ -28,7 +28,7 @@ export interface TypedLine {
   readonly line: number
   readonly text: string
   /** Undefined if the line cannot be read, or is `faulty`. */
-  readonly pile: PaperPile | undefined
+  readonly pile?: PaperPile | undefined
   readonly faulty?: FaultyBallots
 }
 
@@ -53,14 +53,10 @@ export function linesIn(
     const plain = text.normalize('NFKC').replace(/[–−ー]/g, '-')
     const [prefix = '', times = '1'] = /^([1-9]\d{0,6})\s*[x×*х]\s*/i.exec(plain) ?? []
     const [ballot, count] = [plain.slice(prefix.length), Number(times)]
-    if (budget === undefined)
-      return [{ line, text, pile: pileIn(ballot, count, answers.length, isCompact, labels) }]
-
+    if (!budget) return [{ line, text, pile: pileIn(ballot, count, answers.length, isCompact, labels) }]
     const marks =
-      ballot === ''
-        ? undefined
-        : marksInLine(budget, ballot === '-' ? '' : text.normalize('NFKC').slice(prefix.length))
-    return [{ line, text, ...(marks ? packBallots(budget, marks, line, count) : { pile: undefined }) }]
+      ballot !== '' && marksInLine(budget, ballot === '-' ? '' : text.normalize('NFKC').slice(prefix.length))
+    return [{ line, text, ...(marks && packBallots(budget, marks, line, count)) }]
   })
 }
 
@@ -135,20 +131,15 @@ export function lineDifferences(
   first: string,
   second: string,
 ): readonly LineDifference[] {
-  const ballots = new Map<string, { readonly numbers: readonly number[]; readonly typed: TypedLine[][] }>()
-  for (const [person, text] of [first, second].entries())
-    for (const line of linesIn(question, text)) {
-      if (line.pile === undefined) continue
-      const { numbers } = line.pile
-      ballots.getOrInsert(numbers.join(), { numbers, typed: [[], []] }).typed[person]!.push(line)
-    }
-
-  return [...ballots.values()].flatMap(({ numbers, typed }) => {
-    const people = typed.map((lines) => ({
-      count: countPiledBallots(lines.map(({ pile }) => pile!)),
-      lines: lines.map(({ line }) => line),
-    }))
-    return people[0]!.count === people[1]!.count ? [] : [{ numbers, people }]
+  const typed = [first, second].flatMap((text, person) =>
+    linesIn(question, text).flatMap(({ line, pile }) => (pile ? { ...pile, line, person } : [])),
+  )
+  return [...Map.groupBy(typed, ({ numbers }) => numbers.join()).values()].flatMap((equal) => {
+    const people = [0, 1].map((person) => {
+      const own = equal.filter((pile) => pile.person === person)
+      return { count: countPiledBallots(own), lines: own.map(({ line }) => line) }
+    })
+    return people[0]!.count === people[1]!.count ? [] : { numbers: equal[0]!.numbers, people }
   })
 }
 

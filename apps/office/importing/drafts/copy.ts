@@ -12,6 +12,7 @@ import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { equalBytes, toHex } from '../../../../core/base/bytes.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
+import { compact, itemsAt } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { anyQuestionsJson } from '../../../../core/election/formats/questions-json.ts'
@@ -58,7 +59,7 @@ type Parties = Pick<CertifiedGenesis, 'next' | 'institutionOf'>
 
 /** Returns the uuid that a copy of an election must correct. A copy without a roll never replaced its original. */
 export function originalOf({ uuid, corrects, roll }: Member): string {
-  return corrects !== undefined && roll === undefined ? corrects : uuid
+  return corrects && !roll ? corrects : uuid
 }
 
 /** Returns the JSON of a draft file that corrects an election. Its opening may have passed. */
@@ -78,7 +79,7 @@ export function copyOf(member: Member, genesis: Parties): Fields {
  */
 export function mustCopyAwaitRelease(original: ElectionRecord): boolean {
   const { series, corrects } = companionOf(original)
-  if (series?.kind === 'papers' || (corrects !== undefined && provisionsOf(original).release)) return true
+  if (series?.kind === 'papers' || (corrects && provisionsOf(original).release)) return true
   if (original.paper || original.tickets) return true
   return madeChanges(original).some(({ request }) => 'credential' in request.change)
 }
@@ -112,7 +113,7 @@ export function correctionRejection(
   if (original !== uuid) return uncorrectable(uuid, 'copy', original)
   if (!doesCopyKeepOfficers({ administrator, draft }, record, NEWEST_VERSION))
     return uncorrectable(uuid, 'officers')
-  const changesPoll = record.ending?.electorates !== undefined && !haveSameTexts(record, { ...draft, draft })
+  const changesPoll = record.ending?.electorates && !haveSameTexts(record, { ...draft, draft })
   return changesPoll ? uncorrectable(uuid, 'texts') : undefined
 }
 
@@ -134,7 +135,7 @@ export function findCopyObstacle(
 ): Refusal | undefined {
   const { series } = companionOf(record)
   const member = membershipOf(record)
-  if (exchangeIn(record.draft.questions) !== undefined) return uncorrectable(name, 'exchange')
+  if (exchangeIn(record.draft.questions)) return uncorrectable(name, 'exchange')
   if (series?.kind === 'meeting') return uncorrectable(name, 'meeting')
   if (record.disposal?.scheduled) return uncorrectable(name, isDisposed(record) ? 'disposed' : 'scheduled')
   if (member && choicesIn(member.series).includes(member.number)) return uncorrectable(name, 'choice')
@@ -240,7 +241,7 @@ function questionFields(asked: AnyQuestion): Fields {
     return { question, lists: asked.answers.map(([name, ...candidates]) => ({ name, candidates })) }
   if (!isNumbers(asked)) return { question, answers, min: asked.min, max: asked.max, blank: asked.blank }
   const stated = statedMethod(asked)
-  if (stated === undefined) return (JSON.parse(anyQuestionsJson([asked])) as readonly Fields[])[0]!
+  if (!stated) return (JSON.parse(anyQuestionsJson([asked])) as readonly Fields[])[0]!
   const { method, settings, grades, isBlankAllowed } = stated
   return {
     question,
@@ -259,9 +260,10 @@ function questionFields(asked: AnyQuestion): Fields {
 /** Writes a rule in the form that `rules.ts` reads. */
 function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }, scale?: number): Fields {
   const names = shownAnswers(question, rule).map((answer) => [answer].flat()[0]!)
-  const tieOrder = 'tieOrder' in rule ? rule.tieOrder.map((answer) => names[answer]) : undefined
-  const cannotWin = 'cannotWin' in rule ? rule.cannotWin.map((answer) => names[answer]) : undefined
-
+  const contest = {
+    tieOrder: 'tieOrder' in rule ? itemsAt(names, rule.tieOrder) : undefined,
+    cannotWin: 'cannotWin' in rule ? itemsAt(names, rule.cannotWin) : undefined,
+  }
   switch (rule.kind) {
     case 'none':
       return {}
@@ -270,25 +272,23 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
     case 'motion':
       return {
         motion: { for: names[rule.yes], against: names[rule.no] },
-        majority: rule.majorities.map(majorityText),
+        majority: rule.majorities.map(shareText),
       }
     case 'seats':
       return {
         seats: rule.seats,
-        majority: rule.majority && majorityText(rule.majority),
-        tieOrder,
-        cannotWin,
+        majority: rule.majority && shareText(rule.majority),
+        ...contest,
       }
     case 'lists': {
       const { seats, method, candidates, unfilled } = rule
-      const threshold = rule.threshold && majorityText(rule.threshold)
+      const threshold = rule.threshold && shareText(rule.threshold)
       return {
         seats,
         method,
         threshold,
         ...(isLists(question) && { candidates, unfilled }),
-        tieOrder,
-        cannotWin,
+        ...contest,
       }
     }
     case 'budget':
@@ -296,13 +296,11 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
   }
 }
 
-function shareText({ comparison, numerator, denominator }: RequiredShare): string {
+/** Writes a share, with its base if it has one. */
+function shareText(share: RequiredShare | Majority): string {
+  const { comparison, numerator, denominator } = share
   const amount = denominator === 100 ? `${numerator}%` : `${numerator}/${denominator}`
-  return `${COMPARISON_WORDS[comparison]} ${amount}`
-}
-
-function majorityText(share: RequiredShare | Majority): string {
-  return 'base' in share ? `${shareText(share)} ${writtenBase(share.base)}` : shareText(share)
+  return compact([COMPARISON_WORDS[comparison], amount, 'base' in share && writtenBase(share.base)]).join(' ')
 }
 
 function quorumText({ counts, needs }: TurnoutQuorum, scale?: number): string {

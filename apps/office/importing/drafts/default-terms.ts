@@ -107,7 +107,7 @@ export function keptTermsOf(election: Member | ElectionRecord): DefaultTerms {
     paper,
     reconcile: reconcile ?? !paper,
     extensionMs: Math.max(0, (closing?.latest ?? 0) - closingOf(record)),
-    lot: methods.every(({ hasLot, settings }) => hasLot || settings.tieOrder !== undefined),
+    lot: methods.every(({ hasLot, settings }) => hasLot || settings.tieOrder),
     spares,
     maker: maker ?? false,
   }
@@ -151,10 +151,11 @@ function withLots(file: Fields, lot: boolean): Fields {
     return { ...file, papers: papers.map((paper) => (isFields(paper) ? withLots(paper, lot) : paper)) }
   if (!Array.isArray(questions)) return file
 
-  const lacksRule = ({ question }: { readonly question: unknown }): boolean =>
-    isFields(question) && 'method' in question && (question.lot ?? question.tieOrder) === undefined
-  return {
-    ...file,
-    questions: questions.map((asked) => (lacksRule(splitRule(asked)) ? { ...asked, lot } : asked)),
+  const addLot = (asked: Fields): Fields => {
+    const { question } = splitRule(asked)
+    const lacksRule =
+      isFields(question) && 'method' in question && (question.lot ?? question.tieOrder) === undefined
+    return lacksRule ? { ...asked, lot } : asked
   }
+  return { ...file, questions: questions.map(addLot) }
 }

@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { withdrawnName } from '../../../../client/changes/lines.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
+import { unique } from '../../../../core/base/lists.ts'
 import { splitDescription } from '../../../../core/election/rules/companion.ts'
 import {
   type AccompaniedDraft,
@@ -36,7 +37,7 @@ export function compareWithOriginal(
   copy: WithCompanion,
 ): readonly DraftDifference[] {
   // The copy of an electorate keeps the withdrawals of its poll.
-  const areKept = original.ending?.electorates !== undefined || original.ending?.withdrawals !== undefined
+  const areKept = original.ending?.electorates ?? original.ending?.withdrawals
   const withdrawn = areKept
     ? []
     : withdrawalsOf(original).map((withdrawal) => withdrawnName(withdrawal, shownDraft(original)))
@@ -53,7 +54,7 @@ export function compareWithOriginal(
 
   const differences = compare([], before, { ...signedFields(copy), withdrawn: [] })
   // The copy of a ballot paper names no series, because it takes the place of its original.
-  const isInPlace = companionOf(copy).series === undefined
+  const isInPlace = !companionOf(copy).series
   return differences.filter(
     ({ path }) => !idle.includes(path.join('.')) && !(isInPlace && path[0] === 'series'),
   )
@@ -84,8 +85,9 @@ function compare(path: Path, before: unknown, after: unknown): readonly DraftDif
 
   const [old, fresh] = [before, after].map(fieldsOf)
   if (!old || !fresh) return before === after ? [] : [{ path, before, after }]
-  const keys = new Set([...old.keys(), ...fresh.keys()])
-  return [...keys].flatMap((key) => compare([...path, key], old.get(key), fresh.get(key)))
+  return unique([...old.keys(), ...fresh.keys()]).flatMap((key) =>
+    compare([...path, key], old.get(key), fresh.get(key)),
+  )
 }
 
 /** Returns the fields of an object. A missing object has none. */

@@ -6,7 +6,7 @@
 import type { z } from 'zod'
 import { checkedJson } from '../../../../core/base/json/strict.ts'
 import { present } from '../../../../core/base/present.ts'
-import type { CodedError, Result } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
@@ -94,7 +94,7 @@ export function collectProblems<T>(
   const draft = new DraftField()
   const value = draft.take(checkedJson('draft-invalid', () => read(draft)))
   const { problems } = draft
-  if (problems[0] === undefined) return { ok: true, value: value as T }
+  if (!problems[0]) return ok(value as T)
   const { detail, message: words } = problems[0]
   return { ok: false, error: { code: 'draft-invalid', detail, words, problems } }
 }

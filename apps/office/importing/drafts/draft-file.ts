@@ -75,13 +75,6 @@ export interface DraftFileContext {
 /** Parses the JSON value of a draft file, and checks the draft against the ledger's limits. */
 export function readDraft(
   json: unknown,
-  context: DraftFileContext,
-): Result<AccompaniedDraft, DraftRejection> {
-  return catchRejection(() => parseDraft(json, context))
-}
-
-function parseDraft(
-  json: unknown,
   {
     genesis,
     renewTrustee = (trustee) => trustee,
@@ -95,64 +88,73 @@ function parseDraft(
     separatesPictures,
     keptAppearance: kept,
   }: DraftFileContext,
-): AccompaniedDraft {
-  const parsed = requireDraftFile(FILE, json, FILE.shape)
-  const file = { ...parsed, weightScale: parsed.weightScale ?? Number(listedScale) }
-  const {
-    questions: written,
-    appearance: own,
-    statements,
-    files,
-  } = orReject(splitAppearance(file, loaded, separatesPictures))
-  const {
-    questions,
-    rules,
-    opensAt,
-    closesAt,
-    provisions: stated,
-  } = orReject(collectProblems((root) => checkContent({ ...file, questions: written }, now, root)))
+): Result<AccompaniedDraft, DraftRejection> {
+  return catchRejection(() => {
+    const parsed = requireDraftFile(FILE, json, FILE.shape)
+    const file = { ...parsed, weightScale: parsed.weightScale ?? Number(listedScale) }
+    const { timeZone, corrects } = file
+    const {
+      appearance: own,
+      statements,
+      files,
+      ...written
+    } = orReject(splitAppearance(file, loaded, separatesPictures))
+    const {
+      questions,
+      rules,
+      opensAt,
+      closesAt,
+      provisions: stated,
+    } = orReject(collectProblems((root) => checkContent({ ...file, ...written }, now, root)))
 
-  const scale = commonMultiple(listedScale, BigInt(rules?.weightScale ?? 1))
-  if (scale > (rules?.weightScale ?? 1))
-    rejectDraft(
-      `the list of voters has finer numbers of votes; write weightScale: ${scale}`,
-      say.scale.newDraft({ scale: `${scale}` }),
+    const statedScale = BigInt(rules?.weightScale ?? 1)
+    const scale = commonMultiple(listedScale, statedScale)
+    if (scale > statedScale)
+      rejectDraft(
+        `the list of voters has finer numbers of votes; write weightScale: ${scale}`,
+        say.scale.newDraft({ scale: `${scale}` }),
+      )
+    if (rules && mayBeElectorate(file.uuid ?? ''))
+      rejectDraft('"uuid": only the electorates of a poll have this length; choose another one')
+
+    if (genesis.registrars.every(isVacancy))
+      reject(refusal('draft-invalid', say.publication.errors.noRegistrar))
+    const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
+    const registrars = findRegistrars(file, [...genesis.registrars, ...vacant])
+
+    const trustees = orReject(readTrustees(file, genesis, renewTrustee))
+
+    if (timeZone !== undefined && !canShowTimesIn(timeZone))
+      rejectDraft('"timeZone": there is no such zone; write for example Europe/Athens')
+    const { description, translations } = publishedTexts(file, json)
+    const draft: ElectionDraft = {
+      uuid: file.uuid ?? newUuid(),
+      name: file.name,
+      description,
+      questions,
+      ...present({
+        administratorName: file.administrator,
+        credentialAuthorityName: file.credentialAuthority,
+      }),
+      registrars,
+      registrarThreshold: file.registrarThreshold ?? Math.floor(registrars.length / 2) + 1,
+      ...trustees,
+      opensAt,
+      closesAt,
+    }
+
+    const allProvisions = { ...stated, ...added }
+    const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees.map(renewTrustee))
+    if (unfit) rejectDraft(`"returnCodes": ${textOf(unfit)}`, unfit)
+    const provisions = hasFields(allProvisions) ? allProvisions : undefined
+
+    const appearance = kept ? present({ ...own, questions: kept.questions, booklet: kept.booklet }) : own
+
+    const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
+    return orReject(
+      attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, statements),
     )
-  if (rules !== undefined && mayBeElectorate(file.uuid ?? ''))
-    rejectDraft('"uuid": only the electorates of a poll have this length; choose another one')
-
-  if (genesis.registrars.every(isVacancy))
-    reject(refusal('draft-invalid', say.publication.errors.noRegistrar))
-  const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
-  const registrars = findRegistrars(file, [...genesis.registrars, ...vacant])
-
-  const trustees = orReject(readTrustees(file, genesis, renewTrustee))
-
-  if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
-    rejectDraft('"timeZone": there is no such zone; write for example Europe/Athens')
-  const { description, translations } = publishedTexts(file, json)
-  const draft: ElectionDraft = {
-    uuid: file.uuid ?? newUuid(),
-    name: file.name,
-    description,
-    questions,
-    ...present({ administratorName: file.administrator, credentialAuthorityName: file.credentialAuthority }),
-    registrars,
-    registrarThreshold: file.registrarThreshold ?? Math.floor(registrars.length / 2) + 1,
-    ...trustees,
-    opensAt,
-    closesAt,
-  }
-
-  const allProvisions = { ...stated, ...added }
-  const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees.map(renewTrustee))
-  if (unfit) rejectDraft(`"returnCodes": ${textOf(unfit)}`, unfit)
-  const provisions = hasFields(allProvisions) ? allProvisions : undefined
-  const { timeZone, corrects } = file
-  const appearance = kept ? present({ ...own, questions: kept.questions, booklet: kept.booklet }) : own
-
-  const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
-  return orReject(attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, statements))
+  })
 }
 
 type TextField = 'name' | 'description' | 'telephone' | 'opensAt' | 'closesAt'
@@ -167,8 +169,9 @@ export function checkContent(file: WrittenContent, now: number, draft: DraftFiel
   checkText(file.description, draft.at('description'), MAX_DESCRIPTION_BYTES)
   checkTelephone(file.telephone, draft)
 
-  const opensAt = timeIn(file.opensAt, now, file.timeZone, draft.at('opensAt')) ?? Number.NaN
-  const closesAt = timeIn(file.closesAt, now, file.timeZone, draft.at('closesAt')) ?? Number.NaN
+  const timeOf = (name: 'opensAt' | 'closesAt'): number =>
+    timeIn(file[name], now, file.timeZone, draft.at(name)) ?? Number.NaN
+  const [opensAt, closesAt] = [timeOf('opensAt'), timeOf('closesAt')]
   if (opensAt <= now) draft.at('opensAt').note('opens-in-past')
   if (closesAt <= opensAt) draft.at('closesAt').note('closes-before-opening')
 
@@ -200,7 +203,7 @@ function findRegistrars(
   if (name === undefined) return keys
 
   const first = findParty(name, parties)?.publicKey
-  if (first === undefined || !keys.includes(first))
+  if (!first || !keys.includes(first))
     rejectDraft(`"${field}": "${name}" is not a registrar of this election; name one of them`)
   if (findParty(file.printer ?? name, parties)?.publicKey !== first)
     rejectDraft('"printer": the maker of the codes also prints the letters; leave out "printer"')

@@ -42,51 +42,46 @@ export function readTrustees(
   genesis: Genesis,
   renew: (trustee: Party) => Party = (trustee) => trustee,
 ): Result<DraftTrustees, DraftRefusal> {
-  return catchRejection(() => chooseTrustees(file, genesis, renew))
-}
+  return catchRejection(() => {
+    const mandatoryTrustees = findParties('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis).map(
+      renew,
+    )
+    const isOther = ({ publicKey }: Party): boolean =>
+      !mandatoryTrustees.some((mandatory) => equalBytes(mandatory.publicKey, publicKey))
+    const trustees = file.trustees
+      ? findParties('trustees', file.trustees, genesis).map(renew)
+      : genesis.trustees.map(renew).filter(isOther)
+    refuseRepeats('trustees', [...mandatoryTrustees, ...trustees], '; do not list mandatory trustees again')
+    if (mandatoryTrustees.length + trustees.length === 0) {
+      const reason = genesis.trustees.length === 0 ? ', since the network has none' : ''
+      rejectDraft(
+        `"trustees": nobody would hold the key; name at least one trustee${reason}`,
+        say.publication.errors.noTrustee,
+      )
+    }
 
-function chooseTrustees(
-  file: TrusteeFields,
-  genesis: Genesis,
-  renew: (trustee: Party) => Party,
-): DraftTrustees {
-  const mandatoryTrustees = findParties('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis).map(renew)
-  const isOther = ({ publicKey }: Party): boolean =>
-    !mandatoryTrustees.some((mandatory) => equalBytes(mandatory.publicKey, publicKey))
-  const trustees = file.trustees
-    ? findParties('trustees', file.trustees, genesis).map(renew)
-    : genesis.trustees.map(renew).filter(isOther)
-  const twice = describeRepeat([...mandatoryTrustees, ...trustees])
-  if (twice !== undefined) rejectDraft(`"trustees": ${twice}; do not list mandatory trustees again`)
-  if (mandatoryTrustees.length + trustees.length === 0) {
-    const reason = genesis.trustees.length === 0 ? ', since the network has none' : ''
-    rejectDraft(
-      `"trustees": nobody would hold the key; name at least one trustee${reason}`,
-      say.publication.errors.noTrustee,
-    )
-  }
-
-  const preset = trustees.length === 0 ? 0 : quorum(trustees.length)
-  const trusteeThreshold = file.trusteeThreshold ?? preset
-  if (trustees.length === 0 && trusteeThreshold !== 0)
-    rejectDraft(
-      `"trusteeThreshold" is ${trusteeThreshold}, but all trustees are mandatory; ` +
-        'leave it out, or also name other trustees in "trustees"',
-    )
-  if (trustees.length > 0 && (trusteeThreshold < 1 || trusteeThreshold > trustees.length))
-    rejectDraft(
-      `"trusteeThreshold" is ${trusteeThreshold}; it must be a whole number from 1 to ` +
-        `${trustees.length}, and says how many of the ${trustees.length} trustees decrypt together`,
-    )
-  return { mandatoryTrustees, trustees, trusteeThreshold }
+    const { length } = trustees
+    const { trusteeThreshold = length && quorum(length) } = file
+    if (length === 0 && trusteeThreshold !== 0)
+      rejectDraft(
+        `"trusteeThreshold" is ${trusteeThreshold}, but all trustees are mandatory; ` +
+          'leave it out, or also name other trustees in "trustees"',
+      )
+    if (length > 0 && (trusteeThreshold < 1 || trusteeThreshold > length))
+      rejectDraft(
+        `"trusteeThreshold" is ${trusteeThreshold}; it must be a whole number from 1 to ` +
+          `${length}, and says how many of the ${length} trustees decrypt together`,
+      )
+    return { mandatoryTrustees, trustees, trusteeThreshold }
+  })
 }
 
 function findParties(field: string, items: readonly TrusteeItem[], genesis: Genesis): readonly Party[] {
   const parties = items.map((item) =>
     typeof item === 'string' ? requireNamedTrustee(field, item, genesis) : parseCard(field, item),
   )
-  const twice = describeRepeat(parties)
-  return twice === undefined ? parties : rejectDraft(`"${field}": ${twice}`)
+  refuseRepeats(field, parties)
+  return parties
 }
 
 /**
@@ -101,7 +96,7 @@ export function findParty(text: string, parties: readonly Party[]): Party | unde
 
 function requireNamedTrustee(field: string, name: string, { trustees }: Genesis): Party {
   const party = findParty(name, trustees)
-  if (party !== undefined) return party
+  if (party) return party
   const known = trustees.length === 0 ? 'none' : trustees.map((trustee) => trustee.name).join(', ')
   rejectDraft(
     `"${field}": the network has no trustee "${name}"; it has ${known}; ` +
@@ -111,13 +106,13 @@ function requireNamedTrustee(field: string, name: string, { trustees }: Genesis)
 
 function parseCard(field: string, item: Exclude<TrusteeItem, string>): Party {
   const card = 'office' in item ? extractTrusteeCard(item) : item
-  if (card === undefined)
+  if (!card)
     rejectDraft(`"${field}": a card was changed after its institution signed it; copy card.json again`)
   const { name, publicKey } = card
   const key = fromHex(publicKey.toLowerCase(), PUBLIC_KEY_BYTES)
   // About half of all mistyped keys are not valid Ed25519 keys, so this check catches many typing errors. A
   // trustee with a wrong key could not take part in the key ceremony.
-  return key !== undefined && isStrictPublicKey(key)
+  return key && isStrictPublicKey(key)
     ? { name, publicKey: key }
     : rejectDraft(
         `"${field}": the publicKey of "${name}" is not an Ed25519 key of 64 hexadecimal digits; ` +
@@ -125,16 +120,14 @@ function parseCard(field: string, item: Exclude<TrusteeItem, string>): Party {
       )
 }
 
-/** Returns an error message if a name or a key appears twice. */
-function describeRepeat(parties: readonly Party[]): string | undefined {
+/** Refuses a name or a key that appears twice. */
+function refuseRepeats(field: string, parties: readonly Party[], advice = ''): void {
   const names = new Set<string>()
   const keys = new Map<string, string>()
   for (const { name, publicKey } of parties) {
-    if (names.has(name)) return `"${name}" is named twice`
-    const twin = keys.get(toHex(publicKey))
-    if (twin !== undefined) return `"${twin}" and "${name}" have the same key`
+    if (names.has(name)) rejectDraft(`"${field}": "${name}" is named twice${advice}`)
+    const twin = keys.getOrInsert(toHex(publicKey), name)
+    if (twin !== name) rejectDraft(`"${field}": "${twin}" and "${name}" have the same key${advice}`)
     names.add(name)
-    keys.set(toHex(publicKey), name)
   }
-  return undefined
 }

@@ -35,10 +35,9 @@ export function checkEligible(
   exchanges: readonly ExchangeFields[],
   listed: readonly bigint[] = [],
 ): Result<undefined, CodedError<'draft-invalid'>> {
-  if (rules === undefined || !dependsOnEligible(rules)) return ok(undefined)
-  const { eligible } = rules
-  if (eligible === undefined && exchanges.length === 0) return ok(undefined)
-  if (eligible === undefined)
+  if (!rules || !dependsOnEligible(rules) || (!rules.eligible && exchanges.length === 0)) return ok(undefined)
+  const { eligible, weightScale } = rules
+  if (!eligible)
     return draftFault(
       'a rule refers to all eligible voters, but the roll will only have those who log in or exchange a ticket; ' +
         'say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
@@ -46,16 +45,14 @@ export function checkEligible(
     )
 
   const weight = sumOf(listed, Number)
-  if (eligible.people < listed.length || eligible.weight < weight)
+  const people = listed.length
+  const votes = `${writtenVotes(weight, weightScale)}`
+  if (eligible.people < people || eligible.weight < weight)
     return draftFault(
-      'the list has more voters or weight; ' +
-        `write eligible: {people: ${listed.length}, weight: ${writtenVotes(weight, rules.weightScale)}}`,
-      say.publication.errors.fewEligible({
-        people: listed.length,
-        votes: `${writtenVotes(weight, rules.weightScale)}`,
-      }),
+      `the list has more voters or weight; write eligible: {people: ${people}, weight: ${votes}}`,
+      say.publication.errors.fewEligible({ people, votes }),
     )
-  if (rules.weightScale === undefined && eligible.weight === eligible.people && exchanges.some(hasWeights))
+  if (!weightScale && eligible.weight === eligible.people && exchanges.some(hasWeights))
     return draftFault(
       `the voters have weights, so state their sum: eligible: {people: ${eligible.people}, weight: SUM}`,
     )
@@ -72,10 +69,9 @@ export function requireEligible(
   error?: Refusal,
 ): void {
   const { rules } = companionOf(record)
-  if (record.roll !== undefined || rules === undefined || !dependsOnEligible(rules)) return
-  const { eligible } = rules
+  if (record.roll || !rules || !dependsOnEligible(rules)) return
+  const { eligible, questions, quorum } = rules
   const weight = sumBigInts(listed)
-  const { questions, quorum } = rules
   const countsWeight = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
   if (eligible && eligible.people >= listed.length && (!countsWeight || eligible.weight >= weight)) return
   throw error ?? new Refusal('eligible-missing', say.eligibleUnstated)

@@ -40,14 +40,20 @@ export function deriveUuid(
   exchange: ExchangeFields,
   { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
 ): string {
-  const origin = [toHex(networkId), toHex(administrator)]
-  const text = [...origin, JSON.stringify(exchange), serialiseDraft({ ...draft, uuid: '' })].join('|')
-  return hashToUuid(`psephos/exchanged/1|${text}`)
+  return hashToUuid(
+    [
+      'psephos/exchanged/1',
+      toHex(networkId),
+      toHex(administrator),
+      JSON.stringify(exchange),
+      serialiseDraft({ ...draft, uuid: '' }),
+    ].join('|'),
+  )
 }
 
 /** Returns the uuid that follows from a text. */
-export function hashToUuid(text: string): string {
-  return base58Digits(bigEndian(sha256(text)), UUID_LENGTH)
+export function hashToUuid(text: string, length: number = UUID_LENGTH): string {
+  return base58Digits(bigEndian(sha256(text)), length)
 }
 
 /** Serialises a draft, so that two drafts can be compared. The description has the companion's hash. */

@@ -4,6 +4,8 @@
  */
 
 import { maxOf, sumOf } from '../../../../core/base/collections.ts'
+import { sortBy } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import type { Result } from '../../../../core/base/result.ts'
 import { MAX_TICKETS } from '../../../../core/election/voters/log-in.ts'
 import { leastStepMs } from '../../../../core/ledger/dkg/deadlines.ts'
@@ -60,10 +62,6 @@ export interface ElectionWithExchange {
   readonly exchange: ExchangeFields
 }
 
-/**
- * The part of a refused draft that the administrator must change. The clerk's desk uses this value to explain
- * the refusal in the clerk's language.
- */
 const t = say.publication.errors
 
 /** The context that is needed to plan exchanges. */
@@ -90,53 +88,56 @@ export function planExchanges(
   elections: readonly ElectionWithExchange[],
   context: ExchangePlanContext,
 ): Result<readonly ExchangePlan[], DraftRejection> {
-  const { parameters } = context
   return catchRejection(() => {
-    const sized = elections.map(({ exchange }) => planSizes(exchange, context))
-    const safeMs = Math.max(
-      ...elections.map(({ election }, i) => safeRoomMs(election, sized[i]!, parameters)),
-    )
-    return elections.map((planned, i) => {
-      const plan = planTimes(planned, sized[i]!, safeMs, context)
-      return addSafeOpening(
-        addSigningTime(plan, planned.election, safeMs, parameters),
-        planned,
-        safeMs,
-        context,
-      )
-    })
+    const sized = elections.map((planned) => ({ ...planned, sizes: planSizes(planned.exchange, context) }))
+    const safeMs = maxOf(sized, (planned) => safeRoomMs(planned, context.parameters))
+    return sized.map((planned) => planTimes({ ...context, ...planned, safeMs }))
   })
+}
+
+interface SizedElection extends ElectionWithExchange {
+  readonly sizes: readonly PlannedExchangeSize[]
+}
+
+/** All that decides the times of one election's exchanges. For `safeMs`, see {@link safeRoomMs}. */
+interface Schedule extends SizedElection, ExchangePlanContext {
+  readonly safeMs: number
 }
 
 function roundsOf({ reserve }: ExchangeFields): number {
   return reserve === false ? 1 : 2
 }
 
-function planTimes(
-  { election, exchange }: ElectionWithExchange,
-  sizes: readonly PlannedExchangeSize[],
-  safeMs: number,
-  context: ExchangePlanContext,
-): ExchangePlan {
-  const { drafted, draftedReserve, parameters } = context
-  const { reserve: wanted = true } = exchange
-  const closesBy = election.opensAt - safeMs
-  const first =
-    drafted ?? parsePeriod('exchange', exchange, defaultFirst(exchange, election, closesBy, context), context)
-  const room = checkRoom('the exchange', first, election, sizes, parameters)
-  if (room !== undefined)
-    rejectDraft(`${room}; open the election later, or close the exchange earlier`, t.exchangeTimes)
-  if (wanted === false) return { sizes, first }
+function planTimes(schedule: Schedule): ExchangePlan {
+  const { election, exchange, sizes, safeMs, parameters } = schedule
+  const first = schedule.drafted ?? parsePeriod('exchange', exchange, defaultFirst(schedule), schedule)
+  const room = checkRoom('the exchange', first, schedule)
+  if (room) rejectDraft(`${room}; open the election later, or close the exchange earlier`, t.exchangeTimes)
+  const reserve = planReserve(first, schedule)
 
-  const written = wanted === true ? {} : wanted
+  // Slow or absent trustees can leave registrars too little time to sign the roll by hand.
+  const { closesAt } = reserve ?? first
+  const turnsMs = Math.max(mixingMs(schedule, parameters), safeMs - EXCHANGE_SIGNING_MS)
+  const signingMs = Math.max(0, election.opensAt - closesAt - turnsMs)
+  return present({
+    sizes,
+    first,
+    reserve,
+    signingMs: signingMs < HAND_SIGNING_MS ? signingMs : undefined,
+    ...suggestOpening(first.opensAt, closesAt, schedule),
+  })
+}
+
+function planReserve(first: ExchangePeriod, schedule: Schedule): ExchangePeriod | undefined {
+  const { reserve: wanted = true } = schedule.exchange
+  if (!wanted) return undefined
   const reserve =
-    draftedReserve ??
-    parsePeriod('exchange.reserve', written, defaultReserve(first, election, closesBy), context)
-  const fault =
-    reserveFault(reserve, first) ?? checkRoom('the exchange in reserve', reserve, election, sizes, parameters)
-  if (fault !== undefined)
-    rejectDraft(`"exchange": ${fault}; choose other times, or say reserve: false`, t.exchangeTimes)
-  return { sizes, first, reserve }
+    schedule.draftedReserve ??
+    parsePeriod('exchange.reserve', wanted === true ? {} : wanted, defaultReserve(first, schedule), schedule)
+  const fault = reserveFault(reserve, first) ?? checkRoom('the exchange in reserve', reserve, schedule)
+  return fault
+    ? rejectDraft(`"exchange": ${fault}; choose other times, or say reserve: false`, t.exchangeTimes)
+    : reserve
 }
 
 /** Convenient durations in seconds, longest first. `defaultFirst` picks one of them as its unit of time. */
@@ -156,35 +157,30 @@ const TWO_CEREMONIES_STEPS = 21
  * Returns the default times of the first exchange. The exchange normally opens three days before the
  * election. If the election opens soon, a shorter unit from `UNITS_S` replaces the day.
  *
- * The exchange is moved earlier if it or its reserve would otherwise close after `closesBy`. The move has two
+ * The exchange is moved earlier if it or its reserve would otherwise close too late to be safe. The move has two
  * conditions. Voters must keep at least a quarter of the time between now and the election to log in, and
  * trustees must still have time for a second key ceremony.
  */
-function defaultFirst(
-  fields: ExchangeFields,
-  election: ElectionDraft,
-  closesBy: number,
-  { now, parameters }: ExchangePlanContext,
-): ExchangePeriod {
+function defaultFirst({ exchange, election, safeMs, now, parameters }: Schedule): ExchangePeriod {
   const { opensAt } = election
   const unit = 1000 * (UNITS_S.find((seconds) => 6000 * seconds <= opensAt - now) ?? UNITS_S.at(-1)!)
   const length = Math.min(3_600_000, unit / 2)
   const usual = opensAt - 3 * unit
-  const latest = closesBy - roundsOf(fields) * length
+  const latest = opensAt - safeMs - roundsOf(exchange) * length
   const earliest = now + Math.max((opensAt - now) / 4, ceremoniesMs(election, parameters))
-  const canMove = fields.closesAt === undefined && latest >= earliest
+  const canMove = exchange.closesAt === undefined && latest >= earliest
   const opens = canMove ? Math.min(usual, latest) : usual
   return { opensAt: opens, closesAt: opens + length }
 }
 
 /**
  * Returns the default times of the reserve exchange. It opens a third of the way between the openings of the
- * first exchange and the election, or earlier if it would otherwise close after `closesBy`.
+ * first exchange and the election, or earlier if it would otherwise close too late to be safe.
  */
-function defaultReserve(first: ExchangePeriod, { opensAt }: ElectionDraft, closesBy: number): ExchangePeriod {
+function defaultReserve(first: ExchangePeriod, { election: { opensAt }, safeMs }: Schedule): ExchangePeriod {
   const length = first.closesAt - first.opensAt
   const usual = first.opensAt + Math.floor((opensAt - first.opensAt) / 3)
-  const latest = closesBy - length
+  const latest = opensAt - safeMs - length
   const opens = latest >= first.closesAt ? Math.min(usual, latest) : usual
   return { opensAt: opens, closesAt: opens + length }
 }
@@ -201,43 +197,24 @@ function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
 }
 
 /**
- * Adds a suggested later opening time to a plan that is too tight. A plan is too tight if its last exchange
- * closes less than `safeMs` before the election, or if its first exchange opens too soon for a second key
- * ceremony.
+ * Suggests later opening times for a plan that is too tight: its last exchange closes less than `safeMs` before the
+ * election, or its first exchange opens too soon for a second key ceremony.
  */
-function addSafeOpening(
-  plan: ExchangePlan,
-  { election, exchange }: ElectionWithExchange,
-  safeMs: number,
-  { now, parameters }: ExchangePlanContext,
-): ExchangePlan {
-  const { closesAt } = plan.reserve ?? plan.first
+function suggestOpening(
+  opensAt: number,
+  closesAt: number,
+  { election, exchange, safeMs, now, parameters }: Schedule,
+) {
   const keysMs = ceremoniesMs(election, parameters)
-  const isEarly = keysMs > 0 && plan.first.opensAt < now + keysMs
-  if (!isEarly && closesAt + safeMs <= election.opensAt) return plan
-
+  const isEarly = keysMs > 0 && opensAt < now + keysMs
+  if (!isEarly && closesAt + safeMs <= election.opensAt) return undefined
   const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
   const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
-  const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
+  const delay = (safeExchangeAt ?? opensAt) - opensAt
   // The exchanges' default times shift when the election's opening time does. They are safe if the time from
   // now until the election opens is at least twice `safeMs` and at least three times `keysMs`.
   const safeOpensAt = rounded(Math.max(closesAt + delay + safeMs, now + 2 * safeMs, now + 3 * keysMs))
-  return { ...plan, safeOpensAt, ...(safeExchangeAt !== undefined && { safeExchangeAt }) }
-}
-
-/**
- * Adds `signingMs` if slow or absent trustees would leave registrars too little time to sign the roll by
- * hand.
- */
-function addSigningTime(
-  plan: ExchangePlan,
-  election: ElectionDraft,
-  safeMs: number,
-  parameters: Parameters,
-): ExchangePlan {
-  const turnsMs = Math.max(mixingTimes(election, plan.sizes, parameters).mostMs, safeMs - EXCHANGE_SIGNING_MS)
-  const signingMs = Math.max(0, election.opensAt - (plan.reserve ?? plan.first).closesAt - turnsMs)
-  return signingMs < HAND_SIGNING_MS ? { ...plan, signingMs } : plan
+  return { safeOpensAt, safeExchangeAt }
 }
 
 function parsePeriod(
@@ -262,12 +239,12 @@ function planSizes(
   { listed, weightScale = 1 }: ExchangePlanContext,
 ): readonly PlannedExchangeSize[] {
   const { voters, weights } = fields
-  if (listed !== undefined && (voters ?? weights) !== undefined)
+  if (listed && (voters ?? weights))
     rejectDraft('"exchange": leave out voters and weights, because the list of voters has them')
 
   const scaled = (votes: number | string): bigint => BigInt(weightIn(votes, weightScale) ?? 0)
   const counts = new Map<bigint, number | undefined>()
-  if (listed !== undefined) for (const weight of listed) counts.set(weight, (counts.get(weight) ?? 0) + 1)
+  if (listed) for (const weight of listed) counts.set(weight, (counts.get(weight) ?? 0) + 1)
   else if (Array.isArray(weights)) for (const weight of weights) counts.set(scaled(weight), undefined)
   else for (const [weight, count] of Object.entries(weights ?? {})) counts.set(scaled(weight), count)
   if (voters !== undefined && counts.size > 0)
@@ -284,31 +261,25 @@ function planSizes(
       t.exchangeWeights({ count: counts.size, max: weightsMax }),
     )
 
-  return [...counts]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([weight, of]) => ({
-      weight,
-      ...(weightScale > 1 && { weightScale: BigInt(weightScale) }),
-      ...(of !== undefined && { voters: of }),
-    }))
+  return sortBy(counts, ([weight]) => Number(weight)).map(([weight, voters]) =>
+    present({ weight, weightScale: weightScale > 1 ? BigInt(weightScale) : undefined, voters }),
+  )
 }
 
-/**
- * Returns how long the trustees need to shuffle after an exchange has closed. `leastMs` applies if no
- * validator is late. `mostMs` is the worst case with honest validators.
- */
-export function mixingTimes(
-  election: Pick<ElectionDraft, 'mandatoryTrustees' | 'trusteeThreshold'>,
-  sizes: readonly PlannedExchangeSize[],
-  parameters: Parameters,
-): { readonly leastMs: number; readonly mostMs: number } {
+/** Returns how long the trustees need to shuffle after an exchange has closed, if blocks come at this pace. */
+function mixingMs(
+  { election, sizes }: Omit<SizedElection, 'exchange'>,
+  pace: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>,
+): number {
   const turns = election.mandatoryTrustees.length + election.trusteeThreshold
-  const voters = sumOf(sizes, (size) => size.voters ?? 0)
-  const { blockIntervalMs } = parameters
-  const quick = { heartbeatMs: blockIntervalMs, roundTimeoutMs: blockIntervalMs }
-  const allMs = (of: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>): number =>
-    turns * mixingTurnMs(1, voters, of)
-  return { leastMs: allMs(quick), mostMs: allMs(parameters) }
+  return (
+    turns *
+    mixingTurnMs(
+      1,
+      sumOf(sizes, ({ voters = 0 }) => voters),
+      pace,
+    )
+  )
 }
 
 /**
@@ -316,30 +287,24 @@ export function mixingTimes(
  * case, only the threshold number of trustees take part, and all others miss their turns to shuffle. Returns
  * zero if the threshold requires all trustees.
  */
-function safeRoomMs(
-  election: ElectionDraft,
-  sizes: readonly PlannedExchangeSize[],
-  parameters: Parameters,
-): number {
+function safeRoomMs({ election, sizes }: SizedElection, parameters: Parameters): number {
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
   // A trustee's turn to shuffle takes longer with more ballots.
   const largest = maxOf(sizes, ({ voters = ASSUMED_VOTERS }) => voters)
   const turnMs = mixingTurnMs(1, largest, parameters)
   // Allow for the missed turns, and for one more turn to decrypt.
-  const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS
+  const ms = mixingMs({ election, sizes }, parameters) + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS
   return Math.ceil(ms / 1000) * 1000
 }
 
-function checkRoom(
-  what: string,
-  { closesAt }: ExchangePeriod,
-  election: ElectionDraft,
-  sizes: readonly PlannedExchangeSize[],
-  parameters: Parameters,
-): string | undefined {
-  const needed = mixingTimes(election, sizes, parameters).leastMs + EXCHANGE_SIGNING_MS
-  const left = election.opensAt - closesAt
+function checkRoom(what: string, { closesAt }: ExchangePeriod, schedule: Schedule): string | undefined {
+  // The trustees need this time even if no validator is late.
+  const { blockIntervalMs } = schedule.parameters
+  const needed =
+    mixingMs(schedule, { heartbeatMs: blockIntervalMs, roundTimeoutMs: blockIntervalMs }) +
+    EXCHANGE_SIGNING_MS
+  const left = schedule.election.opensAt - closesAt
   const seconds = (ms: number): number => Math.ceil(ms / 1000)
   if (left >= needed) return undefined
   return left <= 0

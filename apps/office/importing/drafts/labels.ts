@@ -4,7 +4,7 @@
  */
 
 import type { Translations } from '../../../../client/queries/translations.ts'
-import { unique, without } from '../../../../core/base/lists.ts'
+import { indexesWhere, itemsAt, unique, without } from '../../../../core/base/lists.ts'
 import { statedMethod } from '../../../../core/election/numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -38,38 +38,36 @@ export function namesOn(list: readonly string[]): readonly string[] {
 
 /** Warns of each label that a list has twice. A language is named only if its translation causes that. */
 export function labelProblems(lists: readonly Labels[], translations: Translations = {}): readonly Problem[] {
-  return lists.flatMap((list) => {
-    const repeats = listRepeats(list.texts)
+  return lists.flatMap(({ kind, question = 0, texts: originals }) => {
+    const warnOf = (labels: readonly string[], language = ''): readonly Problem[] =>
+      unique(labels.map(oneLine)).map((text) => ({
+        code: 'label-twice',
+        message: say.publish.labelTwice({
+          kind,
+          number: question + 1,
+          language,
+          isTranslated: language !== '',
+          text,
+        }),
+      }))
+    const repeats = listRepeats(originals)
     const translated = Object.entries(translations).flatMap(([language, pairs]) => {
-      const texts = list.texts.map((text) => (Object.hasOwn(pairs, text) ? pairs[text]! : text))
-      const added = without(listRepeats(texts), repeats)
-      return problemsAt(added, { ...list, texts }, language)
+      const texts = originals.map((text) => (Object.hasOwn(pairs, text) ? pairs[text]! : text))
+      return warnOf(itemsAt(texts, without(listRepeats(texts), repeats)), language)
     })
-    return [...problemsAt(repeats, list), ...translated]
+    return [...warnOf(itemsAt(originals, repeats)), ...translated]
   })
-}
-
-function problemsAt(
-  places: readonly number[],
-  { kind, question = 0, texts }: Labels,
-  language = '',
-): readonly Problem[] {
-  const where = { kind, number: question + 1, language, isTranslated: language !== '' }
-  return unique(places.map((i) => oneLine(texts[i]!))).map((text) => ({
-    code: 'label-twice',
-    message: say.publish.labelTwice({ ...where, text }),
-  }))
 }
 
 /** Finds a text that looks like an earlier one, on the voters' page or on the letter. */
 export function findLookalike(texts: readonly string[]): string | undefined {
-  return listRepeats(texts).map((i) => texts[i])[0]
+  return itemsAt(texts, listRepeats(texts))[0]
 }
 
 function listRepeats(texts: readonly string[]): readonly number[] {
   const shown = texts.map(visibleKey)
   const printed = texts.map(printable).map(visibleKey)
-  return [...texts.keys()].filter((i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)
+  return indexesWhere(texts, (_, i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)
 }
 
 /** Returns a key that texts share if they differ only in case, spacing or invisible characters. */

@@ -4,13 +4,11 @@
  */
 
 import * as z from 'zod'
-import { bigEndian, utf8 } from '../../../../core/base/bytes.ts'
+import { collect } from '../../../../core/base/lists.ts'
 import type { CodedError, Result } from '../../../../core/base/result.ts'
 import { isObject } from '../../../../core/base/unknown.ts'
-import { sha256 } from '../../../../core/crypto/hash.ts'
 import { CHOOSERS, choicesIn } from '../../../../core/election/rules/choice.ts'
 import type { PaperSeries } from '../../../../core/election/rules/provisions.ts'
-import { base58Digits } from '../../../../core/election/voters/base58.ts'
 import { MAX_TICKETS } from '../../../../core/election/voters/log-in.ts'
 import { type AccompaniedDraft, companionOf } from '../../../../core/ledger/record/companion.ts'
 import { enrolledUuids, memberUuid, seriesId } from '../../../../core/ledger/record/series.ts'
@@ -21,6 +19,7 @@ import { hasCodes } from './default-terms.ts'
 import { rejectDraft, requireDraftFile, requirePart } from './draft-field.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
 import { checkEligible } from './eligible.ts'
+import { hashToUuid } from './exchange-drafts.ts'
 import { checkSpares, isNo } from './provisions.ts'
 import { PAPERS } from './schema.ts'
 import { selectTranslations, shortTexts } from './translations.ts'
@@ -73,47 +72,40 @@ export function planPapers(
   context: DraftFileContext,
   written: unknown = json,
 ): Planned<PlannedPapers> {
-  return catchRejection(() => draftPapers(json, origin, context, written))
-}
+  return catchRejection(() => {
+    const parsed = requireDraftFile(FILE, json)
+    const { name, papers, translations } = parsed
+    const untranslated = splitPapers(parsed)
+    const alone = untranslated.map((file) => readPaper(file, context))
 
-function draftPapers(
-  json: unknown,
-  origin: SeriesOrigin,
-  context: DraftFileContext,
-  written: unknown,
-): PlannedPapers {
-  const parsed = requireDraftFile(FILE, json)
-  const { name, papers, translations } = parsed
-  const untranslated = splitPapers(parsed)
-  const alone = untranslated.map((file) => readPaper(file, context))
+    const texts = untranslated.map((file, i) => new Set([name, ...listTexts(file, alone[i]!)]))
+    const originals = Object.values(translations ?? {}).flatMap(Object.keys)
+    const stray = originals.find((original) => !texts.some((paperTexts) => paperTexts.has(original)))
+    if (stray !== undefined)
+      rejectDraft(`"translations": no ballot paper has the text "${stray}"; correct or remove it`)
+    const files = untranslated.map((file, i) => ({
+      ...file,
+      translations: selectTranslations(texts[i]!, translations),
+    }))
 
-  const texts = untranslated.map((file, i) => new Set([name, ...listTexts(file, alone[i]!)]))
-  const originals = Object.values(translations ?? {}).flatMap(Object.keys)
-  const stray = originals.find((original) => !texts.some((paperTexts) => paperTexts.has(original)))
-  if (stray !== undefined)
-    rejectDraft(`"translations": no ballot paper has the text "${stray}"; correct or remove it`)
-  const files = untranslated.map((file, i) => ({
-    ...file,
-    translations: selectTranslations(texts[i]!, translations),
-  }))
+    const first = alone[0]!
+    const series: PaperSeries = {
+      kind: 'papers',
+      name,
+      nonce: deriveNonce(FILE.parse(written), first, context),
+      papers: papers.map(({ name }) => name),
+      audiences: papers.map((paper) => paper.for?.[0] ?? null),
+    }
 
-  const first = alone[0]!
-  const series: PaperSeries = {
-    kind: 'papers',
-    name,
-    nonce: deriveNonce(FILE.parse(written), first, context),
-    papers: papers.map(({ name }) => name),
-    audiences: papers.map((paper) => paper.for?.[0] ?? null),
-  }
-
-  const id = seriesId(origin.networkId, origin.administrator, first, series)
-  const drafts = files.map((file, i) =>
-    readPaper(file, { ...context, series, newUuid: () => memberUuid(id, i) }),
-  )
-  if (!hasCodes(parsed)) checkLogIns(id, series, drafts)
-  else if (choicesIn(series).length > 0)
-    rejectDraft('"for": voters choose a paper when they log in; add logIn: true')
-  return { id, series, drafts, files }
+    const id = seriesId(origin.networkId, origin.administrator, first, series)
+    const drafts = files.map((file, i) =>
+      readPaper(file, { ...context, series, newUuid: () => memberUuid(id, i) }),
+    )
+    if (!hasCodes(parsed)) checkLogIns(id, series, drafts)
+    else if (choicesIn(series).length > 0)
+      rejectDraft('"for": voters choose a paper when they log in; add logIn: true')
+    return { id, series, drafts, files }
+  })
 }
 
 function checkLogIns(id: string, series: PaperSeries, drafts: readonly AccompaniedDraft[]): void {
@@ -159,8 +151,7 @@ function deriveNonce(file: PapersFile, first: AccompaniedDraft, context: DraftFi
   // A file that is incomplete without its defaults has no companions.
   const read = catchRejection(() => splitPapers(file).map((paper) => readPaper(paper, context)))
   const companions = read.ok ? read.value.filter((draft) => draft.files).map((draft) => draft.companion) : []
-  const content = JSON.stringify([file, first.opensAt, first.closesAt, ...companions])
-  return base58Digits(bigEndian(sha256(utf8(content))), NONCE_LENGTH)
+  return hashToUuid(JSON.stringify([file, first.opensAt, first.closesAt, ...companions]), NONCE_LENGTH)
 }
 
 function readPaper(file: { readonly name: string }, context: DraftFileContext): AccompaniedDraft {
@@ -171,9 +162,6 @@ function listTexts(
   { description = '' }: { readonly description?: string | undefined },
   draft: AccompaniedDraft,
 ): readonly string[] {
-  const statements =
-    bookletIn(draft)
-      ?.profiles.flat()
-      .flatMap(({ statement }) => statement ?? []) ?? []
+  const statements = collect(bookletIn(draft)?.profiles.flat() ?? [], ({ statement }) => statement)
   return [...shortTexts({ ...draft, description }, companionOf({ ...draft, draft })), ...statements]
 }

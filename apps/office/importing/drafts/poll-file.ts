@@ -67,7 +67,7 @@ export function readPollDraft(
     )
     const names: PollNames = { poll: common.name, electorates: stated.map(({ name }) => name) }
     const fault = pollFault(names)
-    if (fault !== undefined) rejectDraft(`"electorates": ${fault}`)
+    if (fault) rejectDraft(`"electorates": ${fault}`)
 
     const drafts = stated.map(({ name, ...fields }) =>
       requirePart(`electorate "${name}"`, readDraft({ ...common, ...fields }, context)),

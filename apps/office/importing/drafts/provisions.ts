@@ -171,17 +171,15 @@ export function paperLocationOf(file: {
 }
 
 function isSet(file: WrittenProvisions, field: Field): boolean {
-  const value = String(file[field] ?? false)
-  if (isYes(value)) return true
-  return isNo(value) ? false : throwJsonError(`"${field}"`, 'must be true or false')
+  const value = file[field] ?? false
+  return isYes(value) || isNo(value) ? isYes(value) : throwJsonError(`"${field}"`, 'must be true or false')
 }
 
 function parseClosingRange(
   file: WrittenProvisions,
-  times: Times,
+  { opensAt, closesAt, now }: Times,
   draft: DraftField,
 ): ClosingRange | undefined {
-  const { opensAt, closesAt, now } = times
   const timeOf = (name: Field): number | undefined =>
     isNo(file[name] ?? false) ? closesAt : timeIn(String(file[name]), now, file.timeZone, draft.at(name))
   const earliest = timeOf('earliestClosing')
@@ -190,7 +188,9 @@ function parseClosingRange(
   if (earliest > closesAt || earliest <= opensAt) draft.at('earliestClosing').note('earliest-invalid')
   if (latest < closesAt) draft.at('latestClosing').note('latest-invalid')
 
-  const reopenMs = parseReopenTime(file.reopenWithin ?? '0s')
+  const reopenMs = parseDuration(file.reopenWithin ?? '0s') ?? Infinity
+  if (reopenMs > MAX_REOPEN_MS)
+    throwJsonError('"reopenWithin"', 'must be a duration of at most a week, such as 90m, 2h or 1d')
   if (reopenMs > 0 && latest === closesAt)
     draft.at('latestClosing').refuse('reopening-invalid', 'reopenWithin needs a latestClosing after closesAt')
   if (file.leastVoters !== undefined && earliest === closesAt)
@@ -224,11 +224,4 @@ function parseDuration(written: unknown): number | undefined {
 export function writtenDuration(ms: number, unit: 'm' | 'h' = 'h'): string {
   const size = unit === 'h' ? 3_600_000 : 60_000
   return ms % size === 0 ? `${ms / size}${unit}` : `${Math.ceil(ms / 1000)}s`
-}
-
-function parseReopenTime(written: unknown): number {
-  const ms = parseDuration(written) ?? Infinity
-  return ms <= MAX_REOPEN_MS
-    ? ms
-    : throwJsonError('"reopenWithin"', 'must be a duration of at most a week, such as 90m, 2h or 1d')
 }

@@ -16,12 +16,7 @@ import { present } from '../../../../core/base/present.ts'
 import { isObject } from '../../../../core/base/unknown.ts'
 import { parseAnyQuestions } from '../../../../core/election/formats/questions-json.ts'
 import { methodExtra, statedMethod } from '../../../../core/election/numbers/stated-method.ts'
-import {
-  type AnyQuestion,
-  isLists,
-  isNumbers,
-  type NumbersQuestion,
-} from '../../../../core/election/question-types.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
 import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/limits.ts'
 import { nameKey } from '../voters/names.ts'
 import type { DraftField } from './draft-field.ts'
@@ -73,14 +68,14 @@ function toBeleniosForm(question: unknown, field: DraftField): object | string |
   }
 
   if ('min' in question) return field.note('lists-need-candidate')
-  const read = LISTS.safeParse(question)
-  if (!read.success) return describeIssue(read.error)
-  if (read.data.blank) return field.note('lists-need-candidate')
-  const empty = read.data.lists.findIndex(({ candidates }) => candidates.length === 0)
+  const { data, error } = LISTS.safeParse(question)
+  if (error) return describeIssue(error)
+  if (data.blank) return field.note('lists-need-candidate')
+  const answers = data.lists.map(({ name, candidates }) => [name, ...candidates])
+  const empty = answers.findIndex(({ length }) => length === 1)
   if (empty >= 0) return field.at('lists', empty).note('lists-need-candidate')
-  if (read.data.lists.length < 2) return field.note('answers-few', { number: numberOf(field) })
-  const answers = read.data.lists.map(({ name, candidates }) => [name, ...candidates])
-  return { type: 'Lists', value: { answers, question: read.data.question } }
+  if (answers.length < 2) return field.note('answers-few', { number: numberOf(field) })
+  return { type: 'Lists', value: { answers, question: data.question } }
 }
 
 /** Checks a number of choices or seats against the answers. The question's schema reports a missing field. */
@@ -88,10 +83,11 @@ function checkCount(question: object, key: 'min' | 'max' | 'seats', min: number,
   const { answers, [key]: count } = question as Readonly<Record<string, unknown>>
   if (count === undefined || !Array.isArray(answers) || answers.length === 0) return true
 
-  if (!Number.isInteger(count) || Number(count) < min) field.at(key).note('count-invalid', { min })
+  const at = field.at(key)
+  if (!Number.isInteger(count) || Number(count) < min) at.note('count-invalid', { min })
   else if (Number(count) > answers.length)
-    field.at(key).note('count-high', { count: Number(count), answers: answers.length })
-  return field.at(key).isValid
+    at.note('count-high', { count: count as number, answers: answers.length })
+  return at.isValid
 }
 
 function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): object | string | undefined {
@@ -110,19 +106,15 @@ function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): obje
     return `the method ${method} fills one seat; for ${seats} seats, use stv or scottish-stv`
   if (lot && tieOrder) return 'it has both "lot" and "tieOrder"; keep one of them'
 
-  const order = tieOrder && checkTieOrder(tieOrder, field, answers)
-  const settings = {
+  const settings = present({
     answers: answers.length,
-    ...present({
-      seats,
-      most: method === 'score' ? (points ?? SCORE_POINTS) : undefined,
-      looksBack: ties && true,
-      tieOrder: order,
-    }),
-  }
+    seats,
+    most: method === 'score' ? (points ?? SCORE_POINTS) : undefined,
+    looksBack: ties && true,
+    tieOrder: tieOrder && checkTieOrder(tieOrder, field, answers),
+  })
   const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank, ...(lot && { hasLot: lot }) })
-  const draft: NumbersQuestion = { type: 'NonHomomorphic', question, answers, extra }
-  if (statedMethod(draft) === undefined)
+  if (!statedMethod({ type: 'NonHomomorphic', question, answers, extra }))
     return `the method ${method} does not have these seats, points or rules for ties`
   return { type: 'NonHomomorphic', value: { answers, question }, extra: JSON.parse(extra) as unknown }
 }
@@ -136,7 +128,7 @@ function describeIssue({ issues }: z.ZodError): string {
   const fault = /received (?:undefined|null)$/.test(message)
     ? `"${fieldPath}" is missing`
     : `"${fieldPath}": ${message}`
-  if (unknown === undefined) return fault
+  if (!unknown) return fault
   return `unknown field "${unknown.keys[0]}"${issue ? `, and ${fault}` : ''}; the reference of drafts lists all fields`
 }
 
@@ -184,7 +176,7 @@ function checkAnswer(name: string, number: string, seen: Map<string, string>, fi
   const question = numberOf(field)
   const first = seen.get(nameKey(name))
   if (name.trim() === '') field.note('answer-empty', { question, answer: number })
-  else if (first !== undefined) field.note('answers-same', { question, first, second: number })
+  else if (first) field.note('answers-same', { question, first, second: number })
   else seen.set(nameKey(name), number)
   checkText(name, field)
 }

@@ -33,7 +33,7 @@ export function questionsError(
 ): { readonly question: number; readonly words: TranslatableMessage } | undefined {
   for (const [question, { answers }] of questions.entries()) {
     const soFar = questions.slice(0, question + 1)
-    if (returnLinesError(soFar) !== undefined)
+    if (returnLinesError(soFar))
       return { question, words: say.returnCodes.questions({ most: MAX_RETURN_LINES }) }
     const twin = findLookalike(soFar.map((earlier) => earlier.question)) ?? findLookalike(answers.flat())
     if (twin !== undefined) return { question, words: say.returnCodes.equal({ text: twin }) }

@@ -120,7 +120,7 @@ export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestion
     ...(scale > 1 && { weightScale: scale }),
   }
 
-  if (questions === undefined || !draft.isValid) return undefined
+  if (!questions || !draft.isValid) return undefined
   const encoded = questions.map((asked, i) => {
     const ballot = json.questions![i]!.ballot as BudgetBallot | undefined
     return ballot ? buildBudgetQuestion(asked.question, ballot) : asked
@@ -142,11 +142,10 @@ export function splitRule(written: unknown): { readonly question: unknown; reado
   if (!isFields(written)) return { question: written, rule: {} }
   const isForLists = 'lists' in written || APPORTIONMENTS.some((method) => method === written.method)
   const keys = 'method' in written && !isForLists ? ['mistakes'] : Object.keys(RULE)
-  const entries = Object.entries(written)
-  return {
-    question: Object.fromEntries(entries.filter(([key]) => !keys.includes(key))),
-    rule: Object.fromEntries(entries.filter(([key]) => keys.includes(key))),
-  }
+  const { question = [], rule = [] } = Object.groupBy(Object.entries(written), ([key]) =>
+    keys.includes(key) ? 'rule' : 'question',
+  )
+  return { question: Object.fromEntries(question), rule: Object.fromEntries(rule) }
 }
 
 export function isFields(json: unknown): json is Fields {
@@ -156,6 +155,9 @@ export function isFields(json: unknown): json is Fields {
 /** The question to which a rule belongs. */
 interface Asked {
   readonly kind: QuestionRule['kind']
+  /** The written fields of the rule, and their place in the draft. */
+  readonly fields: Fields
+  readonly field: DraftField
   readonly question: AnyQuestion
   /** The names of the answers or lists. */
   readonly names: readonly string[]
@@ -181,19 +183,27 @@ function parseRule(
   if (stray !== undefined)
     throwJsonError(where, `"${stray}" does not fit this rule, which has ${known.join(', ')}`)
   const missing = needed.find((key) => fields[key] === undefined)
-  if (missing !== undefined)
-    throwJsonError(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
+  if (missing) throwJsonError(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
 
   const names = isLists(question) ? question.answers.map(([list = '']) => list) : question.answers.flat()
-  const asked = { kind, question, names, cannotWin: parseCannotWin(fields, field.at('cannotWin'), names) }
+  const asked = {
+    kind,
+    question,
+    names,
+    fields,
+    field,
+    cannotWin: parseCannotWin(fields, field.at('cannotWin'), names),
+  }
   switch (kind) {
     case 'motion':
       if ('max' in question && question.max !== 1) field.at('max').note('motion-max')
-      return { kind, ...parseMotion(fields, field, asked) }
+      return { kind, ...parseMotion(asked) }
     case 'seats':
-      return { kind, ...parseSeats(fields, field, asked) }
+      if (Array.isArray(fields.majority))
+        throwJsonError(`${where}, majority`, 'only a motion can have a list of them')
+      return { kind, ...parseSeats(asked, 'majority') }
     case 'lists':
-      return { kind, ...parseLists(fields, field, asked), ...parseContest(fields, field, asked) }
+      return { kind, ...parseLists(asked), ...parseSeats(asked, 'threshold') }
     case 'budget': {
       const { min, max } = written.question as Fields
       const rule = parseBudget({ ...fields, min, max }, field, {
@@ -201,7 +211,7 @@ function parseRule(
         question: question as Question,
         scale,
       })
-      return { ...rule, ...parseContest(fields, field, asked, rule.costs) }
+      return { ...rule, cannotWin: asked.cannotWin, ...parseTies(asked, rule.costs) }
     }
     case 'ranked':
       return { kind, ...fields }
@@ -221,7 +231,11 @@ function chooseKind(fields: Fields, where: string, question: AnyQuestion): keyof
   )
 }
 
-function parseMotion({ motion, majority }: Fields, field: DraftField, asked: Asked): Fields {
+function parseMotion(asked: Asked): Fields {
+  const {
+    fields: { motion, majority },
+    field,
+  } = asked
   const { where } = field.at('motion')
   if (!isFields(motion)) throwJsonError(where, `must name two answers, such as ${EXAMPLES.motion}`)
   const sides = object(motion, where, ['for', 'against'])
@@ -242,9 +256,9 @@ function parseMotion({ motion, majority }: Fields, field: DraftField, asked: Ask
 function parseMajority(written: unknown, field: DraftField, asked: Asked): Majority | undefined {
   const read = asked.kind === 'lists' ? requireThreshold : requireMajority
   const majority = field.read((where) => read(written, where), 'share-invalid')
-  if (majority === undefined) return undefined
+  if (!majority) return undefined
   const code = baseError(majority.base, asked, asked.question)
-  if (code !== undefined) return field.refuse(code, `${BASE_ERRORS[code]}${REMEDIES[code]}`)
+  if (code) return field.refuse(code, `${BASE_ERRORS[code]}${REMEDIES[code]}`)
   checkParts(baseOf(majority.base, asked.kind), field, asked)
   return majority
 }
@@ -278,23 +292,19 @@ function parseCannotWin(fields: Fields, field: DraftField, names: readonly strin
   return answers.size === 0 ? undefined : [...answers]
 }
 
-function parseSeatCount({ seats }: Fields, field: DraftField): number | undefined {
-  return field.at('seats').read(whole(seats, 1, MAX_SEATS), 'seats-invalid', { max: MAX_SEATS })
-}
-
-function parseSeats(fields: Fields, field: DraftField, asked: Asked): Fields {
-  if (Array.isArray(fields.majority))
-    throwJsonError(`${field.where}, majority`, 'only a motion can have a list of them')
+/** Reads the seats, the share that a winner needs, and the order of ties. */
+function parseSeats(asked: Asked, share: 'majority' | 'threshold'): Fields {
+  const { fields, field, cannotWin } = asked
   return {
-    seats: parseSeatCount(fields, field),
-    ...('majority' in fields && { majority: parseMajority(fields.majority, field.at('majority'), asked) }),
-    ...parseContest(fields, field, asked),
+    seats: field.at('seats').read(whole(fields.seats, 1, MAX_SEATS), 'seats-invalid', { max: MAX_SEATS }),
+    ...(share in fields && { [share]: parseMajority(fields[share], field.at(share), asked) }),
+    cannotWin,
+    ...parseTies(asked),
   }
 }
 
-function parseLists(fields: Fields, field: DraftField, asked: Asked): Fields {
-  const hasCandidates = isLists(asked.question)
-  const { where } = field
+function parseLists({ fields, field: { where }, question }: Asked): Fields {
+  const hasCandidates = isLists(question)
   const { method, candidates = 'list-order', unfilled = 'stay-empty' } = fields
   if (hasCandidates && fields.candidates === undefined)
     throwJsonError(
@@ -303,27 +313,10 @@ function parseLists(fields: Fields, field: DraftField, asked: Asked): Fields {
     )
   if (!hasCandidates && ('candidates' in fields || 'unfilled' in fields))
     throwJsonError(where, '"candidates" and "unfilled" need a question with "lists" instead of "answers"')
-  return {
-    seats: parseSeatCount(fields, field),
-    method,
-    candidates,
-    unfilled,
-    ...('threshold' in fields && {
-      threshold: parseMajority(fields.threshold, field.at('threshold'), asked),
-    }),
-  }
+  return { method, candidates, unfilled }
 }
 
-function parseContest(fields: Fields, field: DraftField, asked: Asked, costs?: readonly number[]): Fields {
-  return { cannotWin: asked.cannotWin, ...parseTies(fields, field, asked, costs) }
-}
-
-function parseTies(
-  fields: Fields,
-  field: DraftField,
-  { names, cannotWin = [] }: Asked,
-  costs?: readonly number[],
-): Fields {
+function parseTies({ fields, field, names, cannotWin = [] }: Asked, costs?: readonly number[]): Fields {
   const { where } = field
   const { ties = 'open', tieOrder } = fields
   if (tieOrder !== undefined) {
@@ -345,11 +338,9 @@ function parseEligible(written: unknown, quorum: unknown, field: DraftField, sca
     if ('weight' in stated) return votes(stated.weight, people ?? 1, scale)(where)
     if (scale > 1)
       throwJsonError(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
-    if (splitPhrase(quorum).ending !== QUORUM_WORDS.share.weights) return people
-    return throwJsonError(
-      where,
-      'the quorum counts weights, so state their sum too: {people: 240, weight: 900}',
-    )
+    if (splitPhrase(quorum).ending === QUORUM_WORDS.share.weights)
+      throwJsonError(where, 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
+    return people
   }
   return { people, weight: field.at('weight').read(weightOf, 'weight-invalid') }
 }

@@ -24,13 +24,21 @@ function readAs<Read, Written>(
   return read.meta({ written }) as z.ZodType<Read, Written>
 }
 
-/** Lets any value pass, because the field's reader checks it and says how to correct it. */
-function typed<Written>(written: z.ZodType<unknown, Written>): z.ZodType<unknown, Written> {
-  return readAs(z.unknown(), written)
-}
-
 function optional<Schema extends z.ZodType>(schema: Schema, description: string): z.ZodOptional<Schema> {
   return schema.optional().describe(description)
+}
+
+function text(description: string) {
+  return optional(z.string(), description)
+}
+
+/** An optional field that lets any value pass, because its reader checks it and says how to correct it. */
+function checked<Written>(written: z.ZodType<unknown, Written>, description: string) {
+  return optional(readAs(z.unknown(), written), description)
+}
+
+function flag(description: string) {
+  return checked(FLAG, description)
 }
 
 /** Gives an object its released name in the JSON Schema, and a section in the reference. */
@@ -40,7 +48,8 @@ function named<Schema extends z.ZodType>(name: string, schema: Schema, descripti
 
 /** A name. An editor takes the answers 2027 and True for a number and a boolean, but psephos does not. */
 const TEXT = readAs(z.string(), z.union([z.boolean(), z.string(), z.number()]))
-const NUMERAL = z.union([z.string(), z.number()])
+const POSITIVE = z.int().min(1)
+const NUMERAL = z.string().or(z.number())
 const FLAG = readAs(z.boolean(), z.union([z.boolean(), z.enum(['no', 'yes'])]))
 const ANY_FIELDS = z.record(z.string(), z.unknown())
 
@@ -68,7 +77,7 @@ const PRESENTATION = {
     "Gives each voter another order. Ballots, results and `--answers` keep the draft's order.",
   ),
   document: optional(
-    z.union([z.string(), DOCUMENT]),
+    z.string().or(DOCUMENT),
     'The path of a PDF file of at most 4 MB. Voters get it only as a download.',
   ),
 }
@@ -82,19 +91,18 @@ const WORDING = {
 
 const SEATS = {
   seats: optional(
-    z.int().min(1),
+    POSITIVE,
     'The number of seats. Without a `method`, the answers with the most votes take them.',
   ),
   method: optional(
     z.enum(APPORTIONMENTS),
     'How lists share the seats. In a question with `answers`, each answer is then a list.',
   ),
-  threshold: optional(
-    z.string(),
+  threshold: text(
     'The share that a list needs for any seat, such as `at least 5%`. It can end like a `majority`.',
   ),
   cannotWin: optional(
-    z.union([TEXT, z.array(TEXT)]),
+    TEXT.or(z.array(TEXT)),
     'Answers that never win, such as Abstain. Their votes are abstentions.',
   ),
   ties: optional(
@@ -144,9 +152,9 @@ export const PROJECT_COLUMNS = z.strictObject({
 
 export const PROJECT_FILE = z.strictObject({
   file: z.string().describe('The path of a workbook, a CSV file or a `.pb` file.'),
-  sheet: optional(z.string(), 'The sheet, if several have projects.'),
-  encoding: optional(z.string(), 'The encoding of a text file, such as `windows-1250`.'),
-  thousands: optional(typed(FLAG), 'The sign in a cost such as `12.500` separates thousands.'),
+  sheet: text('The sheet, if several have projects.'),
+  encoding: text('The encoding of a text file, such as `windows-1250`.'),
+  thousands: flag('The sign in a cost such as `12.500` separates thousands.'),
   columns: optional(
     named('ProjectColumns', PROJECT_COLUMNS),
     'The headings of the columns, if they are unusual.',
@@ -165,7 +173,7 @@ export const CITY_BUDGET = z.strictObject({
     'How voters mark projects. With `points`, `min` and `max` count points. `approvals` are ticks on public ' +
       'ballots. Default: `ticks`.',
   ),
-  maxPerProject: optional(z.int().min(1), 'The most points for one project. Default: `max`.'),
+  maxPerProject: optional(POSITIVE, 'The most points for one project. Default: `max`.'),
   placeValues: optional(z.array(z.int()), 'For `ranks`, the votes that each place gives: `[3, 2, 1]`.'),
   publicBallots: optional(
     FLAG,
@@ -197,7 +205,7 @@ const MOTION_OR_BUDGET = {
     'Makes the question a motion, which needs a `majority` and `max: 1`. Other answers are abstentions.',
   ),
   majority: optional(
-    z.union([z.string(), z.array(z.string())]),
+    z.string().or(z.array(z.string())),
     'What a motion or each winner needs: `more than` or `at least`, a fraction or an exact percentage, and ' +
       '`of valid votes`, `of all ballots` or `of eligible voters`. Valid votes can be followed by `per seat`, ' +
       '`plus blank ballots`, `plus invalid ballots` and `plus abstentions`. A motion can have several majorities.',
@@ -208,7 +216,7 @@ const MOTION_OR_BUDGET = {
       'separators and a currency sign, unless they have two meanings, as `12.500` has. It needs ' +
       '`currency`, `costs` and `tooCostly`.',
   ),
-  currency: optional(z.string(), 'The currency of the budget, such as `EUR`.'),
+  currency: text('The currency of the budget, such as `EUR`.'),
   costs: optional(
     z.union([z.record(z.string(), NUMERAL), z.array(NUMERAL)]),
     'The cost of each project, by name or in the order of the answers.',
@@ -241,10 +249,10 @@ export const RANKED = z.strictObject({
   method: z
     .enum(METHODS, { error: `a method is one of ${[...METHODS, ...APPORTIONMENTS].join(', ')}` })
     .describe('The counting method. `psephos count --help` explains each.'),
-  seats: optional(z.int().min(1), 'The number of seats, which `stv` and `scottish-stv` need.'),
+  seats: optional(POSITIVE, 'The number of seats, which `stv` and `scottish-stv` need.'),
   grades: optional(z.array(TEXT).meta({ minItems: 2 }), 'For majority judgment, the grades, best first.'),
   points: optional(
-    z.int().min(1).max(255),
+    POSITIVE.max(255),
     'For `score`, the most points that a voter can give an answer. Default: 10.',
   ),
   ties: optional(
@@ -313,17 +321,13 @@ const QUESTION = z.union([
 ])
 
 export const EXCHANGE_TIMES = z.strictObject({
-  opensAt: optional(
-    z.string(),
+  opensAt: text(
     'When the exchange opens. Default: up to three days before the election, and for the reserve a day later.',
   ),
-  closesAt: optional(
-    z.string(),
-    'When it closes. The default is at most an hour later, which only suits log-ins.',
-  ),
+  closesAt: text('When it closes. The default is at most an hour later, which only suits log-ins.'),
 })
 
-const VOTERS = z.int().min(1).max(MAX_VOTERS)
+const VOTERS = POSITIVE.max(MAX_VOTERS)
 const VOTES = z.string().regex(/^\d+(?:[.,/]\d+)?$/)
 const WEIGHT = z.union([z.number().positive().max(Number(MAX_TOTAL_WEIGHT)), VOTES])
 
@@ -341,93 +345,82 @@ export const EXCHANGE_SIZE = z.strictObject({
 export const EXCHANGE = EXCHANGE_TIMES.extend({
   ...EXCHANGE_SIZE.shape,
   reserve: optional(
-    z.union([FLAG, named('ExchangeTimes', EXCHANGE_TIMES)]),
+    FLAG.or(named('ExchangeTimes', EXCHANGE_TIMES)),
     'A second exchange, in case the first is abandoned. `false` drafts none.',
   ),
 })
 
 /** The provisions that are either on or off. The ledger, the copies and the desk's form use the same names. */
 const SWITCHES = {
-  withdrawals: optional(typed(FLAG), 'Candidates can withdraw.'),
-  oneBallot: optional(
-    typed(FLAG),
-    "A code's first ballot is final. A coerced voter then cannot vote again with it.",
-  ),
+  withdrawals: flag('Candidates can withdraw.'),
+  oneBallot: flag("A code's first ballot is final. A coerced voter then cannot vote again with it."),
 }
 export const SWITCH_NAMES = z.object(SWITCHES).keyof().options
 
 /** The fields that say what registrars may change, and how the election ends. */
 export const PROVISIONS = {
-  earliestClosing: optional(
-    typed(z.string()),
+  earliestClosing: checked(
+    z.string(),
     'The earliest time to which registrars can move the closing. Default: `closesAt`.',
   ),
-  latestClosing: optional(
-    typed(z.union([z.string(), z.literal(false)])),
+  latestClosing: checked(
+    z.string().or(z.literal(false)),
     'The latest time to which registrars can move the closing. With `false`, voting cannot reopen after an ' +
       'outage. Default: a day after `closesAt`.',
   ),
-  reopenWithin: optional(
-    typed(z.string()),
+  reopenWithin: checked(
+    z.string(),
     'How long after a standstill the count waits, so that registrars can reopen: such as `2h`, at most `7d`. ' +
       'Default: `releaseWithin`.',
   ),
-  leastVoters: optional(
-    typed(z.int().min(3)),
-    'How many ballots must count before an early closing. Default: 10.',
-  ),
-  spares: optional(
-    typed(z.int().min(0)),
+  leastVoters: checked(z.int().min(3), 'How many ballots must count before an early closing. Default: 10.'),
+  spares: checked(
+    z.int().min(0),
     'The greatest number of spare codes. With 0, a lost letter cannot be replaced. Default: the limit of 2,000, ' +
       'with which the roll gets one for 20 voters, and at least 5. Exchanges and log-ins have none.',
   ),
   ...SWITCHES,
-  returnCodes: optional(
-    typed(FLAG),
+  returnCodes: flag(
     'Letters have check numbers, with which voters notice a device that cheats. It includes `oneBallot`, and ' +
       'needs `spares` or `paper`.',
   ),
-  votingOnPaper: optional(typed(FLAG), 'Deprecated: write `paper`.'),
-  paper: optional(
-    typed(FLAG),
+  votingOnPaper: flag('Deprecated: write `paper`.'),
+  paper: flag(
     'With `true`, the result needs paper totals, even if they are zero. With `false`, the ledger takes no ' +
       'strikes and no paper totals. Default: `true` with a `paperPlace`, and otherwise both are possible.',
   ),
-  release: optional(
-    typed(FLAG),
+  release: flag(
     'The count waits until the registrars release it. Default: as `paper`, but true in the copy of a ballot ' +
       'paper or of an election with a revoked code. With protocol version 6, also for a poll or unequal weights.',
   ),
-  reconcile: optional(
-    typed(FLAG),
+  reconcile: flag(
     'The release needs agreed paper totals, and no deadline begins the count. Default: `true` with `paper`, ' +
       'unless the draft has `releaseWithin` or `release: false`.',
   ),
-  releaseWithin: optional(
-    typed(z.string()),
+  releaseWithin: checked(
+    z.string(),
     'How long the count waits at most while the network runs: up to `90d`. Default: `1d`. With protocol version 6, `7d` for a poll or unequal weights.',
   ),
-  countWithin: optional(
-    typed(z.string()),
+  countWithin: checked(
+    z.string(),
     'How long the count may take before it fails: up to `90d`. Default: `30d`.',
   ),
-  keepDays: optional(
-    typed(z.int().min(1)),
+  keepDays: checked(
+    POSITIVE,
     'For how many days after the end the records must be kept. Registrars cannot dispose of them earlier, and ' +
       'nothing is deleted by itself. It needs protocol version 7.',
   ),
-  leastBallots: optional(
-    typed(z.int().min(1)),
+  leastBallots: checked(
+    POSITIVE,
     'The fewest online ballots that are counted without an acceptance of the registrars. Commands and desk ' +
       'refuse a shorter roll, unless `paper` is `true`. 1 means `countEveryBallot`. Default: 3.',
   ),
-  countEveryBallot: optional(
-    typed(FLAG),
+  countEveryBallot: flag(
     'Every ballot is counted, even if the result then shows how somebody voted. Letters, e-mails and the ' +
       "voters' page say so. Otherwise a part of the result with fewer than ten ballots stays sealed.",
   ),
-  maker: optional(
-    typed(z.union([z.boolean(), z.string()])),
+  maker: checked(
+    z.boolean().or(z.string()),
     'The only registrar who may make the codes, or `true` for the printer. With `false`, any registrar may. ' +
       'Default: `true` if there are several registrars. Exchanges and log-ins have no maker.',
   ),
@@ -439,16 +432,16 @@ const TRUSTEE = z.union([z.string(), SHORT_CARD, z.looseObject({ office: z.liter
     'a trustee is a name that the network knows (psephos governance show), or a card {"name": ' +
     '"...", "publicKey": "..."}',
 })
-const TRUSTEES = z.array(readAs(TRUSTEE, z.union([z.string(), ANY_FIELDS])))
+const TRUSTEES = z.array(readAs(TRUSTEE, z.string().or(ANY_FIELDS)))
 
 const ELIGIBLE = z.strictObject({
   people: z.int().describe('The number of people.'),
   weight: NUMERAL.describe('The sum of their weights.'),
 })
-const DESCRIPTION = optional(z.string(), 'The text that introduces the election.')
+const DESCRIPTION = text('The text that introduces the election.')
 
 export const ELECTION = z.strictObject({
-  uuid: optional(z.string(), 'The id of the election: 14 or more base58 characters. Default: a new one.'),
+  uuid: text('The id of the election: 14 or more base58 characters. Default: a new one.'),
   name: z.string().describe('The name that voters see.'),
   description: DESCRIPTION.default(''),
   telephone: optional(readAs(z.string(), NUMERAL), 'A number that voters can call. It ends the description.'),
@@ -457,21 +450,21 @@ export const ELECTION = z.strictObject({
     'For each language, the translation of each original text: `{ de: { "Yes": "Ja" } }`.',
   ),
   questions: z
-    .array(typed(QUESTION))
+    .array(readAs(z.unknown(), QUESTION))
     .meta({ minItems: 1 })
     .describe('The questions, in the order in which voters see them.'),
-  quorum: optional(
-    typed(z.string()),
+  quorum: checked(
+    z.string(),
     'The turnout that all questions need: `at least 1/4 of eligible voters`, `at least 30 voters`, ' +
       '`more than 50% of total weight` or `at least 500 weight`.',
   ),
-  eligible: optional(
-    typed(z.union([z.number(), ELIGIBLE])),
+  eligible: checked(
+    z.number().or(ELIGIBLE),
     'How many people may vote, if the roll has only some of them. Default: the list of `--voters` with ' +
       '`logIn` or `exchange`, and otherwise the roll.',
   ),
-  weightScale: optional(
-    typed(z.int().min(1)),
+  weightScale: checked(
+    POSITIVE,
     'The parts of one vote, if weights are not whole: 100 for two decimal places, 3 for thirds. All numbers ' +
       'of votes are then written as in the list of voters. Default: that of `--voters`.',
   ),
@@ -482,16 +475,10 @@ export const ELECTION = z.strictObject({
         '(s, m, h, d).',
     ),
   closesAt: z.string().describe('When voting closes, written like `opensAt`.'),
-  timeZone: optional(
-    z.string(),
-    'The zone of the voters and of times without an offset, such as `Europe/Athens`.',
-  ),
+  timeZone: text('The zone of the voters and of times without an offset, such as `Europe/Athens`.'),
   ...PROVISIONS,
-  paperPlace: optional(
-    z.string(),
-    'Where and until when people vote on paper. Letters that are made from this file say so.',
-  ),
-  corrects: optional(z.string(), 'The uuid of the cancelled or failed election that this one corrects.'),
+  paperPlace: text('Where and until when people vote on paper. Letters that are made from this file say so.'),
+  corrects: text('The uuid of the cancelled or failed election that this one corrects.'),
   registrars: optional(
     z.array(z.string()),
     'The names of the registrars, as `psephos governance show` lists them. Default: all.',
@@ -500,10 +487,7 @@ export const ELECTION = z.strictObject({
     z.int().meta({ minimum: 1 }),
     'How many of them must sign. Default: more than half.',
   ),
-  printer: optional(
-    z.string(),
-    'The registrar who makes the codes and letters with `returnCodes`. Default: the first.',
-  ),
+  printer: text('The registrar who makes the codes and letters with `returnCodes`. Default: the first.'),
   trustees: optional(
     TRUSTEES,
     'The trustees who make the key together: names, or the cards that `psephos trustee init` or ' +
@@ -517,20 +501,18 @@ export const ELECTION = z.strictObject({
     TRUSTEES,
     'Trustees who must always decrypt, each with a key of its own. Do not list them in `trustees`.',
   ),
-  administrator: optional(
-    z.string(),
+  administrator: text(
     "The administrator's name in the archive. Readers mark a name that is not the certified one.",
   ),
-  credentialAuthority: optional(
-    z.string(),
+  credentialAuthority: text(
     "The registrars' name in the archive. Readers mark a name that is not the certified one.",
   ),
-  organiser: optional(
-    typed(z.union([z.string(), named('Organiser', ORGANISER)])),
+  organiser: checked(
+    z.string().or(named('Organiser', ORGANISER)),
     'The institution at the top of pages and letters.',
   ),
   exchange: optional(
-    z.union([FLAG, named('Exchange', EXCHANGE)]),
+    FLAG.or(named('Exchange', EXCHANGE)),
     'Voters exchange a ticket for a credential of their own, so that not even registrars learn who votes.',
   ),
   logIn: optional(
@@ -567,7 +549,7 @@ const ANY_ID = ELECTION.omit({ uuid: true, corrects: true })
 
 export const POLL = ANY_ID.extend({
   electorates: z
-    .array(z.union([TEXT, named('Electorate', ELECTORATE)]))
+    .array(TEXT.or(named('Electorate', ELECTORATE)))
     .describe(
       'Each electorate gets an election with its own roll, key and result. Rules, `quorum` and `eligible` ' +
         'apply to their sum.',
@@ -593,7 +575,7 @@ const PAPER = named(
           (written) => (written === 'choice' ? { [CHOOSERS.column]: CHOOSERS.values } : written),
           AUDIENCE,
         ),
-        z.union([z.record(z.string(), z.union([TEXT, z.array(TEXT)])), z.literal('choice')]),
+        z.union([z.record(z.string(), TEXT.or(z.array(TEXT))), z.literal('choice')]),
       ),
       'One column of the list of voters, and the values that get this paper: `{ Ward: [3, 4] }`. ' +
         'With `logIn`, each voter can instead choose one of the papers that have `choice`. Default: all voters.',
@@ -636,7 +618,7 @@ export const MEETING_FIELDS = [
 
 export const MEETING = z.strictObject({
   ...electionFields(['name', ...MEETING_FIELDS]),
-  motions: optional(z.int().min(1), 'The greatest number of motions. Default: 50.'),
+  motions: optional(POSITIVE, 'The greatest number of motions. Default: 50.'),
   leastVoters: optional(
     z.int().min(3),
     'How many ballots a motion needs before it can be closed early. Default: 3.',

@@ -70,7 +70,7 @@ const ENDINGS = [BASE_WORDS, QUORUM_WORDS.share, QUORUM_WORDS.fixed].flatMap((wo
 export function splitPhrase(written: unknown): SharePhrase {
   const text = typeof written === 'string' ? written.trim().replace(/\s+/g, ' ').toLowerCase() : ''
   const part = BASE_PARTS.find((name) => text.endsWith(` ${PART_WORDS[name]}`))
-  if (part !== undefined) {
+  if (part) {
     const phrase = splitPhrase(text.replaceAll(` ${PART_WORDS[part]}`, ''))
     return { ...phrase, plus: [...phrase.plus, part] }
   }
@@ -172,7 +172,7 @@ export function requireQuorum(written: unknown, where: string, scale = 1): Turno
   const number = isScaled ? votes(phrase.amount, 1, scale)(where) : wholeIn(phrase.amount)
   for (const counts of ['people', 'weights'] as const) {
     if (phrase.ending === QUORUM_WORDS.share[counts]) return { counts, needs: requireShare(phrase, where) }
-    if (phrase.ending === QUORUM_WORDS.fixed[counts] && number !== undefined && number > 0)
+    if (phrase.ending === QUORUM_WORDS.fixed[counts] && number)
       return { counts, needs: requireComparison(phrase, where) === 'more-than' ? number + 1 : number }
   }
   return throwJsonError(
@@ -183,7 +183,7 @@ export function requireQuorum(written: unknown, where: string, scale = 1): Turno
 }
 
 function requireComparison({ comparison }: SharePhrase, where: string): RequiredShare['comparison'] {
-  if (comparison === '') throwJsonError(where, 'must begin with "more than" or "at least"')
+  if (!comparison) throwJsonError(where, 'must begin with "more than" or "at least"')
   return comparison === COMPARISON_WORDS['more-than'] ? 'more-than' : 'at-least'
 }
 
@@ -200,11 +200,10 @@ function requireShare(phrase: SharePhrase, where: string): RequiredShare {
 
 function requireFraction(text: string, where: string): readonly [number, number] {
   const fraction = /^(\d+) ?\/ ?(\d+)$/.exec(text)
-  if (fraction !== null) return [Number(fraction[1]), Number(fraction[2])]
+  if (fraction) return [Number(fraction[1]), Number(fraction[2])]
 
   const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d+))? ?%$/.exec(text) ?? []
-  if (whole === undefined)
-    throwJsonError(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
+  if (!whole) throwJsonError(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
   const numerator = Number(whole + decimals)
   const denominator = 100 * 10 ** decimals.length
   if (/^(?:33\.3|66\.[67])/.test(`${whole}.${decimals}`)) {

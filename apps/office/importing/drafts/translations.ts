@@ -75,7 +75,7 @@ export function publishedTexts(
   json: unknown,
 ): Described {
   const number = normaliseTelephone(telephone)
-  if (number === undefined) return { description, translations }
+  if (!number) return { description, translations }
 
   const whole = withTelephone(description, number)
   const languages = Object.entries(translations ?? {}).map(([language, pairs]) => {
@@ -104,12 +104,12 @@ export function attachCompanion(
   attachments: DraftAttachments,
   statements: readonly string[] = [],
 ): Accompanied {
-  if (lacksCompanion({ draft }))
-    return refuse('draft-invalid', '"description": remove its last line; psephos adds "Companion:" itself')
-
   const { translations, series } = attachments
   const texts = [...shortTexts(draft, attachments), ...(series ? [series.name] : [])]
+
   return catchRejection(() => {
+    if (lacksCompanion({ draft }))
+      rejectDraft('"description": remove its last line; psephos adds "Companion:" itself')
     const description = certifyDescription(
       draft.description,
       new Set([...texts, ...statements]),
@@ -149,7 +149,7 @@ function certifyDescription(
   texts: ReadonlySet<string>,
   translations: Translations | undefined,
 ): string {
-  if (translations === undefined) return description
+  if (!translations) return description
   for (const [language, translated] of Object.entries(translations)) {
     if (!isLanguage(language))
       rejectDraft(`"translations": "${language}" is no language; write one as de, fr or pt-BR`)
@@ -209,7 +209,7 @@ function isLanguage(tag: string): boolean {
 export async function saveTranslations(json: unknown, home: string): Promise<string | undefined> {
   const { data } = DESCRIBED.safeParse(json)
   const translations = data && publishedTexts(data, json).translations
-  if (translations === undefined) return undefined
+  if (!translations) return undefined
 
   const { file, name } = certifyTranslations('', translations)
   const directory = join(home, 'translations')

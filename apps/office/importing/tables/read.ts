@@ -14,9 +14,9 @@ import { isZip, readWorkbook } from './workbook.ts'
 
 export interface ReadOptions {
   /** The encoding of a text file, for cases in which it cannot be detected. */
-  readonly encoding?: string
+  readonly encoding?: string | undefined
   /** The character between the cells of a text file, for cases in which it cannot be detected. */
-  readonly separator?: Separator
+  readonly separator?: Separator | undefined
   /** The name of the workbook's sheet to read. */
   readonly sheet?: string
 }
@@ -42,7 +42,7 @@ export function readList(
   return catchRejection(() => {
     if (isZip(bytes)) return { sheets: orReject(readWorkbook(bytes)) }
     const binary = detectBinaryKind(bytes)
-    if (binary !== undefined) reject(refusal('file-unreadable', binaryMessage(binary)))
+    if (binary) reject(refusal('file-unreadable', binaryMessage(binary)))
 
     const { text, encoding } = orReject(decoded ?? readTextBytes(bytes, options.encoding))
     const rows = orReject(readDelimited(text, options.separator))

@@ -9,9 +9,11 @@
  */
 
 import {
+  compact,
   countDistinct,
   countWhere,
   includesAny,
+  intersect,
   sortBy,
   unique,
   without,
@@ -19,7 +21,7 @@ import {
 import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { hasRepeats, isMost } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
-import { columnsOption, optionText } from '../advice.ts'
+import { optionText } from '../advice.ts'
 import {
   areSameNames,
   canBeRank,
@@ -35,10 +37,24 @@ import {
 } from '../cells.ts'
 import { classifyHeading, isLabel } from '../headings.ts'
 import { isStrictRanking, KINDS } from '../kinds.ts'
-import { type BallotColumn, type BallotTable, columnHeadings, columnText, requireColumn } from '../layout.ts'
-import { LISTED_MAX, neededKind, numberAnswers, quote, type RankingOptions, rejectFile } from '../rankings.ts'
+import {
+  type BallotColumn,
+  type BallotTable,
+  columnHeadings,
+  columnsOption,
+  requireColumn,
+} from '../layout.ts'
+import { LISTED_MAX, numberAnswers, quote, rejectFile } from '../rankings.ts'
 import { isCounts } from './copies.ts'
-import { canBeRanks, guessRoles, hasNames, measureRankedShare, numbersRows, splitContest } from './roles.ts'
+import {
+  canBeRanks,
+  guessRoles,
+  hasNames,
+  hasVotes,
+  measureRankedShare,
+  numbersRows,
+  splitContest,
+} from './roles.ts'
 
 export interface ChosenColumns {
   readonly used: readonly BallotColumn[]
@@ -46,28 +62,19 @@ export interface ChosenColumns {
   readonly answers?: readonly string[]
 }
 
-/** Whether the user has named the answers or the places. Then no other column is unclear. */
-export function isSettled({ answers, places, isInherited }: RankingOptions): boolean {
-  return places !== undefined || (answers !== undefined && isInherited !== true)
-}
-
 /** Returns the columns with the votes, or refuses the sheet. */
-export function chooseColumns(table: BallotTable, options: RankingOptions): ChosenColumns {
-  const { columns } = table
-  const { places, answers } = options
-  if (places !== undefined) return { used: findNamedPlaces(places, table) }
+export function chooseColumns(table: BallotTable): ChosenColumns {
+  const { columns, places, answers } = table
+  if (places) return { used: findNamedPlaces(places, table) }
 
   const known = columns.filter((column) => isAmong(answerOf(column, answers), answers))
-  if (known.length >= (answers?.length ?? 1)) return useKnownAnswers(known, table, options)
+  if (known.length >= (answers?.length ?? 1)) return useKnownAnswers(known, table)
 
   const others = without(columns, known)
   const headed = findPlaceHeadings(others, table)
-  const naming = others.filter((column) => !isLabel(column.heading) && namesAny(column, answers))
-  if (known.length > 0 && naming.length === 0) return useKnownAnswers(known, table, options)
-  if (
-    headed.length === 0 &&
-    known.some(({ heading, texts }) => !isLabel(heading) && texts.some(table.number))
-  )
+  const naming = others.filter((column) => !column.isLabel && namesAny(column, answers))
+  if (known.length > 0 && naming.length === 0) return useKnownAnswers(known, table)
+  if (headed.length === 0 && known.some((column) => hasVotes(column, table)))
     refuseStrays(
       naming,
       'names answers, but other answers have columns of their own',
@@ -76,14 +83,12 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
 
   // "Choice 2" can be the name of an answer, but in a ranking "2nd choice" cannot.
   const canBeAnswers =
-    neededKind(options) !== 'places' ||
-    headed.every(({ heading }) => /\p{L}[ _#]?\d+(?![.\p{L}])/u.test(heading))
-  const hasVotes = canBeAnswers && answers === undefined && !headed.some((column) => hasNames(column, table))
-  if (headed.length > 1 && hasVotes)
+    !table.isRanked || headed.every(({ heading }) => /\p{L}[ _#]?\d+(?![.\p{L}])/u.test(heading))
+  if (headed.length > 1 && canBeAnswers && !answers && !headed.some((column) => hasNames(column, table)))
     rejectFile(`its headings can be places or answers. ${suggestBoth(headed)}`)
-  if (headed.length > 0) return { used: sortHeadedPlaces(headed, table, options) }
+  if (headed.length > 0) return { used: sortHeadedPlaces(headed, table) }
 
-  const roles = guessRoles(table, options)
+  const roles = guessRoles(table)
   const possible = columns.filter((_, i) => roles[i] !== 'other')
   const words = columns.filter((column) => naming.includes(column) || hasNames(column, table))
   const numbers = without(possible, words)
@@ -91,42 +96,37 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
   const asked = findQuestionColumns(numbers).length > 0 ? findQuestionColumns(columns) : []
   if (asked.length > 0 && naming.length === 0) {
     refuseQuestions(asked)
-    const strays = numbers.filter(
-      (column) => !asked.includes(column) && !isLabel(column.heading) && column.texts.some(table.number),
-    )
+    const strays = without(numbers, asked).filter((column) => hasVotes(column, table))
     refuseStrays(
       strays,
       'has numbers or marks, but is no part of the question',
       suggestAnswers([...asked, ...strays]),
     )
     const names = asked.map((column) => answerOf(column))
-    if (canBeRanks(names, options)) refusePlacesOrAnswers(asked)
+    if (canBeRanks(names, table)) refusePlacesOrAnswers(asked)
     return { used: asked, answers: names }
   }
 
-  refuseTurned(words, table, options)
-  const open = words.filter(
-    (column) => columns.length === 1 || hasRankings(column) || !isLabel(column.heading),
-  )
+  refuseTurned(words, table)
+  const open = words.filter((column) => columns.length === 1 || hasRankings(column) || !column.isLabel)
   // An empty column can be an answer without votes, but not beside a column that has whole ballots.
   const rivals = open.some(hasBallots) ? numbers.filter(({ texts }) => texts.length > 0) : numbers
   if (
     open.length > 0 &&
-    ((naming.length > 0 && table.hasHeading) || rivals.length < Math.max(2, open.length))
+    ((naming.length > 0 && table.headingRow) || rivals.length < Math.max(2, open.length))
   )
-    return { used: sortUnheadedPlaces(open, numbers, table, options) }
+    return { used: sortUnheadedPlaces(open, numbers, table) }
 
   if (possible.length === 0)
     rejectFile(`no column seems to have votes. ${suggestBoth(columns)} ${ONLY_THESE}`)
-  if (!table.hasHeading) return useUnnamedAnswers(possible, table, options)
-  if (answers !== undefined) return useKnownAnswers([], table, options)
+  if (!table.headingRow) return useUnnamedAnswers(possible, table)
+  if (answers) return useKnownAnswers([], table)
   const marksInvalid = (column: BallotColumn): boolean =>
     possible.includes(column) && isInvalidWord(column.heading) && column.texts.some(table.number)
   return inferAnswers(
     possible,
     columns.filter((column, i) => roles[i] === 'unclear' || marksInvalid(column)),
     table,
-    options,
   )
 }
 
@@ -134,15 +134,12 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
  * Returns the columns whose headings are places. A single place is not enough if it stands in a longer text,
  * such as "Why is that your first choice?", or if several columns have numbers, marks or grades.
  */
-function findPlaceHeadings(
-  columns: readonly BallotColumn[],
-  { number }: BallotTable,
-): readonly BallotColumn[] {
-  const headed = columns.filter(({ heading }) => rankIn(heading) !== undefined)
+function findPlaceHeadings(columns: readonly BallotColumn[], table: BallotTable): readonly BallotColumn[] {
+  const headed = columns.filter(({ heading }) => rankIn(heading))
   const places = headed.map(({ heading }) => rankIn(heading)!)
   if (countDistinct(places, ({ place }) => place) > 1) return headed
-  const votes = columns.filter(({ heading, texts }) => !isLabel(heading) && texts.some(number))
-  return votes.length > 1 || places.some(({ rest }) => rest !== '') ? [] : headed
+  const votes = columns.filter((column) => hasVotes(column, table))
+  return votes.length > 1 || places.some(({ rest }) => rest) ? [] : headed
 }
 
 /** Finds the named columns. A sheet's only heading stands for the whole ballot, which goes on to its right. */
@@ -154,19 +151,15 @@ function findNamedPlaces(places: readonly string[], table: BallotTable): readonl
 }
 
 /** Uses the columns that known answers head. If an answer has none, another column can be a misspelling. */
-function useKnownAnswers(
-  used: readonly BallotColumn[],
-  table: BallotTable,
-  options: RankingOptions,
-): ChosenColumns {
-  const { answers: known = [] } = options
+function useKnownAnswers(used: readonly BallotColumn[], table: BallotTable): ChosenColumns {
+  const { answers: known = [] } = table
   const answers = used.map((column) => answerOf(column, known))
   if (hasRepeats(answers.map(wordKey))) refuseQuestions(used)
 
   const isComplete = known.every((name) => isAmong(name, answers))
-  if (isComplete && isSettled(options)) return { used, answers }
+  if (isComplete && table.isSettled) return { used, answers }
 
-  const roles = guessRoles(table, options)
+  const roles = guessRoles(table)
   const strays = table.columns.filter(
     (column, i) =>
       !used.includes(column) &&
@@ -176,7 +169,7 @@ function useKnownAnswers(
   const reason = `is none of the answers ${listText(known)}`
   const words = say.rankings.unknown({ name: quote(strays[0]?.heading ?? ''), answers: known })
   if (used.length === 0)
-    rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${suggestPlaces(strays)}`, words)
+    rejectFile(`${strays[0]!.title} ${reason}; correct the name. ${suggestPlaces(strays)}`, words)
   refuseStrays(strays, reason, 'If it is one of them, correct the name.', words)
   return { used, answers }
 }
@@ -185,20 +178,19 @@ function inferAnswers(
   used: readonly BallotColumn[],
   unclear: readonly BallotColumn[],
   table: BallotTable,
-  options: RankingOptions,
 ): ChosenColumns {
   const { number, rows } = table
   const first = used[0]!
   refuseStrays(
-    used.filter(({ heading }) => heading === ''),
+    used.filter(({ heading }) => !heading),
     'has no heading',
     'If it is an answer, write one.',
   )
 
-  const isLone = used.length === 1 && !options.grades && !first.texts.every((text) => /^[x0-]$/i.test(text))
+  const isLone = used.length === 1 && !table.grades && !first.texts.every((text) => /^[x0-]$/i.test(text))
   const isRepeated = used.some(({ heading, texts }) => texts.includes(heading) && number(heading) !== 1)
   const answers = columnHeadings(used)
-  if (isLone || isRepeated || canBeRanks(answers, options)) refusePlacesOrAnswers(used)
+  if (isLone || isRepeated || canBeRanks(answers, table)) refusePlacesOrAnswers(used)
 
   const isRanking = (cells: readonly string[]): boolean =>
     isStrictRanking(cells.map((cell) => number(cell) ?? Infinity))
@@ -207,7 +199,7 @@ function inferAnswers(
     rejectFile(`${TURNED}. ${suggestAnswers(used)}`)
 
   // The beginnings of the headings can also be parties, and then each row is one ranking of all columns.
-  if (neededKind(options) !== 'places' || measureRankedShare(rows, used, table) <= 0.5) refuseContests(used)
+  if (!table.isRanked || measureRankedShare(rows, used, table) <= 0.5) refuseContests(used)
 
   // The reader of the cells refuses a column that it cannot read, and names the cell.
   if (unclear.every(({ texts }) => texts.every((text) => number(text) !== undefined)))
@@ -216,22 +208,15 @@ function inferAnswers(
 }
 
 /** Uses the columns of numbers in a sheet without a heading. */
-function useUnnamedAnswers(
-  used: readonly BallotColumn[],
-  table: BallotTable,
-  options: RankingOptions,
-): ChosenColumns {
-  const { answers } = options
+function useUnnamedAnswers(used: readonly BallotColumn[], table: BallotTable): ChosenColumns {
+  const { answers } = table
   const top = used.map(({ cells }) => cells[0]!).filter(Boolean)
-  if (
-    answers === undefined &&
-    (used.length === 1 || needsHeading(table, options) || guessRoles(table, options).includes('unclear'))
-  )
+  if (!answers && (used.length === 1 || needsHeading(table) || guessRoles(table).includes('unclear')))
     rejectFile(
       `it has no heading, so its numbers can be votes or the numbers of answers. ${suggestBoth(used)} ` +
         `If the first row has the answers, give ${optionText('--answers', top)}`,
     )
-  if (answers !== undefined && used.length > answers.length)
+  if (answers && used.length > answers.length)
     rejectFile(
       `it has no heading, and ${used.length} columns for ${answers.length} answers; name the other ` +
         `columns, as in ${columnsOption('--leave-out', ...used.slice(0, -answers.length))}`,
@@ -244,11 +229,11 @@ function useUnnamedAnswers(
 
   // An answer without votes has an empty column, which shifts the names of the others.
   const ids = used.find(numbersRows)
-  if (ids !== undefined)
+  if (ids)
     rejectFile(
-      `it has no heading, and ${columnText(ids)} can number the ballots; write a row with the answers' names`,
+      `it has no heading, and ${ids.title} can number the ballots; write a row with the answers' names`,
     )
-  if (answers !== undefined && used.length < answers.length)
+  if (answers && used.length < answers.length)
     rejectFile(
       `it has votes in ${used.length} columns, for ${answers.length} answers; write a row with their names`,
     )
@@ -256,7 +241,7 @@ function useUnnamedAnswers(
 }
 
 /** Whether the numbers of a list without a heading can be those of answers, in all rows or in the first. */
-function needsHeading({ columns, number }: BallotTable, { method = 'stv' }: RankingOptions): boolean {
+function needsHeading({ columns, number, method = 'stv' }: BallotTable): boolean {
   if (columns.some((column, i) => column.at !== i || numbersRows(column))) return true
   // A first row such as "Yes, No" above crosses is no ballot.
   const below = new Set(columns.flatMap(({ cells }) => cells.slice(1)))
@@ -273,11 +258,7 @@ function needsHeading({ columns, number }: BallotTable, { method = 'stv' }: Rank
 const TURNED = 'it seems to have a column for each ballot; transpose the list so that each ballot is a row'
 
 /** Refuses a sheet whose rows seem to be answers, or whose columns seem to be ballots. */
-function refuseTurned(
-  words: readonly BallotColumn[],
-  { columns }: BallotTable,
-  { answers }: RankingOptions,
-): void {
+function refuseTurned(words: readonly BallotColumn[], { columns, answers }: BallotTable): void {
   const numbers = without(columns, words)
   const ballots = columns.filter(({ heading }) => classifyHeading(heading) === 'id' && /\d/.test(heading))
   if (ballots.length > 1)
@@ -287,7 +268,7 @@ function refuseTurned(
       /^(?:[ck]andidat|option|answer|project)\w*$/i.test(heading) ||
       (cells.length === answers?.length && answers.every((name) => isAmong(name, cells))),
   )
-  if (side !== undefined && countWhere(numbers, ({ texts }) => !texts.every(isStamp)) > 1)
+  if (side && countWhere(numbers, ({ texts }) => !texts.every(isStamp)) > 1)
     rejectFile(
       `${TURNED}. If the other columns are answers, give ${columnsOption('--leave-out', side)}. ` +
         suggestPlaces([side]),
@@ -331,27 +312,22 @@ function refuseContests(columns: readonly BallotColumn[]): void {
 }
 
 /** Sorts columns with headings such as "2nd choice". No other column may look like one more place. */
-function sortHeadedPlaces(
-  headed: readonly BallotColumn[],
-  table: BallotTable,
-  options: RankingOptions,
-): readonly BallotColumn[] {
-  if (options.grades !== undefined)
-    rejectFile(`its headings are places, not answers with grades. ${suggestAnswers(headed)}`)
+function sortHeadedPlaces(headed: readonly BallotColumn[], table: BallotTable): readonly BallotColumn[] {
+  if (table.grades) rejectFile(`its headings are places, not answers with grades. ${suggestAnswers(headed)}`)
 
-  const others = table.columns.filter((column) => !headed.includes(column) && !isLabel(column.heading))
+  const others = without(table.columns, headed).filter(({ isLabel }) => !isLabel)
   const isNext = (column: BallotColumn): boolean =>
-    !isSettled(options) && column.at === headed.at(-1)!.at + 1 && hasBallots(column)
+    !table.isSettled && column.at === headed.at(-1)!.at + 1 && hasBallots(column)
   const strays = others.filter(
     (column) =>
       hasNames(column, table) &&
-      (isNext(column) || sharesName(column, headed) || namesAny(column, options.answers)),
+      (isNext(column) || sharesName(column, headed) || namesAny(column, table.answers)),
   )
-  const possible = table.columns.filter((column) => headed.includes(column) || strays.includes(column))
+  const possible = intersect(table.columns, [...headed, ...strays])
   refuseStrays(strays, 'names answers, but no place', suggestPlaces(possible))
 
   const used = sortByPlace(headed, rankIn)
-  if (!isSettled(options)) refuseStrays(others.filter(isCounts), 'has numbers')
+  if (!table.isSettled) refuseStrays(others.filter(isCounts), 'has numbers')
   return used
 }
 
@@ -360,43 +336,46 @@ function sortUnheadedPlaces(
   words: readonly BallotColumn[],
   numbers: readonly BallotColumn[],
   table: BallotTable,
-  options: RankingOptions,
 ): readonly BallotColumn[] {
-  const { answers } = options
-  const isNamed = isSettled(options) && table.hasHeading && words.some((column) => namesAny(column, answers))
+  const naming = words.filter((column) => namesAny(column, table.answers))
+  const isNamed = table.isSettled && table.headingRow && naming.length > 0
   const open = words.filter(
-    (column) =>
-      !isNamed || namesAny(column, answers) || column.heading === '' || splitHeadingNumber(column.heading),
+    (column) => !isNamed || naming.includes(column) || !column.heading || splitHeadingNumber(column.heading),
   )
   const first = open[0]!
 
   const otherwise = `${suggestPlaces(open)} ${AS_VOTES}`
   if (!isNamed) {
     refuseGrades(open, table)
-    const hasLists = first.texts.some((text) => /[>;]/.test(text))
-    const strays = numbers.filter(({ heading, texts }) =>
-      texts.length > 0 ? !(hasRankings(first) && isLabel(heading)) : open.length === 1 && !hasLists,
+    const strays = numbers.filter(({ isLabel, texts }) =>
+      texts.length > 0 ? !(hasRankings(first) && isLabel) : open.length === 1 && !hasLists(first),
     )
-    refuseStrays(strays, `has no names, unlike ${columnText(first)}`, otherwise)
+    refuseStrays(strays, `has no names, unlike ${first.title}`, otherwise)
   }
 
-  const lists = open.filter(hasRankings)
   if (open.length === 1) return open
-  if (lists.length === 1 && table.hasHeading && hasMostlyRankings(lists[0]!)) return lists
+  const [list, other] = open.filter(hasRankings)
+  if (
+    list &&
+    !other &&
+    table.headingRow &&
+    2 * countWhere(list.cells, (cell) => cell.includes('>')) >= list.cells.length
+  )
+    return [list]
 
   // Places have answers in common. Districts, or the candidates for another office, have none.
-  const apart = open.filter((column) => !sharesName(column, open) && !namesAny(column, answers))
+  const apart = without(open, naming).filter((column) => !sharesName(column, open))
   refuseStrays(apart, 'has no name in common with the other columns', otherwise)
   // The only heading can stand for the whole ballot, whose names go on in the next cells.
-  if (open.slice(1).every(({ heading }) => heading === ''))
+  if (open.slice(1).every(({ heading }) => !heading))
     return table.columns.filter(
-      (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyRank)),
+      (column) => open.includes(column) || (!column.heading && column.texts.every(isEmptyRank)),
     )
 
   const sorted = sortByPlace(open, splitHeadingNumber)
   if (/\bpoint|punkt|punto|\bpts?\b|балл|点/i.test(first.heading))
     rejectFile(
-      `${columnText(first)} seems to give points, so the highest number can be best. ${suggestPlaces(sorted.toReversed())}`,
+      `${first.title} seems to give points, so the highest number can be best. ${suggestPlaces(sorted.toReversed())}`,
     )
   const namesPlace = canBeRank(first.heading) && !/vot|stimme/i.test(first.heading)
   if (sorted[0] !== first && !namesPlace)
@@ -417,13 +396,13 @@ function sortByPlace(columns: readonly BallotColumn[], read: typeof rankIn): rea
   return sorted.map(({ column }) => column)
 }
 
-function hasMostlyRankings({ cells }: BallotColumn): boolean {
-  return 2 * countWhere(cells, (cell) => cell.includes('>')) >= cells.length
+/** Whether a column repeats a text or has lists of names, as ballots do and voters' names do not. */
+function hasBallots(column: BallotColumn): boolean {
+  return column.texts.length < countWhere(column.cells, Boolean) || hasLists(column)
 }
 
-/** Whether a column repeats a text or has lists of names, as ballots do and voters' names do not. */
-function hasBallots({ cells, texts }: BallotColumn): boolean {
-  return texts.length < countWhere(cells, Boolean) || texts.some((text) => /[>;]/.test(text))
+function hasLists({ texts }: BallotColumn): boolean {
+  return texts.some((text) => /[>;]/.test(text))
 }
 
 function hasRankings({ texts }: BallotColumn): boolean {
@@ -480,7 +459,7 @@ const AS_VOTES = 'If the headings are answers, write marks as x, and numbers wit
 
 /** Refuses columns that can be read in both layouts. */
 function refusePlacesOrAnswers(columns: readonly BallotColumn[]): never {
-  rejectFile(`${columnText(columns[0]!)} can be a place or an answer. ${suggestBoth(columns)}`)
+  rejectFile(`${columns[0]!.title} can be a place or an answer. ${suggestBoth(columns)}`)
 }
 
 /** Refuses to leave out columns unasked. `otherwise` says how to count them. */
@@ -493,14 +472,13 @@ function refuseStrays(
   if (strays.length === 0) return
   const listed = strays.slice(0, LISTED_MAX)
   const ways = listed.map(
-    (column) => `To count without ${columnText(column)}, give ${columnsOption('--leave-out', column)}.`,
+    (column) => `To count without ${column.title}, give ${columnsOption('--leave-out', column)}.`,
   )
-  const counts = listed.filter(({ cells }) =>
-    cells.every((cell) => isWholeNumber(cell) && Number(cell) !== 0),
-  )
-  const copies = counts.slice(0, 1).map(suggestCopies)
+  const counts = listed.find(({ cells }) => cells.every((cell) => isWholeNumber(cell) && Number(cell) !== 0))
   rejectFile(
-    [`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '),
+    compact([`${strays[0]!.title} ${reason}.`, ...ways, otherwise, counts && suggestCopies(counts)]).join(
+      ' ',
+    ),
     words,
   )
 }
@@ -508,5 +486,5 @@ function refuseStrays(
 /** Says how to count each row as often as a column says. */
 export function suggestCopies(column: BallotColumn): string {
   const option = columnsOption('--copies', column)
-  return `If ${columnText(column)} counts equal ballots, head it "ballots" or give ${option}`
+  return `If ${column.title} counts equal ballots, head it "ballots" or give ${option}`
 }

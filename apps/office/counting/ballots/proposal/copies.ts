@@ -4,13 +4,12 @@ import { sumOf } from '../../../../../core/base/collections.ts'
 import { countWhere, sortNumbers } from '../../../../../core/base/lists.ts'
 import { headingKey } from '../../../importing/tables/headings.ts'
 import { isAmong, isEmptyRank, isStamp, isWholeNumber, memoizeCells, numberIn } from '../cells.ts'
-import { isCopiesHeading, isLabel } from '../headings.ts'
+import { isCopiesHeading } from '../headings.ts'
 import type { BallotColumn, BallotTable } from '../layout.ts'
-import type { RankingOptions } from '../rankings.ts'
 import { isRising, NUMBERED_ROWS_MIN, numbersRows } from './roles.ts'
 
 /** Whether a column has numbers under a heading such as "Count". */
-export function isHeadedAsCopies({ heading, texts }: BallotColumn, { answers }: RankingOptions): boolean {
+export function isHeadedAsCopies({ heading, texts }: BallotColumn, { answers }: BallotTable): boolean {
   const isAmount = (text: string): boolean => /^\p{Nd}(?:\P{L}|e[+-]?\d)*$/iu.test(text)
   return isCopiesHeading(heading) && !isAmong(heading, answers) && texts.some(isAmount)
 }
@@ -89,7 +88,7 @@ function addsUpRows({ cells }: BallotColumn, used: readonly BallotColumn[]): boo
 
 /** Whether a column without a label has numbers, other than the numbers of the rows. */
 export function isCounts(column: BallotColumn): boolean {
-  return !isLabel(column.heading) && hasWholeNumbers(column) && !isRunning(column)
+  return !column.isLabel && hasWholeNumbers(column) && !isRunning(column)
 }
 
 /** Whether a column numbers the rows from 0 or 1. A blank ballot can have "-" instead of its number. */

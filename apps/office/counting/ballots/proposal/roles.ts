@@ -3,7 +3,7 @@
  * answer, or is left out, only if its heading and its cells agree. Every other column is unclear.
  */
 
-import { sumOf } from '../../../../../core/base/collections.ts'
+import { maxOf, minOf, sumOf } from '../../../../../core/base/collections.ts'
 import { countDistinct, countWhere, without } from '../../../../../core/base/lists.ts'
 import { isMost } from '../../../base/lists.ts'
 import {
@@ -19,7 +19,6 @@ import {
 import { classifyHeading, isLabel, isOnlyId } from '../headings.ts'
 import { isStrictRanking } from '../kinds.ts'
 import type { BallotColumn, BallotTable } from '../layout.ts'
-import { neededKind, type RankingOptions } from '../rankings.ts'
 
 export type ColumnGuess = 'answer' | 'other' | 'unclear'
 
@@ -37,14 +36,13 @@ const TOKEN = /^(?!-?\d+\.\d+$)(?=\D*\d)[\w.+-]{7,}$/
 const USUAL_POINTS_MAX = 100
 
 /** Returns the role of each column. */
-export function guessRoles(table: BallotTable, options: RankingOptions): readonly ColumnGuess[] {
-  const { columns, number } = table
-  const isRanked = neededKind(options) === 'places'
+export function guessRoles(table: BallotTable): readonly ColumnGuess[] {
+  const { columns, number, isRanked, grades } = table
   const code = isRanked ? CAPITAL_CODE : CODE
   const isVote = (text: string): boolean =>
-    isAmong(text, options.grades) || (number(text) !== undefined && !code.test(text))
+    isAmong(text, grades) || (number(text) !== undefined && !code.test(text))
   const numeric = columns.filter(({ texts }) => texts.every(isVote))
-  const votes = numeric.filter((column) => !describesRows(column, table, options))
+  const votes = numeric.filter((column) => !describesRows(column, table))
   const areRankings = isRanked && measureRankedShare(table.rows, votes, table) > 0.5
 
   const misfits = isRanked
@@ -53,12 +51,12 @@ export function guessRoles(table: BallotTable, options: RankingOptions): readonl
 
   return columns.map((column) => {
     if (misfits.includes(column)) return 'unclear'
-    const isSuspect = classifyColumn(column, table) !== undefined || isBeyond(column, table, options)
+    const isSuspect = classifyColumn(column, table) || isBeyond(column, table)
     if (votes.includes(column) && areRankings && !isSuspect) return 'answer'
 
     const fit = isRanked ? measureFit(column, votes, table) : 'open'
     if (fit === 'needed') return votes.includes(column) ? 'answer' : 'unclear'
-    if (!numeric.includes(column)) return isText(column, fit, table, options) ? 'other' : 'unclear'
+    if (!numeric.includes(column)) return isText(column, fit, table) ? 'other' : 'unclear'
     if (!votes.includes(column)) return 'other'
 
     const isOdd = isRanked ? fit === 'spoils' : numbersRows(column) || isSum(column, votes, table)
@@ -73,10 +71,7 @@ const SCALE_FACTOR = 3
 /** Returns the columns whose numbers all lie far above a scale that several others share, as dates do. */
 function findOffScale(votes: readonly BallotColumn[], table: BallotTable): readonly BallotColumn[] {
   const ranges = votes
-    .map((column) => {
-      const numbers = sortNumbers(column, table)
-      return { column, low: numbers[0] ?? 0, high: numbers.at(-1) ?? 0 }
-    })
+    .map((column) => ({ column, ...measureRange(column, table) }))
     .filter(({ high }) => high > 0)
     .sort((a, b) => a.high - b.high)
 
@@ -119,12 +114,12 @@ export function splitContest(heading: string): Record<'contest' | 'sign' | 'answ
 }
 
 /** Whether headings such as "1, 2" or "Priority 1, Priority 2" can be places above the numbers of answers. */
-export function canBeRanks(headings: readonly string[], options: RankingOptions): boolean {
+export function canBeRanks(headings: readonly string[], table: BallotTable): boolean {
   const hasOrder = countDistinct(headings, (heading) => splitHeadingNumber(heading)?.place) > 1
   const arePlaces = headings.every(
     (heading, i) => heading.replace(/^#|\.$/, '') === `${i + 1}` || canBeRank(heading),
   )
-  return neededKind(options) === 'places' && hasOrder && arePlaces
+  return table.isRanked && hasOrder && arePlaces
 }
 
 /** What a column does to the rankings in other columns: it fills gaps, repeats places, or is not missed. */
@@ -152,35 +147,36 @@ export function measureRankedShare(
   { number }: BallotTable,
 ): number {
   const ballots = rows.map(({ cells }) => columns.map(({ at }) => number(cells[at] ?? '') ?? 0))
-  const cast = ballots.filter((ballot) => ballot.some(Boolean))
-  return countWhere(cast, isStrictRanking) / Math.max(1, rows.length)
+  return (
+    countWhere(ballots, (ballot) => ballot.some(Boolean) && isStrictRanking(ballot)) /
+    Math.max(1, rows.length)
+  )
 }
 
 /** Whether a column of numbers is no answer: it numbers the rows, or it has a label and no possible votes. */
-function describesRows(column: BallotColumn, table: BallotTable, options: RankingOptions): boolean {
+function describesRows(column: BallotColumn, table: BallotTable): boolean {
   const { at, heading, texts } = column
   const subject = classifyColumn(column, table)
-  const numbers = sortNumbers(column, table)
+  const { low, high } = measureRange(column, table)
+  if (!high)
+    return subject !== undefined || (column.isLabel && texts.length === 0 && !classifyHeading(heading))
+  if (subject && isBeyond(column, table)) return true
 
-  if (!numbers.at(-1))
-    return subject !== undefined || (isLabel(heading) && texts.length === 0 && !classifyHeading(heading))
-  if (subject !== undefined && isBeyond(column, table, options)) return true
-
-  if (!table.hasHeading || numbers.length < table.rows.length) return false
-  const isRunning = numbers.at(-1)! - numbers[0]! === numbers.length - 1
+  if (!table.headingRow || texts.length < table.rows.length) return false
+  const isRunning = high - low === texts.length - 1
   if (subject === 'id') return isRunning || isRising(column) || isOnlyId(heading)
-  if (neededKind(options) === 'places' && isRunning && numbers.length > table.columns.length) return true
-  return at === 0 && (heading === '' ? isRunning : numbersRows(column))
+  if (table.isRanked && isRunning && texts.length > table.columns.length) return true
+  return at === 0 && (heading ? numbersRows(column) : isRunning)
 }
 
 /** Whether most numbers of a column are too high for votes, and no column without a label has them, too. */
-function isBeyond(column: BallotColumn, { columns, number }: BallotTable, options: RankingOptions): boolean {
+function isBeyond(column: BallotColumn, { columns, number, grades, kind }: BallotTable): boolean {
   const points = classifyHeading(column.heading) === 'id' ? USUAL_POINTS_MAX : Infinity
-  const limits = { places: columns.length, marks: 1, grades: options.grades?.length ?? points, points }
-  const others = columns.filter((other) => other !== column && !isLabel(other.heading))
+  const limits = { places: columns.length, marks: 1, grades: grades?.length ?? points, points }
+  const others = columns.filter((other) => other !== column && !other.isLabel)
   const usual = new Set(others.flatMap(({ texts }) => texts))
-  const max = limits[neededKind(options)]
-  return isMost(column.cells, (cell) => (number(cell) ?? 0) > max && !usual.has(cell))
+
+  return isMost(column.cells, (cell) => (number(cell) ?? 0) > limits[kind] && !usual.has(cell))
 }
 
 /** Whether a column has the sum of several others in every row. */
@@ -194,14 +190,8 @@ function isSum({ cells }: BallotColumn, votes: readonly BallotColumn[], { number
 }
 
 /** Whether a column has texts, rather than votes that are mistyped or written in words. */
-function isText(
-  column: BallotColumn,
-  fit: Fit,
-  { number }: BallotTable,
-  { grades }: RankingOptions,
-): boolean {
-  const { at, heading, cells, texts } = column
-
+function isText(column: BallotColumn, fit: Fit, { number, grades }: BallotTable): boolean {
+  const { at, heading, cells, texts, isLabel } = column
   const isLikeVote = memoizeCells(
     (text: string) => !CODE.test(text) && !isStamp(text) && (number(text) ?? Number(SHORT.test(text))) > 0,
   )
@@ -214,27 +204,26 @@ function isText(
   const hasLetters =
     countDistinct(texts, wordKey) > 1 && texts.every((text) => /^\p{L}/u.test(text) && !number(text))
   const hasCodes = hasLetters || countWhere(written, (cell) => CODE.test(cell)) >= votes
-  if (isLabel(heading)) return fit !== 'open' || hasCodes || 2 * votes < written.length
+  if (isLabel) return fit !== 'open' || hasCodes || 2 * votes < written.length
   const namesVoters =
     at === 0 && texts.length === cells.length && texts.length > Math.max(2, grades?.length ?? 0)
-  const hasWords = written.every((text) => (grades === undefined ? /^\p{L}+$/u : /\p{L}{2}/u).test(text))
+  const hasWords = written.every((text) => (grades ? /\p{L}{2}/u : /^\p{L}+$/u).test(text))
   return votes === 0 && (fit !== 'open' || namesVoters || !hasWords)
 }
 
 /** Returns the subject of a label. "No" beside "Yes" is no label, nor is "Group 1" beside "Group 2". */
 function classifyColumn(column: BallotColumn, table: BallotTable): ReturnType<typeof classifyHeading> {
   const subject = classifyHeading(column.heading)
-  if (subject === undefined) return undefined
+  if (!subject) return undefined
 
   const others = without(table.columns, [column])
   if (/^no$/i.test(column.heading) && others.some(({ heading }) => isMark(heading))) return undefined
-  const series = column.texts.length > 0 ? splitHeadingNumber(column.heading)?.rest : undefined
-  const isRun =
-    series !== undefined && others.some((other) => splitHeadingNumber(other.heading)?.rest === series)
+  const series = column.texts.length > 0 && splitHeadingNumber(column.heading)?.rest
+  const isRun = series && others.some((other) => splitHeadingNumber(other.heading)?.rest === series)
 
   // Beside a column of names, "Ward 1" and "Ward 2" can have the totals of these names.
   const isAside = (other: BallotColumn): boolean =>
-    (isLabel(other.heading) || other.texts.every(isStamp)) && !hasNames(other, table)
+    (other.isLabel || other.texts.every(isStamp)) && !hasNames(other, table)
   return isRun && others.every(isAside) ? undefined : subject
 }
 
@@ -261,6 +250,12 @@ export function hasNames({ cells, texts }: BallotColumn, { number }: BallotTable
   return countWhere(written, isName) * 2 >= written.length
 }
 
-function sortNumbers({ texts }: BallotColumn, { number }: BallotTable): readonly number[] {
-  return texts.map((text) => number(text)!).sort((a, b) => a - b)
+/** Returns the lowest and the highest number in a column of numbers. Only `high` is 0 if it is empty. */
+function measureRange({ texts }: BallotColumn, { number }: BallotTable): Record<'low' | 'high', number> {
+  return { low: minOf(texts, (text) => number(text)!), high: maxOf(texts, (text) => number(text)!, 0) }
+}
+
+/** Whether a column without a label has a number, a mark or a grade. */
+export function hasVotes({ isLabel, texts }: BallotColumn, { number }: BallotTable): boolean {
+  return !isLabel && texts.some(number)
 }

@@ -1,34 +1,40 @@
 /** Finds rows that may be no ballots: sums, invalid ballots and further headings. */
 
-import { sumOf } from '../../../../../core/base/collections.ts'
+import { maxOf, sumOf } from '../../../../../core/base/collections.ts'
 import { without } from '../../../../../core/base/lists.ts'
 import type { NumbersBallot } from '../../../../../core/election/counting/types.ts'
 import { isMost, type Optional } from '../../../base/lists.ts'
 import type { TableRow } from '../../../importing/tables/table.ts'
-import { columnsOption, optionText } from '../advice.ts'
+import { optionText } from '../advice.ts'
 import { isAmong, isInvalidWord } from '../cells.ts'
 import { isStrictRanking } from '../kinds.ts'
-import { type BallotColumn, type BallotTable, type CountColumns, columnText, rowText } from '../layout.ts'
-import { listSome, neededKind, quote, type RankingOptions, rejectFile } from '../rankings.ts'
+import {
+  type BallotColumn,
+  type BallotTable,
+  type CountColumns,
+  columnsOption,
+  rowText,
+  warnOfRows,
+} from '../layout.ts'
+import { quote, rejectFile } from '../rankings.ts'
 
 /** Refuses or warns of invalid ballots, and of a last row that has the sums for `answers`. */
 export function checkRows(
   table: BallotTable,
   { role, used, copies }: CountColumns,
   answers: readonly string[],
-  options: RankingOptions,
 ): Optional<string> {
   const { rows, columns, number } = table
   for (const column of without(columns, [copies, ...used])) refuseInvalid(column, table)
   if (role === 'place') return false
 
   const ballots = rows.map((_, row) => used.map(({ cells }) => number(cells[row]!) ?? Number.NaN))
-  if (!hasSumRow(ballots, options)) return false
-
-  const sum = `${rowText(rows.at(-1)!)} adds up the other rows`
-  if (options.answers !== undefined) return `${sum}, but counts as a ballot`
+  if (!hasSumRow(ballots, table)) return false
+  const last = rows.at(-1)!
+  const sum = `${rowText(last)} adds up the other rows`
+  if (table.answers) return `${sum}, but counts as a ballot`
   return rejectFile(
-    `${sum}; ${suggestSkipping(rows.at(-1)!)}. If it is a ballot, give ${optionText('--answers', answers)}`,
+    `${sum}; ${suggestSkipping(last)}. If it is a ballot, give ${optionText('--answers', answers)}`,
   )
 }
 
@@ -37,11 +43,11 @@ function suggestSkipping({ number }: TableRow): string {
 }
 
 /** Whether the last row has the sums of the other rows. */
-function hasSumRow(ballots: readonly NumbersBallot[], options: RankingOptions): boolean {
+function hasSumRow(ballots: readonly NumbersBallot[], table: BallotTable): boolean {
   const last = ballots.at(-1)!
   const isSum = last.every((sum, i) => sumOf(ballots, (ballot) => ballot[i]!) === 2 * sum)
-  const max = ballots.slice(0, -1).reduce((highest, ballot) => Math.max(highest, ...ballot), 0)
-  return isSum && Math.max(...last) > max && !(neededKind(options) === 'places' && isStrictRanking(last))
+  const max = maxOf(ballots.slice(0, -1), (ballot) => Math.max(...ballot), 0)
+  return isSum && Math.max(...last) > max && !(table.isRanked && isStrictRanking(last))
 }
 
 /** Names the first row below the heading if it has no digit in a column in which all later rows have one. */
@@ -52,8 +58,7 @@ export function warnOfSecondHeading({ headingRow, rows, columns, number }: Ballo
   }
 
   const words = rows[0]!.cells.filter(Boolean)
-  if (headingRow === undefined || words.some((cell) => number(cell) !== undefined) || !columns.some(differs))
-    return []
+  if (!headingRow || words.some((cell) => number(cell) !== undefined) || !columns.some(differs)) return []
   return [
     `${rowText(rows[0]!)} is read as a ballot. If it is a heading, ` +
       'keep only one row of headings, with the names of the answers',
@@ -68,11 +73,11 @@ function refuseInvalid(column: BallotColumn, { rows, number }: BallotTable): voi
 
   const word = texts.find((text) => {
     const stated = parseValidity(text)
-    return stated === undefined ? asked === (isNo(text) ? 'valid' : 'invalid') : stated === 'invalid'
+    return stated ? stated === 'invalid' : asked === (isNo(text) ? 'valid' : 'invalid')
   })
-  if (word !== undefined)
+  if (word)
     rejectFile(
-      `line ${rows[cells.indexOf(word)]!.number}: ${columnText(column)} has ${quote(word)}. If that calls ` +
+      `line ${rows[cells.indexOf(word)]!.number}: ${column.title} has ${quote(word)}. If that calls ` +
         `the ballot invalid, delete such rows, or name them with --skip-rows. ` +
         `Otherwise count them with ${columnsOption('--leave-out', column)}`,
     )
@@ -95,12 +100,12 @@ function parseValidity(label: string): 'valid' | 'invalid' | undefined {
 const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|итого|всего|合計|المجموع):?$/i
 
 /** Refuses a row that adds up other rows, because it would count as a ballot. */
-export function refuseSums({ rows, columns }: BallotTable, { answers, grades }: RankingOptions): void {
+export function refuseSums({ rows, columns, grades }: BallotTable, answers?: readonly string[]): void {
   for (const row of rows) {
     const first = row.cells.findIndex(Boolean)
     const label = row.cells[first] ?? ''
     const column = columns.find(({ at }) => at === first)
-    if (column !== undefined && SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades))
+    if (column && SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades))
       rejectFile(
         `${rowText(row)} seems to add up other rows; ${suggestSkipping(row)}. If it is a ballot, name ` +
           `${quote(label)} in --grades or --answers, or give ${columnsOption('--leave-out', column)}`,
@@ -113,10 +118,10 @@ export function warnOfSumLabels({ cells }: BallotColumn, rows: readonly TableRow
   const hasNumbers = isMost(cells, beginsWithDigit)
   const isSumLabel = (cell: string): boolean =>
     cell.split(' ').some((word) => SUM.test(word)) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))
-  const labelled = rows.filter((_, i) => isSumLabel(cells[i]!))
-  return (
-    labelled.length > 0 &&
-    `counted as ballots: ${listSome(labelled.map(rowText))}. If a row sums up others, delete it`
+  return warnOfRows(
+    rows.filter((_, i) => isSumLabel(cells[i]!)),
+    'counted as ballots:',
+    'If a row sums up others, delete it',
   )
 }
 

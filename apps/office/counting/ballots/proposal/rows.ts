@@ -1,6 +1,6 @@
 /** Proposes the heading row and the rows that are left out, unless an option or a mapping states them. */
 
-import { includesAny, unique } from '../../../../../core/base/lists.ts'
+import { includesAny, sortBy, unique } from '../../../../../core/base/lists.ts'
 import { COLUMNS_MAX } from '../../../base/limits.ts'
 import { isMost } from '../../../base/lists.ts'
 import { columnCells, rowNumbers, type TableRow } from '../../../importing/tables/table.ts'
@@ -49,19 +49,18 @@ export function proposeRows(
 
   const last = sheetRows.at(-1)!.number
   const beyond = [...skipped].find((row) => row > last)
-  if (beyond !== undefined)
-    rejectFile(`line ${beyond} cannot be left out, because the last row is line ${last}`)
+  if (beyond) rejectFile(`line ${beyond} cannot be left out, because the last row is line ${last}`)
 
   const isRepeated = ({ cells }: TableRow): boolean =>
-    stated?.skippedRows === undefined &&
+    !stated?.skippedRows &&
     cells.length === heading.length &&
     cells.every((cell, at) => cell === heading[at]) &&
-    cells.some((cell) => number(cell) === undefined || rankIn(cell) !== undefined)
+    cells.some((cell) => number(cell) === undefined || rankIn(cell))
   const skippedRows = rowNumbers(
     sheetRows.filter((row) => row.number > headingRow && (skipped.has(row.number) || isRepeated(row))),
   )
 
-  if (isOtherFile && mapping?.skippedRows?.length && options.skipRows === undefined)
+  if (isOtherFile && mapping?.skippedRows?.length && !options.skipRows)
     rejectFile(
       `the mapping leaves out line ${listSome(mapping.skippedRows)} of another file; name the rows of this ` +
         'file that are no ballots with --skip-rows, or give --skip-rows none',
@@ -81,7 +80,7 @@ function findMappedHeading(rows: readonly TableRow[], { columns, headingRow }: B
 
   const start = rows.slice(0, (headingRow ?? 1) + TITLE_ROWS_MAX)
   const missing = start.map(({ cells }) => names.filter((name) => !isAmong(name, cells)))
-  const fewest = missing.reduce((best, lacked) => (lacked.length < best.length ? lacked : best))
+  const fewest = sortBy(missing, ({ length }) => length)[0]!
   if (fewest.length > 0)
     rejectFile(`its heading lacks ${listSome(fewest.map(quote))}; correct the mapping, or give --heading-row`)
   return start[missing.indexOf(fewest)]!.number
@@ -100,7 +99,7 @@ function guessHeadingIndex(
   if (wide === 0) return -1
 
   const text = dropEmpty(first.cells)[0]!
-  if (isAmong(text, listPlaceHeadings(options, below)) || rankIn(text) !== undefined) return 0
+  if (isAmong(text, listPlaceHeadings(options, below)) || rankIn(text)) return 0
   if (number(text) !== undefined || text.includes('>') || namesAgain(first, below)) return -1
   const isVote = memoizeCells((cell: string) => isEmptyRank(cell) || isAmong(cell, options.answers))
   if (rows.every(({ cells }) => dropEmpty(cells).every(isVote))) return -1
@@ -131,7 +130,7 @@ function isHeading(
   options: RankingOptions,
 ): boolean {
   const cells = dropEmpty(row.cells)
-  if (cells.some((cell) => isOwnHeading(cell) || rankIn(cell) !== undefined)) return true
+  if (cells.some((cell) => isOwnHeading(cell) || rankIn(cell))) return true
   if (listPlaceHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells)))
     return true
   const { places = [] } = options
@@ -174,10 +173,11 @@ function isHeading(
   })
 
   const isNamed = cells.every((cell) => isAmong(cell, options.answers))
+  const areNumbers = cells.every(isNumber)
   if (cells.every((cell) => classifyCell(cell) === 'digits') && !isNamed && namesAgain(row, below))
     return false
-  if ((below.length > 0 || cells.every(isNumber)) && below.every((lower) => lower.cells.every(isNumber)))
-    return standsOut || !cells.every(isNumber) || (isNamed && options.places === undefined)
+  if ((below.length > 0 || areNumbers) && below.every((lower) => lower.cells.every(isNumber)))
+    return standsOut || !areNumbers || (isNamed && !options.places)
   return standsOut || (!isNamed && !namesAgain(row, below))
 }
 
@@ -188,12 +188,15 @@ function isBallotOfNames(
   number: BallotTable['number'],
 ): boolean {
   const words = new Set(cells.filter((cell) => /\p{L}/u.test(cell) && number(cell) === undefined))
-  const later = new Set(
-    below.flatMap((row) => row.cells.filter((cell, at) => cell !== cells[at] && words.has(cell))),
-  )
-  const isSwapped = (row: TableRow): boolean =>
-    row.cells.some((cell, at) => cell !== cells[at] && words.has(cell) && words.has(cells[at] ?? ''))
-  return later.size === words.size && below.some(isSwapped)
+  const later = new Set<string>()
+  let isSwapped = false
+  for (const row of below)
+    for (const [at, cell] of row.cells.entries())
+      if (cell !== cells[at] && words.has(cell)) {
+        later.add(cell)
+        isSwapped ||= words.has(cells[at]!)
+      }
+  return isSwapped && later.size === words.size
 }
 
 /** Whether a name in a row occurs again in the rows below. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Client } from '../../../../../client/connection/client.ts'
 import type { Member } from '../../../../../client/group/member.ts'
 import { toHex } from '../../../../../core/base/bytes.ts'
-import { hasFields, objectFrom } from '../../../../../core/base/collections.ts'
+import { hasFields, mapValues } from '../../../../../core/base/collections.ts'
 import { present } from '../../../../../core/base/present.ts'
 import { isSameValue } from '../../../../../core/base/same-value.ts'
 import type { Booklet } from '../../../../../core/election/files/types.ts'
@@ -42,7 +42,7 @@ export async function copyWithFiles(
   folder: string,
 ): Promise<Fields> {
   const { appearance, translations } = companionOf(record)
-  if (appearance === undefined) return copy
+  if (!appearance) return copy
 
   const published = await fetchPublished(client, record)
   await savePublished(join(directory, folder), published)
@@ -119,7 +119,6 @@ function mergeTranslations(
   texts: Translations = {},
   statements: Translations = {},
 ): Translations | undefined {
-  const languages = Object.keys({ ...texts, ...statements })
-  if (languages.length === 0) return undefined
-  return objectFrom(languages, (tag) => ({ ...statements[tag], ...texts[tag] }))
+  const merged = mapValues({ ...texts, ...statements }, (_, tag) => ({ ...statements[tag], ...texts[tag] }))
+  return hasFields(merged) ? merged : undefined
 }

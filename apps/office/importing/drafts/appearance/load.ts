@@ -42,15 +42,13 @@ export async function loadDraftFiles(
   const named = listNamedFiles(json, Object(json).translations)
   const tell = reporter && throttleProgress(reporter)
   for (const [i, { role, path, frame }] of named.entries()) {
-    if (files.has(`${role} ${path}`)) continue
+    const key = `${role} ${path}` as const
+    if (files.has(key)) continue
     tell?.(() => `preparing file ${i + 1} of ${named.length}`, i / named.length)
     const bytes = await readInput(resolve(directory, path), PICTURE_FILE_BYTES_MAX)
     const isPrepared =
       SAVED.some((saved) => saved.test(path)) && fitsFrame(role, bytes, frame && PROJECT_FRAME)
-    files.set(
-      `${role} ${path}`,
-      isPrepared ? bytes : ofFile(path, await prepareFile(role, bytes, frame)).bytes,
-    )
+    files.set(key, isPrepared ? bytes : ofFile(path, await prepareFile(role, bytes, frame)).bytes)
   }
   return files
 }

@@ -55,7 +55,7 @@ export async function prepareFile(
 ): Promise<Result<PreparedFile, DraftFileRejection>> {
   const max = role === 'document' ? MAX_DOCUMENT_BYTES : PICTURE_FILE_BYTES_MAX
   if (bytes.length > max)
-    return refuse('file-too-large', `a ${role} may have at most ${max / 2 ** 20} MB; save a smaller one`)
+    return refuse('file-too-large', `a ${role} may have at most ${max / 2 ** 20} MB; save a smaller  one`)
   if (role === 'document')
     return isPdf(bytes)
       ? ok({ bytes, extension: 'pdf' })

@@ -31,21 +31,21 @@ function averageArea(
   const right = Math.min(width, left + area.width)
   const bottom = Math.min(height, top + area.height)
 
-  const sum = { red: 0, green: 0, blue: 0, opacity: 0 }
+  let [red, green, blue, opacity] = [0, 0, 0, 0]
   for (let y = Math.floor(top); y < bottom; y++) {
     const rowShare = Math.min(y + 1, bottom) - Math.max(y, top)
     for (let x = Math.floor(left); x < right; x++) {
       const at = 4 * (y * width + x)
       const weight = data[at + 3]! * rowShare * (Math.min(x + 1, right) - Math.max(x, left))
-      sum.red += data[at]! * weight
-      sum.green += data[at + 1]! * weight
-      sum.blue += data[at + 2]! * weight
-      sum.opacity += weight
+      red += data[at]! * weight
+      green += data[at + 1]! * weight
+      blue += data[at + 2]! * weight
+      opacity += weight
     }
   }
 
-  const colour = [sum.red, sum.green, sum.blue].map((part) => part / (sum.opacity || 1))
-  return [...colour, sum.opacity / (area.width * area.height)].map(Math.round)
+  const colour = [red, green, blue].map((part) => part / (opacity || 1))
+  return [...colour, opacity / (area.width * area.height)].map(Math.round)
 }
 
 /** Swaps width and height if an Exif orientation, from 1 to 8, says that the picture lies on its side. */

@@ -29,18 +29,13 @@ function* listFrames(chunks: Buffer, isNested = false): Generator<PictureSize> {
     const length = chunks.readUint32LE(at + 4)
     const start = at + CHUNK_HEADER_BYTES
     at = start + length + (length % 2)
-    if (name === 'VP8 ') yield lossySize(chunks.subarray(start, at))
-    if (name === 'VP8L') yield losslessSize(chunks.subarray(start, at))
-    if (name === 'ANMF' && !isNested)
-      yield* listFrames(chunks.subarray(start + ANIMATION_HEADER_BYTES, at), true)
+    const chunk = chunks.subarray(start, at)
+    if (name === 'VP8 ')
+      yield { width: chunk.readUint16LE(6) & SIDE_MASK, height: chunk.readUint16LE(8) & SIDE_MASK }
+    if (name === 'VP8L') {
+      const bits = chunk.readUint32LE(1)
+      yield { width: 1 + (bits & SIDE_MASK), height: 1 + ((bits >> 14) & SIDE_MASK) }
+    }
+    if (name === 'ANMF' && !isNested) yield* listFrames(chunk.subarray(ANIMATION_HEADER_BYTES), true)
   }
-}
-
-function lossySize(frame: Buffer): PictureSize {
-  return { width: frame.readUint16LE(6) & SIDE_MASK, height: frame.readUint16LE(8) & SIDE_MASK }
-}
-
-function losslessSize(frame: Buffer): PictureSize {
-  const bits = frame.readUint32LE(1)
-  return { width: 1 + (bits & SIDE_MASK), height: 1 + ((bits >> 14) & SIDE_MASK) }
 }

@@ -3,7 +3,7 @@
 import { win32 } from 'node:path'
 import { hasFields } from '../../../../../core/base/collections.ts'
 import { checkedJson, object, text, throwJsonError } from '../../../../../core/base/json/strict.ts'
-import { collect } from '../../../../../core/base/lists.ts'
+import { collect, indexesWhere } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
 import type { CodedError, Result } from '../../../../../core/base/result.ts'
 import { encodeBooklet, requireStatement } from '../../../../../core/election/files/booklet.ts'
@@ -72,16 +72,18 @@ export function splitAppearance(
   return checkedJson('draft-invalid', () => {
     const parts = written.questions.map((question, i) => splitQuestion(question, `question ${i + 1}`, files))
     const profiles = parts.map((part) => part.profiles)
-    const statements = collect(profiles.flat(), ({ statement }) => statement)
+    const all = profiles.flat()
+    const statements = collect(all, ({ statement }) => statement)
     const translations = selectTranslations(new Set(statements), written.translations)
 
+    const own = parts.map((part) => part.own)
     const others = present({
       organiser: written.organiser === undefined ? undefined : parseOrganiser(written.organiser, files),
-      questions: parts.some(({ own }) => hasFields(own)) ? parts.map(({ own }) => own) : undefined,
+      questions: own.some(hasFields) ? own : undefined,
     })
 
-    const booklet = profiles.flat().some(hasFields) ? makeBooklet(profiles, translations) : undefined
-    const pictures = collect(profiles.flat(), ({ picture }) => picture?.bytes.length)
+    const booklet = all.some(hasFields) ? makeBooklet(profiles, translations) : undefined
+    const pictures = collect(all, ({ picture }) => picture?.bytes.length)
     const room = MAX_PIECES - filesOf(others).flatMap(({ pieces }) => pieces).length
     const sizes = booklet && separatesPictures ? cutBetweenPictures(booklet, pictures, room) : undefined
     const appearance = present({ ...others, booklet: booklet && files.attach(booklet, sizes) })
@@ -130,10 +132,9 @@ function splitQuestion(
 
   const profiles: Profile[] = []
   const nameOf = (answer: unknown): unknown => {
-    profiles.push(
-      isFields(answer) ? parseProfile(answer, `${where}, answer ${profiles.length + 1}`, files) : {},
-    )
-    return isFields(answer) ? answer.name : answer
+    const hasProfile = isFields(answer)
+    profiles.push(hasProfile ? parseProfile(answer, `${where}, answer ${profiles.length + 1}`, files) : {})
+    return hasProfile ? answer.name : answer
   }
   const listOf = (list: unknown): unknown => {
     if (!isFields(list) || !Array.isArray(list.candidates)) return list
@@ -144,7 +145,7 @@ function splitQuestion(
   else if (Array.isArray(question.answers)) question.answers = question.answers.map(nameOf)
 
   const having = (part: keyof Profile): readonly number[] | undefined => {
-    const answers = profiles.flatMap((profile, answer) => (profile[part] === undefined ? [] : answer))
+    const answers = indexesWhere(profiles, (profile) => profile[part] !== undefined)
     return answers.length === 0 ? undefined : answers
   }
   const own = present({

@@ -4,8 +4,10 @@
  */
 
 import { sumBigInts } from '../../../../../core/base/collections.ts'
+import { sortBy } from '../../../../../core/base/lists.ts'
 import { listProjectLimits, type WeightedLimit } from '../../../../../core/election/budgets/limits.ts'
 import type { BudgetRule } from '../../../../../core/election/rules/types.ts'
+import { hasRepeats } from '../../../base/lists.ts'
 import { SEARCH_STEPS_MAX } from './limits.ts'
 
 /** Whether a ballot with `min` to `max` projects, and at least one, may keep the rule's limits. */
@@ -13,24 +15,24 @@ export function mayKeepLimits(rule: BudgetRule, min: number, max: number): boole
   const count = { weights: rule.costs.map(() => 1n), min: BigInt(min || 1), max: BigInt(max) }
   const stated = listProjectLimits(rule)
   const isInReach = (limit: WeightedLimit): boolean => {
-    const sorted = limit.weights.toSorted((a, b) => Number(a - b))
+    const sorted = sortBy(limit.weights, Number)
     return sumBigInts(sorted.slice(0, min || 1)) <= limit.max && sumBigInts(sorted.slice(-max)) >= limit.min
   }
 
   const members = rule.categories?.flatMap(({ projects }) => projects) ?? []
-  const areDisjoint = new Set(members).size === members.length
+  const areDisjoint = !hasRepeats(members)
   const fitsWhole = (kind: string, whole: WeightedLimit | undefined): boolean => {
     const parts = stated.filter((limit) => limit.kind === kind && limit.category !== undefined)
-    return !areDisjoint || whole === undefined || sumBigInts(parts.map((part) => part.min)) <= whole.max
+    return !areDisjoint || !whole || sumBigInts(parts.map((part) => part.min)) <= whole.max
   }
 
   const spending = stated.find(({ category }) => category === undefined)
-  const limits = [count, ...stated]
+
   return (
     stated.every(isInReach) &&
     fitsWhole('choices', count) &&
     fitsWhole('spending', spending) &&
-    searchBallot(limits, rule.costs.length)
+    searchBallot([count, ...stated], rule.costs.length)
   )
 }
 

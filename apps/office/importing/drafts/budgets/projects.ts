@@ -1,7 +1,7 @@
 /** Tidies the projects that a clerk imports, and writes them as the fields of a question. */
 
 import { groupBy } from '../../../../../core/base/collections.ts'
-import { countWhere } from '../../../../../core/base/lists.ts'
+import { countWhere, unique } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
 import { MAX_STATEMENT_LENGTH } from '../../../../../core/election/rules/limits.ts'
 import { cleanName, nameKey } from '../../voters/names.ts'
@@ -60,6 +60,6 @@ export function groupByLabel<T>(
   const pairs = projects.flatMap(([project, labels]) => labels.map((label) => ({ project, label })))
   return [...groupBy(pairs, ({ label }) => nameKey(label)).values()].map((same) => ({
     name: same[0]!.label,
-    projects: [...new Set(same.map(({ project }) => project))],
+    projects: unique(same.map(({ project }) => project)),
   }))
 }

@@ -4,7 +4,7 @@
  */
 
 import { list, object, oneOf, throwJsonError } from '../../../../../core/base/json/strict.ts'
-import { unique } from '../../../../../core/base/lists.ts'
+import { sortNumbers } from '../../../../../core/base/lists.ts'
 import { present } from '../../../../../core/base/present.ts'
 import { isObject } from '../../../../../core/base/unknown.ts'
 import { splitIntoDigits } from '../../../../../core/election/rules/budget-question.ts'
@@ -50,7 +50,7 @@ export const COSTS_EXAMPLE = '{Park: 40000, Pool: 75000}'
 
 /** Converts all fields but those for ties. The result is only complete if `field` has no problem. */
 export function parseBudget(fields: Fields, field: DraftField, asked: AskedBudget): BudgetRule {
-  const { minimumVotes, spending, categories, exclusive, partFunding, equalShares } = fields
+  const read = createReader(fields, field)
   const { answers: names, min, max } = asked.question
   const currency = `${fields.currency}`
   const money: ReadNumber = (written, at) => parseAmount(written, at, currency, 1)
@@ -71,20 +71,18 @@ export function parseBudget(fields: Fields, field: DraftField, asked: AskedBudge
       .read((at) => requireCurrency(fields.currency, at), 'currency-invalid', { max: MAX_CURRENCY_LENGTH }),
     costs,
     tooCostly: fields.tooCostly,
-    minimumVotes: ifSet(minimumVotes, () =>
-      field.at('minimumVotes').read(votes(minimumVotes, 1, asked.scale), 'number-invalid'),
+    minimumVotes: read('minimumVotes', (written, at) =>
+      at.read(votes(written, 1, asked.scale), 'number-invalid'),
     ),
     ballot: parseBallot(fields, field, asked),
-    spending: parseRange(spending, field.at('spending'), money),
-    categories: ifSet(categories, () => parseCategories(categories, field.at('categories'), names, money)),
-    exclusive: ifSet(exclusive, () => parseExclusive(exclusive, field.at('exclusive'), names)),
-    minimumPercent: parsePercent(fields.minimumPercent, field.at('minimumPercent')),
-    minimumAfterSkip: parsePercent(fields.minimumAfterSkip, field.at('minimumAfterSkip')),
+    spending: read('spending', (written, at) => parseRange(written, at, money)),
+    categories: read('categories', (written, at) => parseCategories(written, at, names, money)),
+    exclusive: read('exclusive', (written, at) => parseExclusive(written, at, names)),
+    minimumPercent: read('minimumPercent', parsePercent),
+    minimumAfterSkip: read('minimumAfterSkip', parsePercent),
     poolLeftover: parseFlag(fields.poolLeftover, field.at('poolLeftover').where),
-    partFunding: ifSet(partFunding, () =>
-      parseWhole(stripPercent(partFunding), field.at('partFunding'), 0, 99),
-    ),
-    equalShares: ifSet(equalShares, () => parseEqualShares(fields, field)),
+    partFunding: read('partFunding', (written, at) => parseWhole(stripPercent(written), at, 0, 99)),
+    equalShares: read('equalShares', () => parseEqualShares(fields, field)),
   }) as BudgetRule
 
   const conflict = field.isValid && findFundingConflict(rule)
@@ -102,8 +100,10 @@ export function parseBudget(fields: Fields, field: DraftField, asked: AskedBudge
 
 type ReadNumber = (written: unknown, field: DraftField) => number | undefined
 
-function ifSet<T>(written: unknown, read: () => T): T | undefined {
-  return written === undefined ? undefined : read()
+/** Returns a function that parses a field by its name, unless the file leaves it out. */
+function createReader(fields: Fields, parent: DraftField) {
+  return <T>(key: string, parse: (written: unknown, field: DraftField) => T): T | undefined =>
+    fields[key] === undefined ? undefined : parse(fields[key], parent.at(key))
 }
 
 function parseWhole(written: unknown, field: DraftField, min: number, max: number): number | undefined {
@@ -119,7 +119,6 @@ function stripPercent(written: unknown): string {
 }
 
 function parsePercent(written: unknown, field: DraftField): number | undefined {
-  if (written === undefined) return undefined
   const percent = amountIn(stripPercent(written)) ?? 0
   return percent > 0 && percent <= MAX_SUPPORT_PERCENT
     ? percent
@@ -131,7 +130,7 @@ function parseAmount(written: unknown, field: DraftField, currency: string, min:
   const text = typeof written === 'string' || typeof written === 'number' ? `${written}` : ''
   const [large = '', small] = listAmounts(text, currency)
   const advice = 'like 1500 or 99.50'
-  if (small !== undefined)
+  if (small)
     return field.refuse('amount-unclear', `${text} can mean ${large} or ${small}; write it ${advice}`, {
       text,
     })
@@ -175,8 +174,8 @@ function parseBallot(fields: Fields, field: DraftField, asked: AskedBudget): Bud
 
   for (const [k, name] of projects.entries()) checkName(name, field.at('answers', k), MAX_PROJECT_NAME_LENGTH)
   if (projects.length > MAX_PACKED_PROJECTS) field.note('answers-many', { max: MAX_PACKED_PROJECTS })
-  const { min, ...own } = kind === 'points' ? parsePoints(fields, field, projects.length) : stated
-  const { max } = own
+  const { min, max, most } =
+    kind === 'points' ? parsePoints(fields, field, projects.length) : { ...stated, most: undefined }
   return present({
     kind,
     projects,
@@ -184,7 +183,7 @@ function parseBallot(fields: Fields, field: DraftField, asked: AskedBudget): Bud
     min: min || 1,
     max,
     blank: blank || min === 0 || undefined,
-    most: 'most' in own ? own.most : undefined,
+    most,
     values: kind === 'ranks' ? parsePlaceValues(fields.placeValues, field, max) : undefined,
   }) as BudgetBallot
 }
@@ -233,18 +232,20 @@ function parsePlaceValues(
 }
 
 /** Reads a least and a most. A single number is the most. */
-function parseRange(written: unknown, field: DraftField, read: ReadNumber): BallotRange | undefined {
-  if (written === undefined) return undefined
-  const ends = isObject(written) ? object(written, field.where, [], ['min', 'max']) : { max: written }
-  const min = ifSet(ends.min, () => (`${ends.min}` === '0' ? undefined : read(ends.min, field.at('min'))))
-  const max = ifSet(ends.max, () => read(ends.max, field.at('max')))
-  if ((min ?? 0) > (max ?? Infinity)) field.at('min').note('range-invalid')
-  return ifSet(min ?? max, () => present({ min, max }))
+function parseRange(written: unknown, field: DraftField, parse: ReadNumber): BallotRange | undefined {
+  const read = createReader(
+    isObject(written) ? object(written, field.where, [], ['min', 'max']) : { max: written },
+    field,
+  )
+  const min = read('min', (end, at) => (`${end}` === '0' ? undefined : parse(end, at)))
+  const max = read('max', parse)
+  if (min && max && min > max) field.at('min').note('range-invalid')
+  return (min ?? max) ? present({ min, max }) : undefined
 }
 
 function parseProjects(written: unknown, where: string, names: readonly string[]): readonly number[] {
   const projects = [written].flat().map((name) => requireAnswer(name, where, names))
-  return unique(projects).toSorted((a, b) => a - b)
+  return sortNumbers(new Set(projects))
 }
 
 function listGroups(written: unknown, field: DraftField): readonly unknown[] {
@@ -273,7 +274,7 @@ function parseCategories(
     return present({
       name,
       projects: parseProjects(fields.projects, at.at('projects').where, names),
-      amount: ifSet(fields.budget, () => money(fields.budget, at.at('budget'))),
+      amount: createReader(fields, at)('budget', money),
       spending: parseRange(fields.spending, at.at('spending'), money),
       choices: parseRange(fields.choices, at.at('choices'), (end, of) =>
         parseWhole(end, of, 1, names.length),

@@ -70,9 +70,8 @@ export function readProjectTable(
   options: ProjectTableOptions = {},
 ): Result<ProjectTable, CodedError> {
   return catchRejection(() => {
-    const { encoding } = options
     const readings = [undefined, ...(isZip(bytes) ? [] : SEPARATORS)].map((separator) =>
-      readList(bytes, { ...(encoding && { encoding }), ...(separator && { separator }) }),
+      readList(bytes, { encoding: options.encoding || undefined, separator }),
     )
     for (const reading of readings.filter((one) => one.ok)) {
       const sheets = reading.value.sheets.filter(({ name }) => (options.sheet ?? name) === name)
@@ -127,8 +126,8 @@ function parseTable({ sheet, heading, found }: Layout, { columns }: ProjectTable
     if (!first && columns?.[role]) rejectTable(say.projects.noColumn({ name: columns[role] }))
   }
   const [nameAt, costAt] = [found('name')[0]!, found('cost')[0]!]
-  if (MULTIPLE.test(heading.cells[costAt]!))
-    rejectTable(say.projects.multiple({ name: heading.cells[costAt]! }))
+  const costHeading = heading.cells[costAt]!
+  if (MULTIPLE.test(costHeading)) rejectTable(say.projects.multiple({ name: costHeading }))
   const formula = sheet.unclear?.find(
     ({ row, column, fault }) =>
       fault === 'formula' && row > heading.number && [nameAt, costAt].includes(column),

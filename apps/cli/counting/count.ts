@@ -65,7 +65,7 @@ export async function runCount(
 
   const mapping = mappingFile === undefined ? undefined : await loadMapping(mappingFile, BALLOT_MAPPING)
   const isPreviewed = context.ask !== undefined
-  const counted = await countFiles(files, { ...rest, ...(mapping && { mapping }), isPreviewed })
+  const counted = await countFiles(files, { ...rest, mapping, isPreviewed })
   await confirmFiles(counted.files, context)
   if (savedFile !== undefined) await saveMapping(savedFile, requireOneMapping(counted))
 
@@ -78,7 +78,7 @@ async function checkOptions(files: readonly string[], isBudget: boolean, options
   const unused = Object.keys(options).find(
     (name) => !SHARED_OPTIONS.includes(name) && BUDGET_OPTIONS.includes(name) !== isBudget,
   )
-  if (unused !== undefined)
+  if (unused)
     throw usageError(
       `${flag(unused)} is ${isBudget ? 'not' : 'only'} for a budget in a .pb file; leave it out`,
     )
@@ -140,7 +140,7 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
   )
   const warnings = collectLines((counted) => counted.warnings)
   const tables = files.flatMap(({ file, table }) =>
-    table === undefined ? [] : compact([!isSingle && oneLine(`${file}:`), ...mappingLines(table), '']),
+    table ? compact([!isSingle && oneLine(`${file}:`), ...mappingLines(table), '']) : [],
   )
 
   if (tables.length > 0) prompter.show(tables.join('\n'))
@@ -154,7 +154,7 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
       prompter,
       account,
       'Count the ballots as they were read?',
-      `nothing was counted; correct ${names}, then repeat the command`,
+      `nothing was counted; correct ${names}, then repeat the  command`,
     )
   }
 }

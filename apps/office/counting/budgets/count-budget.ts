@@ -15,7 +15,7 @@ import type { RuleOptions } from './stated-rule.ts'
 import { deriveVote, marksOf, type PabulibVote } from './vote.ts'
 
 export interface BudgetOptions extends RuleOptions {
-  readonly encoding?: string
+  readonly encoding?: string | undefined
 }
 
 /** A counted budget. The count takes all ballots as they are written, as the totals of the file do. */

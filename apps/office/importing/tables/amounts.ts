@@ -36,7 +36,7 @@ export function listAmounts(text: string, currency = ''): readonly string[] {
 /** Reads an amount with at most two decimals. Returns undefined if the text has no such meaning, or two. */
 export function amountIn(text: string, currency?: string): number | undefined {
   const [amount = '', other] = listAmounts(text, currency)
-  return other === undefined && /^\d{1,15}(?:\.\d\d?)?$/.test(amount) ? Number(amount) : undefined
+  return !other && /^\d{1,15}(?:\.\d\d?)?$/.test(amount) ? Number(amount) : undefined
 }
 
 /** Whether a text beside a number is empty, or names a currency that can be this one. */

@@ -11,7 +11,7 @@ import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 import { isHeading } from './headings.ts'
-import { QuotedLines } from './quoted-lines.ts'
+import { watchQuotedLines } from './quoted-lines.ts'
 import type { TableRow } from './table.ts'
 
 export const SEPARATORS = ['\t', ';', ',', '|'] as const
@@ -26,18 +26,16 @@ export function readDelimited(
   separator?: Separator,
 ): Result<readonly TableRow[], CodedError<'csv-malformed'>> {
   const [marked, stated] = /^sep=([\t;,|])\r?\n/i.exec(text) ?? []
-  if (marked !== undefined) {
-    const rows = split(text.slice(marked.length), stated as Separator)
-    return rows.ok ? ok(rows.value.map((row) => ({ ...row, number: row.number + 1 }))) : rows
-  }
-  return split(text, separator ?? guessSeparator(text))
+  if (!marked) return split(text, separator ?? guessSeparator(text))
+  const rows = split(text.slice(marked.length), stated as Separator)
+  return rows.ok ? ok(rows.value.map((row) => ({ ...row, number: row.number + 1 }))) : rows
 }
 
 function guessSeparator(text: string): Separator | undefined {
   const present = SEPARATORS.filter((separator) => text.includes(separator))
   const readings = present.flatMap((separator) => {
     const rows = split(text, separator, SAMPLE_LINES)
-    return rows.ok ? [{ separator, rows: rows.value }] : []
+    return rows.ok ? { separator, rows: rows.value } : []
   })
   // If splitting fails with every separator, return the first one. The caller then splits with it and reports
   // the error.
@@ -46,12 +44,9 @@ function guessSeparator(text: string): Separator | undefined {
   // Pick the separator whose heading row is nearest to the top, because with a wrong separator, a row of
   // names further down can look like a heading.
   const [headed] = readings
-    .flatMap(({ separator, rows }) => {
-      const heading = rows.find(isWideHeading)
-      return heading === undefined ? [] : [{ separator, line: heading.number, width: heading.cells.length }]
-    })
-    .sort((a, b) => a.line - b.line || b.width - a.width)
-  if (headed !== undefined) return headed.separator
+    .flatMap(({ separator, rows }) => rows.filter(isWideHeading).map((row) => ({ ...row, separator })))
+    .sort((a, b) => a.number - b.number || b.cells.length - a.cells.length)
+  if (headed) return headed.separator
 
   // Even in a file with a single column, lines can end in a separator. Spreadsheet programs write one if a
   // neighbouring cell once contained text.
@@ -59,7 +54,7 @@ function guessSeparator(text: string): Separator | undefined {
   const atEnd = readings.find(
     ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
   )
-  if (atEnd !== undefined) return atEnd.separator
+  if (atEnd) return atEnd.separator
 
   // No separator gives a heading with several cells. Take a separator that gives several columns, but not a
   // comma that occurs only inside names such as "Weiß, Jörg".
@@ -73,9 +68,10 @@ function guessSeparator(text: string): Separator | undefined {
   })
 
   // A semicolon in one cell must not win against commas that give every line the same three or more cells.
-  const isRegular = (rows: readonly TableRow[]): boolean =>
-    rows.every(({ width = 1 }) => width > 2 && width === rows[0]!.width)
-  return (columns.find(({ rows }) => isRegular(rows)) ?? columns[0])?.separator
+  const regular = columns.find(({ rows }) =>
+    rows.every(({ width = 1 }) => width > 2 && width === rows[0]!.width),
+  )
+  return (regular ?? columns[0])?.separator
 }
 
 function isWideHeading({ cells }: TableRow): boolean {
@@ -87,7 +83,7 @@ function isWideHeading({ cells }: TableRow): boolean {
  * quotation marks.
  */
 function isNameWithComma({ cells: [last = '', first = '', ...more] }: TableRow): boolean {
-  return more.length === 0 && /^[^\d@]+$/.test(last) && /^[^\d@]+$/.test(first)
+  return more.length === 0 && [last, first].every((part) => /^[^\d@]+$/.test(part))
 }
 
 /**
@@ -97,7 +93,7 @@ function isNameWithComma({ cells: [last = '', first = '', ...more] }: TableRow):
 function split(
   text: string,
   separator: Separator | undefined,
-  linesMax = Number.POSITIVE_INFINITY,
+  linesMax = Infinity,
 ): Result<readonly TableRow[], CodedError<'csv-malformed'>> {
   const rows: TableRow[] = []
   let cells: string[] = []
@@ -112,7 +108,7 @@ function split(
       ? ok(rows)
       : refusal('csv-malformed', say.lists.atLine({ line, text }))
 
-  const quoted = new QuotedLines(separator)
+  const quoted = watchQuotedLines(separator)
   while (at < text.length && line <= linesMax) {
     if (cells.length === 0) startedOn = line
     let cell: string
@@ -139,7 +135,7 @@ function split(
     if (cells.length >= COLUMNS_MAX)
       return fail(startedOn, say.lists.overLimit({ unit: 'columns', most: COLUMNS_MAX }))
     cells.push(plainCell(cell.trim()))
-    if (text[at] === separator && separator !== undefined) {
+    if (separator && text[at] === separator) {
       at++
       // A separator at the very end of the text is followed by one more cell, which is empty.
       if (at < text.length) continue
@@ -158,14 +154,14 @@ function split(
     line++
   }
 
-  const fault = isSample ? undefined : quoted.fault()
-  return fault === undefined ? ok(rows) : refusal('csv-malformed', fault)
+  const fault = !isSample && quoted.findFault()
+  return fault ? refusal('csv-malformed', fault) : ok(rows)
 }
 
 /** Makes a row of the cells on these lines, without the empty ones at its end. */
 function toRow(cells: readonly string[], firstLine: number, lastLine: number): TableRow {
   const end = cells.findLastIndex(Boolean) + 1
-  const span = lastLine > firstLine ? { lineCount: lastLine - firstLine + 1 } : undefined
+  const span = lastLine > firstLine && { lineCount: lastLine - firstLine + 1 }
   // The copy also saves memory, because an array that grew by `push` reserves more than it needs.
   return { number: firstLine, cells: cells.slice(0, end), width: cells.length, ...span }
 }

@@ -1,7 +1,7 @@
 /** Reads the saved output of `election show --json`, or a draft file in its place. */
 
 import { assert } from '../../../../core/base/assert.ts'
-import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
+import { ok } from '../../../../core/base/result.ts'
 import { unicodeJson } from '../../../../core/base/unicode.ts'
 import { isObject } from '../../../../core/base/unknown.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/limits.ts'
@@ -26,20 +26,14 @@ assert(
  * tidies texts, and is too slow for a large series.
  */
 export function loadShown(path: string, warn?: (line: string) => void): Promise<object> {
-  return readBytesAs(path, SHOWN_BYTES_MAX, (bytes) =>
-    readShown(bytes, (line) => warn?.(`${path}: ${oneLine(line)}`)),
-  )
-}
-
-function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<object, CodedError> {
-  const text = readUnicode(bytes)
-  if (!text.ok) return text
-
-  const json = unicodeJson(bytes)
-  if (isObject(json) && 'sheets' in json) return ok(json)
-  if (bytes.length > DRAFT_BYTES_MAX)
-    return refusal('file-malformed', say.files.noDraft, 'save-election-json')
-
-  const fields = readStructured(bytes, warn)
-  return fields.ok ? ok({ ...(fields.value as object), sheets: undefined }) : fields
+  return readBytesAs<object>(path, SHOWN_BYTES_MAX, (bytes) => {
+    const text = readUnicode(bytes)
+    if (!text.ok) return text
+    const json = unicodeJson(bytes)
+    if (isObject(json) && 'sheets' in json) return ok(json)
+    if (bytes.length > DRAFT_BYTES_MAX)
+      return refusal('file-malformed', say.files.noDraft, 'save-election-json')
+    const fields = readStructured(bytes, (line) => warn?.(`${path}: ${oneLine(line)}`))
+    return fields.ok ? ok({ ...(fields.value as object), sheets: undefined }) : fields
+  })
 }

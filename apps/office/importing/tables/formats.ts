@@ -80,7 +80,7 @@ export function createCellFormat(id: number, customCode: string | undefined, is1
   const changesTexts = format(code, 'a').trim() !== 'a'
   const text = (stored: string): TableCell => {
     const shown = format(code, stored).trim()
-    return shown === '' && stored !== '' ? { text: stored, fault: 'format' } : { text: shown, stored }
+    return !shown && stored ? { text: stored, fault: 'format' } : { text: shown, stored }
   }
   return {
     isDate,

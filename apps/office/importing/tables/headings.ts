@@ -115,7 +115,7 @@ export function mayNumberRows(heading: string): boolean {
  */
 export function isHeading(cells: readonly string[]): boolean {
   return (
-    cells.map(kindOf).some((kind) => kind !== undefined && kind !== 'weight') &&
+    cells.map(kindOf).some((kind) => kind && kind !== 'weight') &&
     cells.every((cell) => !/^[\d.,\s]+$|@/.test(cell)) &&
     !hasRepeats(cells.filter(Boolean))
   )

@@ -17,14 +17,10 @@ export async function saveMapping<M extends TableMapping<string>>(path: string, 
 
 /** Returns the mapping in a file. An error names the file and the field. */
 export async function loadMapping<T>(path: string, schema: z.ZodType<T>): Promise<T> {
-  const example = '{"headingRow": 1, "columns": {"ROLE": ["HEADING"]}}'
-  const invalid = (fault: string): Refusal =>
-    new Refusal('mapping-invalid', say.files.mapping({ path, fault, example }))
-
   const json = jsonOf(await readText(path, MAPPING_BYTES_MAX))
-  if (json === undefined) throw invalid('this is no valid JSON')
-
   const parsed = schema.safeParse(json)
   if (parsed.success) return parsed.data
-  throw invalid(describeIssue(parsed.error))
+  const fault = json === undefined ? 'this is no valid JSON' : describeIssue(parsed.error)
+  const example = '{"headingRow": 1, "columns": {"ROLE": ["HEADING"]}}'
+  throw new Refusal('mapping-invalid', say.files.mapping({ path, fault, example }))
 }

@@ -67,10 +67,8 @@ export function nameColumns<Role extends string>(
   headings: readonly string[],
 ): TableMapping<Role>['columns'] {
   const nameOf = (column: number): ColumnName => {
-    const heading = headings[column] ?? ''
-    return heading !== '' && headings.indexOf(heading) === headings.lastIndexOf(heading)
-      ? heading
-      : column + 1
+    const heading = headings[column]
+    return heading && headings.indexOf(heading) === headings.lastIndexOf(heading) ? heading : column + 1
   }
   const entries = Object.entries(roles) as [Role, readonly number[]][]
   return Object.fromEntries(
@@ -87,7 +85,7 @@ export function findMappedColumns(
   madeFor: readonly string[] = headings,
 ): FoundColumns {
   const number = names.find((name) => typeof name === 'number')
-  if (number !== undefined && madeFor.join('\n') !== headings.join('\n'))
+  if (number && madeFor.join('\n') !== headings.join('\n'))
     return refusal('column-missing', say.lists.otherColumns({ number }))
 
   const columns: number[] = []
@@ -109,8 +107,9 @@ export function findMappedColumns(
 
 /** Finds the columns of an option: `none`, or headings, numbers or letters that are joined by + or commas. */
 export function findTypedColumns(typed: string, headings: readonly string[]): FoundColumns {
-  if (headings.includes(typed.trim())) return ok([headings.indexOf(typed.trim())])
-  if (typed.trim().toLowerCase() === 'none') return ok([])
+  const trimmed = typed.trim()
+  if (headings.includes(trimmed)) return ok([headings.indexOf(trimmed)])
+  if (trimmed.toLowerCase() === 'none') return ok([])
 
   const parts = typed.split(/[+,]/)
   const columns = parts.map((part) => findTypedColumn(part.trim(), headings))
@@ -128,11 +127,8 @@ export function optionValue(column: number, headings: readonly string[]): string
 /** Finds one column by its heading, or else by its letter or number. */
 export function findTypedColumn(typed: string, headings: readonly string[]): number | undefined {
   if (typed === '') return undefined
-  const exact = headings.indexOf(typed)
-  const named =
-    exact >= 0
-      ? exact
-      : headings.findIndex((heading) => heading !== '' && headingKey(heading) === headingKey(typed))
+  if (headings.includes(typed)) return headings.indexOf(typed)
+  const named = headings.findIndex((heading) => heading && headingKey(heading) === headingKey(typed))
   if (named >= 0) return named
 
   const number = /^[A-Z]{1,2}$/i.test(typed)

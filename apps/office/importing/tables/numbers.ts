@@ -6,11 +6,12 @@ import type { TableCell } from './table.ts'
 
 const DAY_MS = 86_400_000
 /**
- * Day 0 in each of Excel's two date systems. The 1900 system counts 29 February 1900, a day that did not
- * exist. `DAY_ZERO_1900` therefore gives correct dates only from 1 March 1900 on.
+ * Returns day 0 of one of Excel's two date systems. The 1900 system counts 29 February 1900, a day that did not
+ * exist, so its dates are correct only from 1 March 1900 on.
  */
-const DAY_ZERO_1900 = Date.UTC(1899, 11, 30)
-const DAY_ZERO_1904 = Date.UTC(1904, 0, 1)
+function dayZero(is1904: boolean): number {
+  return is1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30)
+}
 
 /** The number of significant digits that spreadsheet programs keep. */
 const PRECISION = 15
@@ -46,7 +47,7 @@ interface TimeParts {
 
 /** Writes Excel's number of days as 2027-05-02, as 18:00, or as both. */
 export function formatIsoTime(days: number, { hasDate, hasTime, hasSeconds, is1904 }: TimeParts): string {
-  const time = new Date(Math.round((days * DAY_MS + (is1904 ? DAY_ZERO_1904 : DAY_ZERO_1900)) / 1000) * 1000)
+  const time = new Date(Math.round((days * DAY_MS + dayZero(is1904)) / 1000) * 1000)
   if (Number.isNaN(time.getTime())) return String(days)
   const [date = '', clock = ''] = time.toISOString().split('T')
   return compact([hasDate && date, hasTime && clock.slice(0, hasSeconds ? 8 : 5)]).join(' ')
@@ -56,8 +57,8 @@ export function formatIsoTime(days: number, { hasDate, hasTime, hasSeconds, is19
 export function isoToDays(iso: string, is1904: boolean): number {
   const [whole, date, clock = '00:00'] = /^(\d{4}-\d\d-\d\d)?T?(\d\d:[\d:.]+)?Z?$/.exec(iso) ?? []
   if (whole === undefined) return Number.NaN
-  if (date === undefined) return Date.parse(`1970-01-01T${clock}Z`) / DAY_MS
-  return (Date.parse(`${date}T${clock}Z`) - (is1904 ? DAY_ZERO_1904 : DAY_ZERO_1900)) / DAY_MS
+  if (!date) return Date.parse(`1970-01-01T${clock}Z`) / DAY_MS
+  return (Date.parse(`${date}T${clock}Z`) - dayZero(is1904)) / DAY_MS
 }
 
 /** Matches digits that are plain, in groups of three, or in the Indian groups of 1,04,200. */
@@ -103,9 +104,9 @@ export function asciiDigits(text: string): string {
  */
 function asciiDigit(digit: string): string {
   if (digit >= '0' && digit <= '9') return digit
-  let zero = digit.codePointAt(0)!
-  while (/^\p{Nd}$/u.test(String.fromCodePoint(zero - 1)) && digit.codePointAt(0)! - zero < 9) zero--
-  return String(digit.codePointAt(0)! - zero)
+  let value = 0
+  while (value < 9 && /\p{Nd}/u.test(String.fromCodePoint(digit.codePointAt(0)! - value - 1))) value++
+  return String(value)
 }
 
 /**
@@ -114,6 +115,6 @@ function asciiDigit(digit: string): string {
  */
 export function expandExponent(text: string): string | undefined {
   const [, whole, fraction = '', exponent] = /^(\d)(?:[.,](\d+))?E\+?(\d{1,2})$/i.exec(text) ?? []
-  if (whole === undefined) return text
+  if (!whole) return text
   return Number(exponent) <= fraction.length ? String(Number(text.replace(',', '.'))) : undefined
 }

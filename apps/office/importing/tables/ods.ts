@@ -15,7 +15,9 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
   let isSheetHidden = false
   let row = 0
   let rowAttributes: Attributes = {}
-  let cells: { readonly content: TableCell; readonly times: number }[] = []
+  /** The filled cells of the row, and the column after all its cells so far. */
+  let cells: { readonly content: TableCell; readonly column: number; readonly times: number }[] = []
+  let width = 0
   let cell: Attributes | undefined
   let paragraphs: string[] = []
   /** The parser's nesting depth inside notes and drawings. Their text is not part of the cell. */
@@ -33,16 +35,17 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
       } else if (tag === 'table-row') {
         rowAttributes = attributes
         cells = []
+        width = 0
       } else if (tag === 'table-cell' || tag === 'covered-table-cell') {
         cell = attributes
         paragraphs = []
-      } else if (aside > 0 || cell === undefined) return
+      } else if (aside > 0 || !cell) return
       else if (tag === 'p') paragraphs.push('')
       else if (tag === 's') add(' '.repeat(Math.min(Number(attributes['text:c'] ?? 1), 100)))
       else if (tag === 'tab' || tag === 'line-break') add(' ')
     },
     text: (chunk) => {
-      if (aside === 0 && cell !== undefined) add(chunk)
+      if (aside === 0 && cell) add(chunk)
     },
     close: (tag) => {
       if (tag === 'annotation' || tag === 'frame') aside--
@@ -51,12 +54,14 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
         const content = convertCell(cell ?? {}, paragraphs)
         // A hidden sheet is not skipped, because a running election may rely on it.
         const isHidden = isSheetHidden && content.text !== ''
-        cells.push({ content: isHidden ? { ...content, fault: 'hidden' } : content, times })
+        if ((content.text || content.fault) && times > 0)
+          cells.push({ content: isHidden ? { ...content, fault: 'hidden' } : content, column: width, times })
+        width += times
         cell = undefined
       } else if (tag === 'table-row') endRow()
       else if (tag === 'table') {
         const read = sheet.end(name)
-        if (read.rows.length > 0 || read.unclear !== undefined) sheets.push(read)
+        if (read.rows.length > 0 || read.unclear) sheets.push(read)
       }
     },
   })
@@ -68,22 +73,16 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
   }
 
   function endRow(): void {
-    let width = 0
-    const filled = cells.flatMap(({ content, times }) => {
-      width += times
-      const isFilled = content.text !== '' || content.fault !== undefined
-      return isFilled && times > 0 ? [{ content, times, column: width - times }] : []
-    })
-
     const times = Number(rowAttributes['table:number-rows-repeated'] ?? 1)
     const isHidden = (rowAttributes['table:visibility'] ?? 'visible') !== 'visible'
     // Do not expand repeated empty rows, because a sheet ends with an empty row that is repeated up to the
     // maximum row number.
-    for (let i = 0; filled.length > 0 && i < times; i++) {
-      for (const cell of filled) for (let j = 0; j < cell.times; j++) sheet.set(cell.column + j, cell.content)
+    for (let i = 0; cells.length > 0 && i < times; i++) {
+      for (const cell of cells) for (let j = 0; j < cell.times; j++) sheet.set(cell.column + j, cell.content)
       sheet.endRow(row + i + 1, isHidden)
     }
     row += times
+    width = 0
     cells = []
   }
 }
@@ -119,7 +118,7 @@ function convertDate(stored: string, shown: string): TableCell {
   const whole = stored.replace(/T00:00:00$/, '').replace('T', ' ')
   const [, day, time = '00:00:00'] = /^(\d{4}-\d\d-\d\d)(?:T(.+))?$/.exec(stored) ?? []
   const numbers = shown.match(/\d+/g)?.length
-  if (day === undefined || numbers === undefined) return { text: whole }
+  if (!day || !numbers) return { text: whole }
   if (/\d:\d/.test(shown)) return { text: `${day} ${time}` }
   return { text: numbers <= 3 ? day : whole }
 }

@@ -5,6 +5,8 @@
  * heading, quotation mark or byte-order mark in one person's text changes how the other lines are parsed.
  * Codes, credentials and proofs are ASCII, so they can always be found in the raw bytes.
  */
+
+import { addTo } from '../../../../core/base/collections.ts'
 import { latin1 } from '../../base/files/decode-text.ts'
 
 /**
@@ -30,12 +32,6 @@ export function findUnreadLine(
   read: readonly string[],
 ): number | undefined {
   const left = new Map<string, number>()
-  const add = (value: string, change: number): number => {
-    const key = value.toLowerCase()
-    const count = (left.get(key) ?? 0) + change
-    left.set(key, count)
-    return count
-  }
 
   let next = 0
   const isMissed = (value: string): boolean => {
@@ -44,8 +40,10 @@ export function findUnreadLine(
       next++
       return false
     }
-    while (next < read.length) add(read[next++]!, 1)
-    return add(value, -1) < 0
+    while (next < read.length) addTo(left, read[next++]!.toLowerCase())
+    const key = value.toLowerCase()
+    addTo(left, key, -1)
+    return left.get(key)! < 0
   }
   const at = lines.findIndex((line) => valuesIn(line).some(isMissed))
   return at === -1 ? undefined : at + 1

@@ -88,7 +88,7 @@ export function findCommentedRows(rows: readonly TableRow[]): readonly TableRow[
 
 /** Returns how many more cells than the heading a CSV row has; 0 in other files, or without a heading. */
 export function countExtraCells({ width }: TableRow, heading: TableRow | undefined): number {
-  return width === undefined || heading?.width === undefined ? 0 : width - heading.width
+  return width && heading?.width ? width - heading.width : 0
 }
 
 /** Whether a cell only says "the same as above". */
@@ -131,7 +131,7 @@ export class SheetBuilder {
     if (length > CELL_LENGTH_MAX) throw overLimit('characters', CELL_LENGTH_MAX)
 
     this.#take(length / CELL_CHARACTERS)
-    if (fault !== undefined && column < COLUMNS_MAX) {
+    if (fault && column < COLUMNS_MAX) {
       this.#take(FAULT_CELLS)
       this.#faults.push({ column, fault })
     }
@@ -146,15 +146,15 @@ export class SheetBuilder {
   /** Ends the current row. `number` is the row number that the spreadsheet program shows, from 1. */
   endRow(number: number, isHidden: boolean): void {
     for (const fault of this.#faults.splice(0)) this.#unclear.push({ row: number, ...fault })
-    if (this.#cells.length > 0) {
+    const row = this.#cells.splice(0)
+    if (row.length > 0) {
       if (this.#rows.length >= ROWS_MAX) throw overLimit('rows', ROWS_MAX)
       this.#take(ROW_CELLS)
-      const cells = this.#cells.map((cell) => cell?.text ?? '')
-      const differs = this.#cells.some((cell) => cell?.stored !== undefined && cell.stored !== cell.text)
-      const stored = differs && this.#cells.map((cell) => cell?.stored ?? cell?.text ?? '')
+      const cells = row.map((cell) => cell?.text ?? '')
+      const differs = row.some((cell) => cell?.stored !== undefined && cell.stored !== cell.text)
+      const stored = differs && row.map((cell, i) => cell?.stored ?? cells[i]!)
       this.#rows.push({ number, cells, ...(stored && { stored }), ...(isHidden && { isHidden }) })
     }
-    this.#cells = []
   }
 
   /** Ends the current sheet, and returns it. */

@@ -1,6 +1,6 @@
 /** The words that a typed time can have. The names of months, weekdays and zones come from `Intl`. */
 
-import { without } from '../../../../core/base/lists.ts'
+import { countFrom, without } from '../../../../core/base/lists.ts'
 import { zoneForIntl } from '../../base/format/local-time.ts'
 
 const LANGUAGES = 'en en-GB de fr es it pt nl pl cs ru uk tr el sv da fi hu ro ar he fa ja zh ko'.split(' ')
@@ -47,36 +47,41 @@ export const PARTS_BEFORE: readonly DayPart[] = [
 /** Names of the night. It spans two days, so they can only confirm an hour that is clear without them. */
 export const NIGHT = 'midnight|at night|mitternacht|nachts|minuit|medianoche|полночь|ночи'
 
-/** Maps each name of a month or weekday to the numbers that it has in any language, counted from 0. */
-function indexNames(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<number>> {
+const indexes = new Map<string, ReadonlyMap<string, ReadonlySet<number>>>()
+
+/** Maps each name of a month or weekday to the numbers that it has in any language. */
+function indexNames(part: string): ReadonlyMap<string, ReadonlySet<number>> {
+  // Format each name with and without a day, because some languages inflect it beside a day.
+  const formats = LANGUAGES.flatMap((language) =>
+    ['long', 'short'].flatMap((width) =>
+      ([undefined, 'numeric'] as const).map(
+        (day) =>
+          new Intl.DateTimeFormat(language, { timeZone: 'UTC', calendar: 'gregory', [part]: width, day }),
+      ),
+    ),
+  )
+  const isMonth = part === 'month'
   const names = new Map<string, Set<number>>()
-  for (const language of LANGUAGES)
-    for (const { name, number } of listNames(part, language))
-      for (const word of tokenizeTime(name))
+  for (const format of formats)
+    for (const number of isMonth ? countFrom(1, 12) : countFrom(0, 7)) {
+      const ms = isMonth ? Date.UTC(2027, number - 1, 15) : Date.UTC(2027, 0, 3 + number)
+      for (const word of tokenizeTime(findPart(format, ms, part)))
         if (/^\p{L}/u.test(word)) names.getOrInsert(word, new Set()).add(number)
+    }
   return names
 }
 
-function* listNames(part: 'month' | 'weekday', language: string): Iterable<{ name: string; number: number }> {
-  // Format each name with and without a day, because some languages inflect it beside a day.
-  for (const width of ['long', 'short'])
-    for (const day of [undefined, 'numeric'] as const) {
-      const options = { timeZone: 'UTC', calendar: 'gregory', [part]: width, day }
-      const format = new Intl.DateTimeFormat(language, options)
-      for (let number = 0; number < (part === 'month' ? 12 : 7); number++) {
-        const ms = part === 'month' ? Date.UTC(2027, number, 15) : Date.UTC(2027, 0, 3 + number)
-        yield { name: format.formatToParts(ms).find(({ type }) => type === part)?.value ?? '', number }
-      }
-    }
+function findPart(format: Intl.DateTimeFormat, ms: number, part: string): string {
+  return format.formatToParts(ms).find(({ type }) => type === part)?.value ?? ''
 }
 
-let months: ReturnType<typeof indexNames> | undefined
-let weekdays: ReturnType<typeof indexNames> | undefined
+function findNumbers(part: 'month' | 'weekday', word: string): readonly number[] {
+  return [...(indexes.getOrInsertComputed(part, indexNames).get(word) ?? [])]
+}
 
 /** Returns the months that a word can mean. January is 1. */
 export function findMonths(word: string): readonly number[] {
-  months ??= indexNames('month')
-  return [...(months.get(word) ?? [])].map((month) => month + 1)
+  return findNumbers('month', word)
 }
 
 /** Usual names of weekdays that `Intl` writes otherwise. */
@@ -90,8 +95,7 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
 export function findWeekdays(word: string): readonly number[] {
   // "PT" is Pacific Time more often than the Polish Friday.
   if (word === 'pt') return []
-  weekdays ??= indexNames('weekday')
-  return [...(weekdays.get(SPELLINGS.get(word) ?? word.replace(/^(tue|wed|thu)r?s?$/, '$1')) ?? [])]
+  return findNumbers('weekday', SPELLINGS.get(word) ?? word.replace(/^(tue|wed|thu)r?s?$/, '$1'))
 }
 
 const LOCAL = ['local', 'locale', 'ortszeit', 'местному', '現地時間']
@@ -113,8 +117,9 @@ export function isNameOfZone(words: readonly string[], timeZone: string, ms: num
   return [...LANGUAGES, 'en-AU', 'en-CA', 'en-IE', 'en-IN', 'en-SG', 'en-ZA'].some((language) =>
     (['short', 'long', 'shortGeneric', 'longGeneric'] as const).some((timeZoneName) => {
       const zone = timeZoneName.endsWith('Generic') ? timeZone : withOffset
-      const parts = new Intl.DateTimeFormat(language, { timeZone: zone, timeZoneName }).formatToParts(ms)
-      return isSame(parts.find(({ type }) => type === 'timeZoneName')?.value)
+      return isSame(
+        findPart(new Intl.DateTimeFormat(language, { timeZone: zone, timeZoneName }), ms, 'timeZoneName'),
+      )
     }),
   )
 }

@@ -44,7 +44,7 @@ export function readTime(
     return refuse('time-unclear', `a text of more than ${TIME_LENGTH_MAX} characters ${NO_TIME}`)
 
   const [, amount, unit] = /^\+([0-9]{1,6})([smhd])$/.exec(text.trim()) ?? []
-  if (unit !== undefined) return ok(now + Number(amount) * UNIT_MS[unit as keyof typeof UNIT_MS])
+  if (unit) return ok(now + Number(amount) * UNIT_MS[unit as keyof typeof UNIT_MS])
 
   const plain = asciiDigits(normalised(text, 'NFKC'))
     .replace(/\p{Cf}/gu, '')
@@ -87,13 +87,13 @@ function parseTime(text: string, timeZone: string | undefined): Reading {
     return `names another day of the week with "${rest.join(' ')}": it is a ${localDateText(date, 'UTC')}`
   if (offset === 0 && /\bGMT\b(?! ?[+-])/i.test(text) && hasLeftGmt(timeZone, date + clock))
     return `says GMT, but ${timeZone} has summer time on that day; leave out "GMT", or write UTC`
-  if (offset !== undefined && named === undefined && rest.length === 0) return date + clock - offset
+  if (offset !== undefined && !named && rest.length === 0) return date + clock - offset
   return resolveMoment(named ?? timeZone, date + clock, offset, rest)
 }
 
 /** Whether a zone has GMT in January, but not at this local time. People there often say "GMT" all year. */
 function hasLeftGmt(zone: string | undefined, local: number): boolean {
-  if (zone === undefined || !isTimeZone(zone)) return false
+  if (!zone || !isTimeZone(zone)) return false
   const hasGmt = (ms: number): boolean => findMoments(ms, zone).includes(ms)
   return hasGmt(new Date(local).setUTCMonth(0)) && !hasGmt(local)
 }
@@ -132,13 +132,11 @@ function resolveMoment(
 
 /** Returns midnight (UTC) of a date that matches {@link DATE}. */
 function parseNumericDate([, a = '', sign, b = '', c = '']: ReturnType<Take>): Reading {
-  if (a.length === 4) return makeDate(Number(a), Number(b), Number(c))
+  const [first, second, third] = [Number(a), Number(b), Number(c)]
+  if (a.length === 4) return makeDate(first, second, third)
   if (c.length !== 4) return 'has a year of two digits; write all four'
-  const first = Number(a)
-  const second = Number(b)
-  const dayFirst = makeDate(Number(c), second, first)
-  const monthFirst = makeDate(Number(c), first, second)
-
+  const dayFirst = makeDate(third, second, first)
+  const monthFirst = makeDate(third, first, second)
   // If dots separate the numbers, the day always comes first.
   if (sign === '.' || first === second || first > 12) return dayFirst
   if (typeof dayFirst === 'string' || typeof monthFirst === 'string') return monthFirst
@@ -153,12 +151,11 @@ function takeDateInWords(take: Take, words: readonly string[]): Reading {
 
   const [year] = take(/(?<!\d)[1-9]\d{3}(?!\d)/)
   const [, day] = take(/(?<!\d)(\d{1,2})(?!\d)(?:(?:st|nd|rd|th|er|°|-?го)(?!\p{L}))?/iu)
-  if (name === undefined || year === undefined || day === undefined) return NO_TIME
+  if (!name || !year || !day) return NO_TIME
 
   take(new RegExp(`(?<!\\p{L})${name}(?!\\p{L})`, 'iu'))
   const [month, otherMonth] = findMonths(name)
-  if (otherMonth !== undefined)
-    return `has "${name}", which can be month ${month} or ${otherMonth}; write the whole name`
+  if (otherMonth) return `has "${name}", which can be month ${month} or ${otherMonth}; write the whole name`
   return makeDate(Number(year), month!, Number(day))
 }
 
@@ -186,14 +183,14 @@ function takeClock(take: Take): Reading {
   // In "20 Uhr am 5. Mai", the German "am" means "on".
   take(/(?<=uhr) am\b/i)
   const [, written, minutes = '0', seconds = '0', fraction = ''] = compact(take(CLOCK, '|'))
-  if (written === undefined) return 'has no time of day; add it, for example 08:00'
+  if (!written) return 'has no time of day; add it, for example 08:00'
 
   const isTaken = (pattern: string): boolean => take(new RegExp(pattern, 'iu'), '|').length > 0
   const part =
     PARTS_BEFORE.find(([names]) => isTaken(`(?:${names}) ?\\|`)) ??
     PARTS_AFTER.find(([names]) => isTaken(`\\|[ ,(]*(?:${names})(?![\\p{L}\\p{M}])\\.?`))
 
-  const hour = part === undefined ? Number(written) : resolveHour(part, Number(written))
+  const hour = part ? resolveHour(part, Number(written)) : Number(written)
   const minute = /\d/.test(minutes) ? Number(minutes) : 30
   const ms = Number(seconds) * UNIT_MS.s + Number(fraction.padEnd(3, '0').slice(0, 3))
   const clock = (hour ?? 0) * UNIT_MS.h + minute * UNIT_MS.m + ms
@@ -217,7 +214,7 @@ function takeOffset(take: Take, isIso: boolean): Reading | undefined {
   const [, sign, hours, minutes = '0'] = take(
     new RegExp(`${before}([+-])(\\d\\d?)(?::?([0-5]\\d))?(?!\\d)`, 'i'),
   )
-  if (sign === undefined) return take(/\b(?:UTC|GMT)\b|\| ?Z\b/i).length > 0 ? 0 : undefined
+  if (!sign) return take(/\b(?:UTC|GMT)\b|\| ?Z\b/i).length > 0 ? 0 : undefined
   if (Number(hours) > (sign === '+' ? 14 : 12))
     return 'has an offset that no time zone has; write only one time'
   return Number(`${sign}1`) * (Number(hours) * UNIT_MS.h + Number(minutes) * UNIT_MS.m)

@@ -25,12 +25,12 @@ export class WorkbookZip {
     const wanted = new Set(names)
     const seen = new Set<string>()
     const files = unzipSync(this.#bytes, {
-      filter: ({ name, size, originalSize }) => {
-        this.names.add(partName(name))
-        if (!wanted.has(partName(name))) return false
-        if (seen.has(partName(name))) throw new Error('two parts have one name')
-        seen.add(partName(name))
-
+      filter: ({ name: written, size, originalSize }) => {
+        const name = partName(written)
+        this.names.add(name)
+        if (!wanted.has(name)) return false
+        if (seen.has(name)) throw new Error('two parts have one name')
+        seen.add(name)
         this.#packed += size
         if (this.#packed > this.#bytes.length) throw new Error('parts overlap')
         this.#unpacked += Math.max(size, originalSize)

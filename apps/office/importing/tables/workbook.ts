@@ -32,9 +32,7 @@ export function readWorkbook(bytes: Uint8Array): Result<readonly TableSheet[], W
     const sheets = readSheets(new WorkbookZip(bytes))
     const filled = sheets.filter(({ rows }) => rows.length > 0)
     const [formula] = filled.length > 0 ? [] : sheets.flatMap(({ unclear = [] }) => unclear)
-    return formula === undefined
-      ? ok(filled)
-      : refusal('file-unreadable', say.lists.noResults({ cell: cellName(formula) }))
+    return formula ? refusal('file-unreadable', say.lists.noResults({ cell: cellName(formula) })) : ok(filled)
   } catch (error) {
     if (!(error instanceof Refusal)) return refusal('file-unreadable', say.lists.damaged)
     return refusal(error.code as WorkbookRejection['code'], error.words!)
@@ -43,7 +41,7 @@ export function readWorkbook(bytes: Uint8Array): Result<readonly TableSheet[], W
 
 function readSheets(archive: WorkbookZip): readonly TableSheet[] {
   const book = findXlsxParts(archive)
-  if (book !== undefined) return readXlsx(book)
+  if (book) return readXlsx(book)
 
   const [type = '', manifest = ''] = archive
     .unpack(['mimetype', 'meta-inf/manifest.xml'])
@@ -51,7 +49,7 @@ function readSheets(archive: WorkbookZip): readonly TableSheet[] {
   if (type === '' || type.includes('spreadsheet')) {
     if (manifest.includes(':encryption-data')) throw new Refusal('file-unreadable', say.lists.locked)
     const [content] = archive.unpack(['content.xml'])
-    if (content !== undefined) return readOds(content)
+    if (content) return readOds(content)
   }
 
   const isOfApple = archive.names.values().some((name) => name.startsWith('index/'))

@@ -23,7 +23,7 @@ export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
   const path = targetOf(readRelations(archive, ''), 'officeDocument') ?? 'xl/workbook.xml'
   if (path.endsWith('.bin')) throw new Refusal('file-unreadable', binaryMessage('xlsb'))
   const [main] = archive.unpack([path])
-  if (main === undefined) return undefined
+  if (!main) return undefined
 
   const relations = readRelations(archive, path)
   const names = new Map<string, string>()
@@ -39,7 +39,7 @@ export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
       if (tag !== 'sheet' || (attributes.state ?? 'visible') !== 'visible') return
       const id = Object.entries(attributes).find(([name]) => name.endsWith(':id'))?.[1]
       const target = relations.get(id ?? '')?.target
-      if (target !== undefined && !names.has(target)) names.set(target, attributes.name ?? '')
+      if (target && !names.has(target)) names.set(target, attributes.name ?? '')
     },
   })
   if (root !== 'workbook') return undefined
@@ -51,7 +51,7 @@ export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
   ])
   const sheets = [...names.values()].map((name, i) => {
     const part = parts[i]
-    if (part !== undefined) return { name, part }
+    if (part) return { name, part }
     throw new Refusal('file-unreadable', say.lists.partMissing({ isSheet: true, name }))
   })
   return { sheets, strings, styles, is1904, isUncalculated }

@@ -28,33 +28,31 @@ interface Tables extends XlsxParts {
 type Runs = string | readonly string[]
 
 /** Collects the `t` elements of a text, without the pronunciation (`rPh`) that Japanese workbooks add. */
-class RunReader {
-  #runs: string[] = []
-  #isText = false
-  #isSpoken = false
-
-  open(name: string): void {
-    if (name === 'rPh') this.#isSpoken = true
-    if (name !== 't' || this.#isSpoken) return
-    this.#isText = true
-    this.#runs.push('')
-  }
-
-  text(chunk: string): void {
-    if (this.#isText) this.#runs[this.#runs.length - 1] += chunk
-  }
-
-  close(name: string): void {
-    if (name === 't') this.#isText = false
-    if (name === 'rPh') this.#isSpoken = false
-  }
-
-  /** Returns the runs since the last call. They are joined unless an escape could arise from that. */
-  take(): Runs {
-    if (this.#runs.length === 0) return ''
-    const runs = this.#runs.splice(0).filter(Boolean)
-    const joined = runs.join('')
-    return joined.includes('_x') ? runs : joined.trim()
+function createRunReader() {
+  const runs: string[] = []
+  let isText = false
+  let isSpoken = false
+  return {
+    open(name: string): void {
+      if (name === 'rPh') isSpoken = true
+      if (name !== 't' || isSpoken) return
+      isText = true
+      runs.push('')
+    },
+    text(chunk: string): void {
+      if (isText) runs[runs.length - 1] += chunk
+    },
+    close(name: string): void {
+      if (name === 't') isText = false
+      if (name === 'rPh') isSpoken = false
+    },
+    /** Returns the runs since the last call. They are joined unless an escape could arise from that. */
+    take(): Runs {
+      if (runs.length === 0) return ''
+      const taken = runs.splice(0).filter(Boolean)
+      const joined = taken.join('')
+      return joined.includes('_x') ? taken : joined.trim()
+    },
   }
 }
 
@@ -67,10 +65,9 @@ function decodeEscapes(text: string): string {
 
 function readStrings(part: Uint8Array | undefined): readonly Runs[] {
   const strings: Runs[] = []
-  const runs = new RunReader()
+  const runs = createRunReader()
   readXml(part, {
-    open: (name) => runs.open(name),
-    text: (chunk) => runs.text(chunk),
+    ...runs,
     close: (name) => (name === 'si' ? strings.push(runs.take()) : runs.close(name)),
   })
   return strings
@@ -120,7 +117,7 @@ function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void 
   let isValue = false
   let isRepeated = false
   const usedRows = new Set<number>()
-  const runs = new RunReader()
+  const runs = createRunReader()
 
   readXml(part, {
     open: (name, attributes) => {
@@ -167,31 +164,38 @@ function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void 
   function endCell(): void {
     const inline = runs.take()
     const cell = convertCell(written, inline, tables)
-    if (cell === undefined)
+    if (!cell)
       throw new Refusal(
         'file-unreadable',
         say.lists.partMissing({ isSheet: false, name: cellName({ row, column }) }),
       )
 
-    if (lacksResult(written, cell, tables)) sheet.set(column, { ...cell, fault: 'formula' })
-    else if (cell.text !== '' && isAmbiguous(written, inline, tables))
-      sheet.set(column, { ...cell, fault: 'ambiguous' })
-    else sheet.set(column, cell)
+    const fault = findFault(written, cell, inline, tables)
+    sheet.set(column, fault ? { ...cell, fault } : cell)
   }
 }
 
-/** Whether a cell is misplaced, has two contents, or is a truth value that LibreOffice shows as a number. */
-function isAmbiguous({ isMisplaced, type, style, value }: Written, inline: Runs, tables: Tables): boolean {
-  if (isMisplaced) return true
-  if (inline !== '' && value?.trim()) return type === 's' || value.trim() !== inline
-  return type === 'b' && tables.styleOf(style).isNumeric === true
-}
-
-/** Whether a formula was never calculated. Programs then store nothing, or 0. An empty text is a result. */
-function lacksResult({ hasFormula, type, value }: Written, { text }: TableCell, book: XlsxParts): boolean {
-  if (!hasFormula) return false
-  if (value === '0' && type === 'n') return book.isUncalculated
-  return text === '' && type !== 'inlineStr' && (value === undefined || (value === '' && type !== 'str'))
+/** Finds a formula that was never calculated, or a cell that programs show differently. */
+function findFault(
+  { hasFormula, isMisplaced, type, style, value }: Written,
+  { text }: TableCell,
+  inline: Runs,
+  tables: Tables,
+): TableCell['fault'] {
+  // Without a calculation, programs store nothing, or 0. An empty text is a result.
+  const lacksResult =
+    value === '0' && type === 'n'
+      ? tables.isUncalculated
+      : text === '' && type !== 'inlineStr' && (value === undefined || (value === '' && type !== 'str'))
+  if (hasFormula && lacksResult) return 'formula'
+  if (text === '') return undefined
+  // A cell can have two contents, and LibreOffice can show a truth value as a number.
+  const isAmbiguous =
+    isMisplaced ||
+    (inline && value?.trim()
+      ? type === 's' || value.trim() !== inline
+      : type === 'b' && tables.styleOf(style).isNumeric)
+  return isAmbiguous ? 'ambiguous' : undefined
 }
 
 /** Returns what a cell shows; undefined if it refers to a shared text that is missing. */
@@ -202,38 +206,27 @@ function convertCell(
 ): TableCell | undefined {
   const { type } = written
   const value = written.value?.trim() ?? ''
-  if (value === '' && inline === '') return { text: '' }
+  if (!value && !inline) return { text: '' }
 
   const style = styleOf(written.style)
-  if (inline !== '') return convertText(inline, style)
+  const show = (runs: Runs): TableCell =>
+    style.text(typeof runs === 'string' ? runs : runs.map(decodeEscapes).join('').trim())
+  if (inline) return show(inline)
   if (type === 's') {
     const runs = texts[Number(value)]
-    return runs === undefined ? undefined : convertText(runs, style)
+    return runs === undefined ? undefined : show(runs)
   }
   if (type === 'b') return { text: isTrue(value) ? 'TRUE' : 'FALSE' }
   if (type === 'e') return { text: value }
-
   const number = type === 'd' ? isoToDays(value, is1904) : type === 'n' ? Number(value) : Number.NaN
-  if (!Number.isFinite(number)) return convertText([value], style)
+  if (!Number.isFinite(number)) return show([value])
   if (type === 'n') return style.number(number)
-  return style.isDate
-    ? convertIsoDate(value, style, is1904)
-    : { text: value.replace(/T00:00:00(?:\.0+)?Z?$/, '') }
-}
+  if (!style.isDate) return { text: value.replace(/T00:00:00(?:\.0+)?Z?$/, '') }
 
-/**
- * Shows a date or time in the form of ISO 8601 as Excel does. LibreOffice takes a time without a day for a
- * text, and cuts off the fraction of a second that Excel rounds.
- */
-function convertIsoDate(iso: string, style: CellFormat, is1904: boolean): TableCell {
-  const cell = style.number(isoToDays(iso, is1904), true)
-  const cut = style.number(isoToDays(iso.replace(/\.\d+/, ''), is1904), true)
-  const hasDay = /^\d{4}-/.test(iso)
-  return hasDay && cut.text === cell.text ? cell : { ...cell, fault: 'ambiguous' }
-}
-
-function convertText(runs: Runs, style: CellFormat): TableCell {
-  return style.text(typeof runs === 'string' ? runs : runs.map(decodeEscapes).join('').trim())
+  // LibreOffice takes a time without a day for a text, and cuts off the fraction of a second that Excel rounds.
+  const cell = style.number(number, true)
+  const cut = style.number(isoToDays(value.replace(/\.\d+/, ''), is1904), true)
+  return /^\d{4}-/.test(value) && cut.text === cell.text ? cell : { ...cell, fault: 'ambiguous' }
 }
 
 /** Whether a cell has no reference, or a valid one such as `AB12` that names this row. */

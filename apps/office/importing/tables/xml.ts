@@ -17,7 +17,7 @@ const PIECE_BYTES = 1 << 18
 
 /** Parses a document, unless it is missing. Throws if it is malformed or if an event handler throws. */
 export function readXml(bytes: Uint8Array | undefined, { open, text, close }: XmlEvents): void {
-  if (bytes === undefined) return
+  if (!bytes) return
   const parser = new SaxesParser()
   parser.on('opentag', ({ name, attributes }) => open(localName(name), attributes))
   if (text) {

@@ -59,15 +59,15 @@ export function readStructured(
   if (!text.ok) return text
 
   const read = parseYaml(straightenQuotes(text.value), FIELDS)
-  if (read.fault !== undefined)
-    return refuse('file-malformed', `line ${read.fault.line}: ${read.fault.reason}`)
+  if (read.fault) return refuse('file-malformed', `line ${read.fault.line}: ${read.fault.reason}`)
   const { document, slips } = read
   for (const { line, reason } of slips) warn?.(`line ${line}: ${reason}`)
 
   visit(document, {
     Pair(_, { key, value }) {
-      if (isScalar(key) && key.value === FIELDS.verbatim) return visit.SKIP
-      if (!isScalar(key) || !NO_TEXTS.has(String(key.value))) return undefined
+      const name = isScalar(key) ? String(key.value) : ''
+      if (name === FIELDS.verbatim) return visit.SKIP
+      if (!NO_TEXTS.has(name)) return undefined
       if (isNode(value))
         visit(value, {
           Scalar(_, node) {
@@ -79,7 +79,7 @@ export function readStructured(
     Scalar(key, node) {
       // A key can name an answer such as True or 1.10, so it keeps its spelling, too.
       if (node.value === null || (key === 'key' && typeof node.value === 'string')) return
-      node.value = (typeof node.value === 'string' ? node.value : (node.source ?? '')).trim()
+      node.value = writtenText(node).trim()
     },
   })
 
@@ -103,12 +103,16 @@ export function loadStructured(path: string, { warn }: Pick<Reporter, 'warn'>): 
  * Parses a number or boolean as people write it, such as "12", １２ or yes. An ambiguous value stays a string,
  * so the schema refuses it. For example, 1.000 means one to some people and a thousand to others.
  */
-function parseScalar({ value, source }: Scalar): unknown {
-  const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()
+function parseScalar(node: Scalar): unknown {
+  const text = writtenText(node).normalize('NFKC').trim()
   if (/^-?\d{1,15}(?:\.0{1,2})?$/.test(text)) return Number(text)
   if (/^(?:yes|on|true)$/i.test(text)) return true
   if (/^(?:no|off|false)$/i.test(text)) return false
-  return typeof value === 'number' ? text : value
+  return typeof node.value === 'number' ? text : node.value
+}
+
+function writtenText({ value, source = '' }: Scalar): string {
+  return typeof value === 'string' ? value : source
 }
 
 /**

@@ -24,14 +24,12 @@ export function convertBeleniosJson(bytes: Uint8Array): TableSheet | undefined {
   if (!bytes.subarray(0, 16).includes('['.charCodeAt(0))) return undefined
   const text = readTextBytes(bytes)
   const entries = ENTRIES.safeParse(text.ok ? jsonOf(text.value.text) : undefined).data
-  if (entries === undefined) return undefined
+  if (!entries) return undefined
 
-  const width = entries.some(({ weight }) => (weight ?? '') !== '') ? 3 : 2
-  const lines = entries.map(({ address, login, weight }) =>
-    completeLine([address ?? '', login ?? '', `${weight ?? ''}`]),
-  )
+  const lines = entries.map(({ address, login, weight }) => [address ?? '', login ?? '', `${weight ?? ''}`])
+  const width = lines.some(([, , weight]) => weight) ? 3 : 2
   const rows = [['email', 'name', 'weight'], ...lines]
-  return { rows: rows.map((cells, i) => ({ number: i + 1, cells: cells.slice(0, width) })) }
+  return { rows: rows.map((cells, i) => completeRow(i + 1, cells, width)) }
 }
 
 /** Whether all rows of a text file have Belenios' form, and some have more than an address. */
@@ -44,9 +42,13 @@ export function isBeleniosText({ name, rows }: TableSheet): boolean {
 /** Fills in the logins and weights that such a file leaves out. */
 export function addBeleniosDefaults({ rows }: TableSheet): TableSheet {
   const width = rows.some(({ cells }) => cells.length === 3) ? 3 : 2
-  return { rows: rows.map(({ number, cells }) => ({ number, cells: completeLine(cells).slice(0, width) })) }
+  return { rows: rows.map(({ number, cells }) => completeRow(number, cells, width)) }
 }
 
-function completeLine([address = '', login, weight]: readonly string[]): readonly string[] {
-  return [address, login || address, weight || '1']
+function completeRow(
+  number: number,
+  [address = '', login, weight]: readonly string[],
+  width: number,
+): TableRow {
+  return { number, cells: [address, login || address, weight || '1'].slice(0, width) }
 }

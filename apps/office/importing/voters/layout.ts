@@ -4,11 +4,9 @@
  */
 
 import { objectFrom } from '../../../../core/base/collections.ts'
-import { collect, unique } from '../../../../core/base/lists.ts'
+import { collect, compact, unique } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { refusal } from '../../base/diagnostics/refusal.ts'
-import { reject } from '../../base/diagnostics/rejection.ts'
 import {
   findMappedColumns,
   findTypedColumns,
@@ -32,6 +30,7 @@ import {
   type ColumnOption,
   type MappingOptions,
   rejectList,
+  rejectVoters,
   VOTER_ROLES,
   type VoterMapping,
   type VoterRole,
@@ -99,7 +98,7 @@ export function findLayout(cells: FileCells, options: MappingOptions, isByWords:
 
   // A stated row after the end of the list is a typing error, or means another file.
   const unknown = [...skipRows, ...keepRows].find((number) => number > sheet.rows.at(-1)!.number)
-  if (unknown !== undefined) rejectList('skipRows', say.lists.noLine({ line: unknown }))
+  if (unknown) rejectList('skipRows', say.lists.noLine({ line: unknown }))
 
   const skips = new Set(skipRows)
   const { heading, doubts: headingDoubts } = chooseHeading(
@@ -125,13 +124,14 @@ export function findLayout(cells: FileCells, options: MappingOptions, isByWords:
     stated,
   }
 
-  const { roles, columns, doubts, nameByWords } = chooseRoles(
+  const { doubts, ...chosenRoles } = chooseRoles(
     table,
     findHouseNumbers(headings, body),
     isBelenios,
     isByWords,
   )
 
+  const { roles, columns } = chosenRoles
   const notes: RowProposal = storedRows
     ? { skipped: new Set(storedRows), doubts: [] }
     : proposeRows(table, body, heading, columns, isByWords)
@@ -148,11 +148,9 @@ export function findLayout(cells: FileCells, options: MappingOptions, isByWords:
   return {
     sheet,
     heading,
-    nameByWords,
+    ...chosenRoles,
     selection,
     headings,
-    roles,
-    columns,
     rows: meant.filter(isVoter),
     leftOut: meant.filter((row) => !isVoter(row)),
     mapping: {
@@ -178,7 +176,7 @@ export function findLayout(cells: FileCells, options: MappingOptions, isByWords:
 }
 
 function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): TableSheet {
-  if (sheets.length === 0) reject(refusal('voters-invalid', say.lists.noVoter))
+  if (sheets.length === 0) rejectVoters(say.lists.noVoter)
 
   const known = sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')
   if (name !== undefined) {
@@ -188,7 +186,7 @@ function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): T
 
   const [only, other] =
     sheets.length === 1 ? sheets : sheets.filter(({ rows }) => findWordedHeading(rows, []))
-  if (only !== undefined && other === undefined) return only
+  if (only && !other) return only
   rejectList('sheet', say.lists.severalSheets({ sheets: known }), 'choose-sheet')
 }
 
@@ -216,7 +214,7 @@ function chooseHeading(
 
   const number = options.headingRow ?? (isSameFile ? options.mapping?.headingRow : undefined)
   if (number === undefined) {
-    const typed = [...typedColumnsOf(options).values()].flatMap((text) =>
+    const typed = compact(Object.values(typedColumnsOf(options))).flatMap((text) =>
       isByWords ? [text] : [text, ...text.split(/[+,]/)],
     )
     const mapped = Object.values(options.mapping?.columns ?? {}).flat()
@@ -228,48 +226,38 @@ function chooseHeading(
   }
 
   const heading = rows.find((row) => row.number === number)
-  if (heading !== undefined || number === 0) return { heading, doubts: [] }
+  if (heading || number === 0) return { heading, doubts: [] }
   rejectList('headingRow', say.lists.emptyHeading({ line: number }), 'correct-setting', {
     setting: 'headingRow',
   })
 }
 
 /** Returns the text of each option that names columns, by its role. */
-function typedColumnsOf(options: MappingOptions): ReadonlyMap<VoterRole, string> {
-  const typed = new Map<VoterRole, string>()
-  for (const [option, role] of Object.entries(COLUMN_OPTIONS)) {
-    const text = options[option as ColumnOption]
-    if (text !== undefined) typed.set(role, text)
-  }
-  return typed
+function typedColumnsOf(options: MappingOptions): Record<string, string | undefined> {
+  return Object.fromEntries(
+    Object.entries(COLUMN_OPTIONS).map(([option, role]) => [role, options[option as ColumnOption]]),
+  )
 }
 
-/** The roles that take one column at most. */
-const SINGLE_ROLES = ['id', 'email', 'weight'] as const
-
 function findStatedRoles(headings: readonly string[], options: MappingOptions): RoleColumns<VoterRole> {
+  const { mapping } = options
   const typed = typedColumnsOf(options)
-
   const roles: Partial<Record<VoterRole, readonly number[]>> = {}
   for (const role of VOTER_ROLES) {
-    const columns = typed.has(role)
-      ? findTypedColumns(typed.get(role)!, headings)
-      : options.mapping &&
-        findMappedColumns(options.mapping.columns[role] ?? [], headings, options.mapping.headings)
+    const text = typed[role]
+    const columns =
+      text === undefined
+        ? mapping && findMappedColumns(mapping.columns[role] ?? [], headings, mapping.headings)
+        : findTypedColumns(text, headings)
     if (columns?.ok === false)
-      reject(
-        refusal(
-          'voters-invalid',
-          columns.error.words!,
-          headings.length === 1 ? 'choose-separator' : undefined,
-        ),
-      )
-    if (columns !== undefined) roles[role] = unique(columns.value)
+      rejectVoters(columns.error.words!, headings.length === 1 ? 'choose-separator' : undefined)
+    if (columns) roles[role] = unique(columns.value)
   }
 
-  const crowded = SINGLE_ROLES.find((role) => (roles[role]?.length ?? 0) > 1)
-  if (crowded === undefined) return roles
-  rejectList(`${crowded}Column`, say.lists.oneColumn({ role: crowded }), 'choose-column')
+  for (const role of ['id', 'email', 'weight'] as const)
+    if (roles[role]?.[1] !== undefined)
+      rejectList(`${role}Column`, say.lists.oneColumn({ role }), 'choose-column')
+  return roles
 }
 
 function chooseRoles(
@@ -279,10 +267,10 @@ function chooseRoles(
   isByWords: boolean,
 ): Pick<VoterListLayout, 'roles' | 'columns' | 'doubts' | 'nameByWords'> {
   const { headings, stated } = table
-  if (VOTER_ROLES.every((role) => stated[role] !== undefined))
+  if (VOTER_ROLES.every((role) => stated[role]))
     return { roles: stated, columns: toVoterColumns(stated, headings, houseNumber), doubts: [] }
 
-  const isOfBelenios = isBelenios && headings.length === 3 && stated.name === undefined
+  const isOfBelenios = isBelenios && headings.length === 3 && !stated.name
   const { roles: personal, rivals } = isOfBelenios
     ? { roles: { email: [0], name: [1], weight: [2] }, rivals: {} }
     : proposeColumns(table, isByWords)
@@ -308,7 +296,7 @@ function proposeAddressRoles(
   const taken = new Set(collect(ADDRESS_ROLES, (role) => stated[role]))
   const proposed = proposeAddress([...others.keys()].filter((heading) => !taken.has(others.get(heading)!)))
   const isOpen = (role: VoterRole): boolean =>
-    stated.line === undefined || (stated.line.length > 0 && PLACE_ROLES.includes(role))
+    !stated.line || (stated.line.length > 0 && PLACE_ROLES.includes(role))
   return objectFrom(ADDRESS_ROLES.filter(isOpen), (role) =>
     (proposed[role] ?? []).map((heading) => others.get(heading)!),
   )
@@ -334,7 +322,7 @@ function warnOfOtherFile(
   skipped: readonly number[],
 ): readonly MappingWarning[] {
   const count = mapping?.skippedRows?.length ?? 0
-  if (skipRows !== undefined || skipped.length >= count) return []
+  if (skipRows || skipped.length >= count) return []
 
   return [
     {

@@ -33,30 +33,25 @@ export function describeLayout({
         mapping.encoding,
         rows.flatMap(({ cells }) => cells),
       ),
-    heading === undefined ? 'no heading' : `heading in line ${heading.number}`,
+    heading ? `heading in line ${heading.number}` : 'no heading',
   ])
   return [source.join(', '), ...drawMappingTable(headings, roles, rows)]
 }
 
 /** Describes the voters in phrases without a full stop, such as `1204 voters, 1204 votes`. */
-export function listSummary(list: VoterList): readonly string[] {
-  const { voters, leftOut, weightScale } = list
-  const { selection, headings } = list.layout
+export function listSummary({ voters, leftOut, weightScale, layout }: VoterList): readonly string[] {
+  const { selection, headings } = layout
+  const first = voters[0]!
+  const quoted = leftOut.slice(0, LEFT_OUT_MAX).map(({ line, text }) => `line ${line} "${text.slice(0, 60)}"`)
+  if (leftOut.length > LEFT_OUT_MAX) quoted.push(`${leftOut.length - LEFT_OUT_MAX} more`)
   const total = sumBigInts(voters, ({ weight }) => weight)
   return compact([
     `${count(voters.length, 'voter')}, ${weightScale === 1n ? count(Number(total), 'vote') : `${votesText(total, weightScale)} votes`}; ` +
       `the first is "${voters[0]?.name}", the last "${voters.at(-1)?.name}"`,
     weightScale !== 1n &&
-      `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight ?? ownVotes(voters[0]!)} counts as ${voters[0]!.weight}; ` +
+      `all votes are multiplied by ${weightScale}: ${first.typedWeight ?? ownVotes(first)} counts as ${first.weight}; ` +
         `state weightScale: ${weightScale} in the draft`,
     selection && textOf(selectionMessage(selection, headings)),
-    leftOut.length > 0 && `left out: ${leftOutText(list)}`,
+    leftOut.length > 0 && `left out: ${quoted.join(', ')}`,
   ])
-}
-
-function leftOutText({ leftOut }: VoterList): string {
-  const lines = leftOut.slice(0, LEFT_OUT_MAX).map(({ line, text }) => `line ${line} "${text.slice(0, 60)}"`)
-  return compact([...lines, leftOut.length > LEFT_OUT_MAX && `${leftOut.length - LEFT_OUT_MAX} more`]).join(
-    ', ',
-  )
 }

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import { pathExists } from '../../../../node/home/home.ts'
-import type { RefusalWords } from '../../base/diagnostics/refusal.ts'
+import { type RefusalWords, refusal } from '../../base/diagnostics/refusal.ts'
 import { reject } from '../../base/diagnostics/rejection.ts'
 import { ambiguousListError, type ReadingOption } from '../../base/files/ambiguous-list.ts'
 import { COLUMN_NAME, type ColumnName, mappingSchema, type TableMapping } from '../tables/mapping.ts'
@@ -92,6 +92,11 @@ export const MAPPING_FILE = 'mapping.json'
 export async function loadAddress(directory: string): Promise<AddressColumns | undefined> {
   const path = join(directory, MAPPING_FILE)
   return (await pathExists(path)) ? (await loadMapping(path, VOTER_MAPPING)).addressHeadings : undefined
+}
+
+/** Stops reading a list, up to the surrounding `catchRejection`. */
+export function rejectVoters(...words: RefusalWords): never {
+  reject(refusal('voters-invalid', ...words))
 }
 
 /** Stops reading a list that an option can settle, up to the surrounding `catchRejection`. */

@@ -9,7 +9,7 @@
  * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
  */
 
-import { collect } from '../../../../core/base/lists.ts'
+import { collect, sortDescending } from '../../../../core/base/lists.ts'
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../base/limits.ts'
 import { isMost } from '../../base/lists.ts'
 import { optionValue } from '../tables/mapping.ts'
@@ -53,32 +53,25 @@ export function findValueColumns(
   const free = freeColumns(layout, layout.roles)
   const matches = layout.matches ?? headings.map((_, i) => (free.includes(i) ? 'repeats' : 'identifies'))
 
-  return matches
-    .flatMap((match, column) => {
+  return putMarksFirst(
+    matches.flatMap((match, column) => {
       if (match === 'identifies' && column !== selection?.column) return []
       const described = describeColumn(rows, column, layout)
-      return (
-        described ??
-        (match === 'differs' ? describeUniform(rows, column, headings[column]!) : undefined) ??
-        []
-      )
-    })
-    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
+      if (described || match !== 'differs') return described ?? []
+      // The column tells no rows apart. It is left out if it has neither a heading nor a cell.
+      const groups = groupRows(rows, column, FEW_VALUES_MAX)
+      if (!headings[column] && groups.every(({ value }) => !value)) return []
+      return {
+        column,
+        isMark: false,
+        choices: groups.length > FEW_VALUES_MAX ? [{ places: [...rows.keys()] }] : groups,
+      }
+    }),
+  )
 }
 
-/** Describes a column that tells no rows apart; undefined if it has neither a heading nor a cell. */
-function describeUniform(
-  rows: readonly TableRow[],
-  column: number,
-  heading: string,
-): ValueColumn | undefined {
-  const groups = groupRows(rows, column, FEW_VALUES_MAX)
-  if (heading === '' && groups.every(({ value }) => value === '')) return undefined
-  return {
-    column,
-    isMark: false,
-    choices: groups.length > FEW_VALUES_MAX ? [{ places: [...rows.keys()] }] : groups,
-  }
+function putMarksFirst(columns: readonly ValueColumn[]): readonly ValueColumn[] {
+  return sortDescending(columns, ({ isMark }) => Number(isMark))
 }
 
 /** Describes a column by its cells; undefined if it tells no rows apart. */
@@ -153,17 +146,14 @@ function findLeftOpen(
   // A column can be the same in all selected rows, so the other rows must show what it is.
   const inAll = findValueColumns(layout).map((candidate) => {
     const isTaken = filledTest(findPlaceholder(among, candidate.column))
-    return {
-      ...candidate,
-      isMark: candidate.isMark && !columnCells(rows, candidate.column).every(isTaken),
-    }
+    return { ...candidate, isMark: candidate.isMark && !columnCells(rows, candidate.column).every(isTaken) }
   })
-  const others = [...findValueColumns(layout, rows), ...inAll]
-    .filter((candidate) => candidate.column !== column)
-    .map((candidate) => ({ ...candidate, isMark: candidate.isMark && !isByMark }))
-    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
-    .filter((candidate, i, sorted) => i === sorted.findIndex((other) => other.column === candidate.column))
-
+  const candidates = [...findValueColumns(layout, rows), ...inAll].map((one) => ({
+    ...one,
+    isMark: one.isMark && !isByMark,
+  }))
+  const seen = new Set([column])
+  const others = putMarksFirst(candidates).filter(({ column }) => !seen.has(column) && seen.add(column))
   const isUnsettled = !only.values && areMixed(groupRows(rows, column))
   return isUnsettled ? [{ column, choices: [], isMark: false }, ...others] : others
 }
@@ -173,7 +163,7 @@ export function toRowSelection(
   chosen: readonly (RowChoice & { column: number })[],
 ): RowSelection | undefined {
   const [first] = chosen
-  if (first === undefined || chosen.some(({ column }) => column !== first.column)) return undefined
+  if (!first || chosen.some(({ column }) => column !== first.column)) return undefined
   const values = collect(chosen, ({ value }) => value)
   if (values.length === chosen.length) return { column: first.column + 1, values }
   const filled = new Set(chosen.find(({ value }) => value === undefined)!.places)

@@ -43,7 +43,7 @@ export function rescale<T extends Weighted>(
   scale: bigint = scaleOf(lines),
 ): readonly T[] {
   const finer = findFinerScale(lines, scale)
-  if (finer !== undefined) throw needsDraft(finer)
+  if (finer) throw needsDraft(finer)
   return lines.map((line) => {
     const { weight, weightScale: lineScale = 1n } = line
     if (lineScale === scale) return line
@@ -66,9 +66,9 @@ export function requiredScale(record: ElectionRecord, election: ElectionRecord =
   const { rules, provisions } = companionOf(election)
   const hasOtherNumbers =
     provisions?.paper !== false ||
-    exchangeIn(record.draft.questions) !== undefined ||
+    exchangeIn(record.draft.questions) ||
     sharesWeights(election) ||
-    rules?.eligible !== undefined ||
+    rules?.eligible ||
     (rules?.quorum?.counts === 'weights' && typeof rules.quorum.needs === 'number') ||
     rules?.questions.some((rule) => 'minimumVotes' in rule)
   return statedScale(election) ?? (hasOtherNumbers ? 1n : undefined)

@@ -32,7 +32,7 @@ export function findSelection(
   among: readonly TableRow[],
 ): AppliedSelection | undefined {
   const only = typed ?? (allRows ? undefined : mapping?.only)
-  if (only === undefined) return undefined
+  if (!only) return undefined
 
   const named = typeof typed?.column === 'string' ? findTypedColumn(typed.column, headings) : undefined
   const found =
@@ -63,8 +63,7 @@ export function groupRows(rows: readonly TableRow[], column: number, max?: numbe
 /** Returns the other values of a column that has dates, times or numbers; none unless they are few. */
 export function valuesBesideNumerals(rows: readonly TableRow[], column: number): readonly ValueGroup[] {
   // The first values rule out most columns, which saves time in a long list.
-  const first = groupRows(rows, column, FEW_VALUES_MAX)
-  if (!first.some(({ value }) => isNumeral(value))) return []
+  if (!groupRows(rows, column, FEW_VALUES_MAX).some(({ value }) => isNumeral(value))) return []
   const folded = columnCells(rows, column).map((cell) => (isNumeral(cell) ? '0' : cell))
   const groups = [...groupValues(folded, FEW_VALUES_MAX).values()]
   return groups.length > FEW_VALUES_MAX ? [] : groups.filter(({ value }) => value !== '0')
@@ -129,11 +128,11 @@ export function checkSelection(
   selection: AppliedSelection | undefined,
   headings: readonly string[],
 ): readonly MappingWarning[] {
-  if (selection === undefined) return []
+  if (!selection) return []
   const { taken, left } = splitValues(selection)
 
   const doubt = selection.only.values ? judgeValues(taken, left) : judgeFilled(taken, left)
-  if (doubt === undefined) return []
+  if (!doubt) return []
   return [
     {
       code: 'values-doubtful',

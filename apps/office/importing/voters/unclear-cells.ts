@@ -18,7 +18,7 @@ export function judgeUnclearCells({
   selection,
 }: VoterListLayout): readonly JudgedCell[] {
   const weights = findDisguisedWeights(voters, columns.weight)
-  if (sheet.unclear === undefined) return weights
+  if (!sheet.unclear) return weights
 
   const lines = new Set(rowNumbers(voters))
   const leftOut = new Set(rowNumbers(sheet.rows)).difference(lines)
@@ -40,7 +40,7 @@ export function judgeUnclearCells({
 
   const judged = sheet.unclear.flatMap((cell) => {
     const weight = weigh(cell)
-    return weight === undefined ? [] : [{ ...cell, isVital: weight === 'vital' }]
+    return weight ? { ...cell, isVital: weight === 'vital' } : []
   })
   return [...judged, ...weights]
 }

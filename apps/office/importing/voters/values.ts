@@ -44,7 +44,7 @@ export function groupValues(
 export function valuesMessage(groups: readonly RowChoice[]): TranslatableMessage {
   return (t) =>
     someOf(t, groups, ({ value, places }) => {
-      if (value === undefined) return `${t.list.filled} (${places.length})`
-      return `${value === '' ? t.list.empty : `"${oneLine(value)}"`} (${places.length})`
+      const name = value === undefined ? t.list.filled : value ? `"${oneLine(value)}"` : t.list.empty
+      return `${name} (${places.length})`
     })
 }

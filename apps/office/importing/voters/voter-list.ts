@@ -28,7 +28,7 @@ import type { AddressColumns } from './addresses/address-roles.ts'
 import { convertBeleniosJson } from './belenios-list.ts'
 import { joinName, type VoterColumns } from './columns.ts'
 import { addressOf, type FileCells, findLayout, otherHeadingsOf, type VoterListLayout } from './layout.ts'
-import { type MappingOptions, rejectList } from './mapping.ts'
+import { type MappingOptions, rejectList, rejectVoters } from './mapping.ts'
 import { cleanName, nameKey, voterNameError } from './names.ts'
 import { isUnique } from './proposal/columns.ts'
 import { rowText } from './proposal/mapping-warning.ts'
@@ -129,13 +129,11 @@ export function mapVoters(
 function readCells(bytes: Uint8Array, { mapping, ...options }: MappingOptions): FileCells {
   const fileHash = hash('sha256', bytes)
   const json = convertBeleniosJson(bytes)
-  if (json !== undefined) return { sheets: [json], fileHash }
+  if (json) return { sheets: [json], fileHash }
 
   // The next file may have been saved in another encoding.
   const encoding = (mapping?.fileHash ?? fileHash) === fileHash ? mapping?.encoding : undefined
-  const list = orReject(
-    readList(bytes, { ...present({ encoding, separator: mapping?.separator }), ...options }),
-  )
+  const list = orReject(readList(bytes, { encoding, separator: mapping?.separator, ...options }))
   return { ...list, sheets: list.sheets.map(withPlainNumbers), fileHash }
 }
 
@@ -143,19 +141,17 @@ function extractVoters(layout: VoterListLayout, options: VoterOptions): VoterLis
   const { columns, rows, mapping } = layout
   const unclearCells = judgeUnclearCells(layout)
   const vital = unclearCells.filter(({ isVital }) => isVital)
-  if (vital[0] !== undefined && !options.isInUse)
-    rejectLines(
-      { kind: 'cell-unread', lines: [vital[0].row], name: cellName(vital[0]) },
-      unclearText(vital[0]),
-    )
+  const [unread] = vital
+  if (unread && !options.isInUse)
+    rejectLines({ kind: 'cell-unread', lines: [unread.row], name: cellName(unread) }, unclearText(unread))
 
   // A possible sum stays a voter, so a list in use is still read as it was.
   const blocking = layout.doubts.find(
     ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
   )
-  if (blocking !== undefined) rejectList(blocking.option, blocking.message, blocking.remedy, blocking.values)
+  if (blocking) rejectList(blocking.option, blocking.message, blocking.remedy, blocking.values)
 
-  if (rows.length === 0) reject(refusal('voters-invalid', say.lists.noVoter))
+  if (rows.length === 0) rejectVoters(say.lists.noVoter)
   if (columns.name.length === 0)
     rejectList('nameColumn', say.lists.noNames, 'choose-column', {
       role: 'name',
@@ -176,8 +172,7 @@ function extractVoters(layout: VoterListLayout, options: VoterOptions): VoterLis
     const digits = (row.stored?.[column] ?? shown) === shown ? shown : shown.replace(/\D/g, '')
     return digits === shown ? voter : { ...voter, digits }
   })
-  const fault = checkLimits(voters, scale)
-  if (fault !== undefined) reject(refusal('voters-invalid', fault))
+  checkLimits(voters, scale)
   checkDuplicates(voters, layout)
 
   return {
@@ -217,28 +212,29 @@ function extractWeights({ rows, columns, mapping }: VoterListLayout): WeightColu
   // A workbook stores its numbers with a dot, whatever it shows.
   const isStored = rows.every(({ cells }, i) => texts[i] !== cells[weight] || /^\d*$/.test(texts[i]!))
   const read = readWeights(texts, isStored ? '.' : mapping.decimalSign)
-  const zeros = read.ok ? rows.filter((_, i) => read.value.weights[i] === 0n) : []
-  if (read.ok && zeros.length === 0) return read.value
+  const faulty = read.ok ? rows.filter((_, i) => read.value.weights[i] === 0n) : [rows[read.error.index]!]
+  if (read.ok && faulty.length === 0) return read.value
 
-  const faulty = read.ok ? zeros : [rows[read.error.index]!]
-  const lines = rowNumbers(faulty)
-  const name = joinName(faulty[0]!.cells, columns)
-  const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
-  if (!read.ok && read.error.code === 'ambiguous')
+  const { number: line, cells } = faulty[0]!
+  const name = joinName(cells, columns)
+  const error = read.ok ? undefined : read.error
+  if (error?.code === 'ambiguous')
     rejectList(
       'decimalSign',
-      say.lists.atLine({
-        line: lines[0]!,
-        text: say.lists.decimalSign({ name, text: texts[read.error.index]! }),
-      }),
+      say.lists.atLine({ line, text: say.lists.decimalSign({ name, text: texts[error.index]! }) }),
       'choose-decimal-sign',
     )
-  rejectLines({ kind: 'votes-unclear', lines, name }, detail, 'skip-or-drop-weights')
+  rejectLines(
+    { kind: 'votes-unclear', lines: rowNumbers(faulty), name },
+    `line ${line}: "${name}": ${error?.detail ?? '0 votes'}`,
+    'skip-or-drop-weights',
+  )
 }
 
 /** Rejects a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
 function checkStrayNumbers({ rows, heading, roles, columns }: VoterListLayout, options: VoterOptions): void {
-  if (heading === undefined) return
+  if (!heading) return
+  const hasWeights = columns.weight !== undefined
   const isStated = (options.weightColumn ?? options.mapping) !== undefined
   const last = Math.max(heading.cells.length - 1, ...Object.values(roles).flat())
   // A list in use may have been accepted with a number such as 1.250 there.
@@ -246,10 +242,9 @@ function checkStrayNumbers({ rows, heading, roles, columns }: VoterListLayout, o
     Boolean(wholeNumberIn(cell)) || (!options.isInUse && hasAmbiguousSign(cell))
 
   for (const row of rows) {
-    if (isStated && (columns.weight === undefined || countExtraCells(row, heading) <= 0)) continue
+    if (isStated && (!hasWeights || countExtraCells(row, heading) <= 0)) continue
     const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
     if (column === -1) continue
-    const hasWeights = columns.weight !== undefined
     rejectLines(
       { kind: 'cell-unclear', lines: [row.number], name: joinName(row.cells, columns) },
       say.lists.atLine({
@@ -269,9 +264,9 @@ function extractVoter(
   columns: VoterColumns,
   votes: Pick<ListedVoter, 'weight' | 'typedWeight'>,
 ): ListedVoter {
-  const { id, email, others } = columns
+  const { id = -1, email = -1, others } = columns
   const name = joinName(cells, columns)
-  const written = id === undefined ? '' : cleanName(cells[id] ?? '')
+  const written = cleanName(cells[id] ?? '')
   const isMissing = name === ''
   const fault = isMissing
     ? 'the name is missing'
@@ -280,7 +275,7 @@ function extractVoter(
       (name.indexOf('@') === name.lastIndexOf('@')
         ? findCellFault(written)
         : say.lists.severalAddresses({ text: name })))
-  if (fault !== undefined)
+  if (fault)
     rejectLines(
       { kind: isMissing ? 'name-missing' : 'cell-unclear', lines: [line], name: joinName(shown, columns) },
       typeof fault === 'string' ? `line ${line}: ${fault}` : say.lists.atLine({ line, text: fault }),
@@ -288,13 +283,13 @@ function extractVoter(
     )
 
   const number = expandExponent(written) ?? written
-  const address = email === undefined ? '' : cleanName(cells[email] ?? '')
+  const address = cleanName(cells[email] ?? '')
 
   return {
     name,
     ...votes,
-    ...(number !== '' && { id: number }),
-    ...(address !== '' && { email: address }),
+    ...(number && { id: number }),
+    ...(address && { email: address }),
     ...(others.size > 0 && { others: [...others.values()].map((i) => cells[i] ?? '') }),
   }
 }
@@ -311,16 +306,19 @@ function findCellFault(text: string): TranslatableMessage | undefined {
  * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
  * from a list that is too large.
  */
-function checkLimits(voters: readonly ListedVoter[], scale: bigint): TranslatableMessage | undefined {
+function checkLimits(voters: readonly ListedVoter[], scale: bigint): void {
   const total = sumBigInts(voters, ({ weight }) => weight)
-  if (voters.length > MAX_VOTERS) return say.lists.tooManyVoters({ count: voters.length, most: MAX_VOTERS })
-  if (total <= MAX_TOTAL_WEIGHT) return undefined
-  return say.lists.tooManyVotes({
-    total: `${total}`,
-    most: `${MAX_TOTAL_WEIGHT}`,
-    isScaled: scale > 1n,
-    scale: `${scale}`,
-  })
+  if (voters.length > MAX_VOTERS)
+    rejectVoters(say.lists.tooManyVoters({ count: voters.length, most: MAX_VOTERS }))
+  if (total > MAX_TOTAL_WEIGHT)
+    rejectVoters(
+      say.lists.tooManyVotes({
+        total: `${total}`,
+        most: `${MAX_TOTAL_WEIGHT}`,
+        isScaled: scale > 1n,
+        scale: `${scale}`,
+      }),
+    )
 }
 
 /**

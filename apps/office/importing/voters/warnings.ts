@@ -34,7 +34,7 @@ export function warningsByVoter(list: VoterList): readonly (readonly VoterWarnin
     const doubts = linesByKind.filter(([, doubtful]) => doubtful.has(lines[i]!)).map(([kind]) => kind)
     if (layout.columns.email !== undefined && !voter.email) doubts.push('noEmail')
     const gap = findAddressGap(address, cellsByHeading(otherColumns, voter))
-    return gap === undefined ? doubts : [...doubts, gap]
+    return gap ? [...doubts, gap] : doubts
   })
 }
 
@@ -62,7 +62,7 @@ export function listWarnings(list: VoterList): readonly TranslatableMessage[] {
 
 /** Returns a warning that names the unclear cells of a workbook, if it has any. */
 export function cellWarnings({ unclear }: VoterList): readonly TranslatableMessage[] {
-  return unclear === undefined ? [] : [(t) => t.list.unclearCells({ cells: someOf(t, unclear, cellName) })]
+  return unclear ? [(t) => t.list.unclearCells({ cells: someOf(t, unclear, cellName) })] : []
 }
 
 const findDoubtfulPlaces = memoize((list: VoterList): Readonly<Record<LineDoubt, readonly Place[]>> => {
@@ -145,12 +145,10 @@ function findRepeated(
   const firsts = new Map<string, number>()
   const places = new Map<number, { readonly text: string; readonly lines: number[] }>()
   for (const [i, cell] of cells.entries()) {
-    const key = cell === '' ? '' : keyOf(cell)
-    if (key === '') continue
-    const first = firsts.get(key)
-    if (first === undefined) firsts.set(key, i)
-    else if (places.has(first)) places.get(first)!.lines.push(lines[i]!)
-    else places.set(first, { text: cells[first]!, lines: [lines[first]!, lines[i]!] })
+    const key = cell && keyOf(cell)
+    const first = key ? firsts.getOrInsert(key, i) : i
+    if (first < i)
+      places.getOrInsert(first, { text: cells[first]!, lines: [lines[first]!] }).lines.push(lines[i]!)
   }
   return [...places.values()]
 }

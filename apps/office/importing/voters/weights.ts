@@ -5,7 +5,7 @@
 
 import { maxOf } from '../../../../core/base/collections.ts'
 import { countDistinct } from '../../../../core/base/lists.ts'
-import { ok, type Result } from '../../../../core/base/result.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/result.ts'
 import { expandExponent, listWholeReadings, normaliseSigns, wholeNumberIn } from '../tables/numbers.ts'
 
 export type DecimalSign = '.' | ','
@@ -17,11 +17,7 @@ export interface WeightColumn {
 }
 
 /** The cell at `index` cannot be read. If it is `ambiguous`, the decimal sign settles it. */
-interface WeightFault {
-  readonly index: number
-  readonly detail: string
-  readonly code: 'ambiguous' | 'invalid'
-}
+type WeightFault = { readonly index: number } & ({ readonly code: 'ambiguous' } | CodedError<'invalid'>)
 
 type Fraction = readonly [numerator: bigint, denominator: bigint]
 
@@ -36,37 +32,26 @@ export function readWeights(cells: readonly string[], sign?: DecimalSign): Resul
   const texts = cells.map(
     (cell) => expandExponent(normaliseSigns(hasOneUnit ? withoutUnit(cell) : cell)) ?? cell,
   )
-  const fault = (
-    index: number,
-    detail: string,
-    code: WeightFault['code'] = 'invalid',
-  ): Result<never, WeightFault> => ({
+  const fault = (index: number, detail: string): Result<never, WeightFault> => ({
     ok: false,
-    error: { index, detail, code },
+    error: { index, detail, code: 'invalid' },
   })
 
   const wholes = texts.map(wholeNumberIn)
   if (wholes.every((whole) => whole !== undefined)) return ok({ weights: wholes, scale: 1n })
 
-  const signs: readonly DecimalSign[] = sign === undefined ? ['.', ','] : [sign]
+  const signs: readonly DecimalSign[] = sign ? [sign] : ['.', ',']
   const readings = signs.map((decimalSign) => texts.map((text) => parseFraction(text, decimalSign)))
   const [first, second] = readings.filter(
     (fractions): fractions is Fraction[] => !fractions.includes(undefined),
   )
-  if (first === undefined) {
+  if (!first) {
     const index = maxOf(readings, (fractions) => fractions.indexOf(undefined))
     return fault(index, explainFault(cells[index]!))
   }
 
   const unclear = second?.findIndex(([n, d], i) => n * first[i]![1] !== d * first[i]![0]) ?? -1
-  if (unclear >= 0) {
-    const grouped = BigInt(/\d+[.,]\d+/.exec(texts[unclear]!)![0].replace(/\D/, ''))
-    return fault(
-      unclear,
-      `"${cells[unclear]}" can be ${grouped}, or ${grouped / 1000n} and a fraction`,
-      'ambiguous',
-    )
-  }
+  if (unclear >= 0) return { ok: false, error: { index: unclear, code: 'ambiguous' } }
 
   let scale = 1n
   for (const [index, [, denominator]] of first.entries()) {

@@ -35,7 +35,7 @@ import {
   splitHeadingNumber,
   wordKey,
 } from '../cells.ts'
-import { classifyHeading, isLabel } from '../headings.ts'
+import { classifyHeading } from '../headings.ts'
 import { isStrictRanking, KINDS } from '../kinds.ts'
 import {
   type BallotColumn,

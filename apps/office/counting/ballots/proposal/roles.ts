@@ -16,7 +16,7 @@ import {
   splitHeadingNumber,
   wordKey,
 } from '../cells.ts'
-import { classifyHeading, isLabel, isOnlyId } from '../headings.ts'
+import { classifyHeading, isOnlyId } from '../headings.ts'
 import { isStrictRanking } from '../kinds.ts'
 import type { BallotColumn, BallotTable } from '../layout.ts'
 

@@ -20,7 +20,7 @@ const NUMBER_FIRST: readonly string[] = ['DZ', 'HK', 'IN', 'LK', 'MA', 'MY', 'PH
 export function orderAddress(name: string, texts: AddressTexts, tag: string): readonly string[] {
   const locale = new Intl.Locale(tag)
   const country = findCountry(texts.country, tag) ?? findCountry(locale.region ?? '', tag)
-  const language = country === undefined ? locale.language : languageOf(country)
+  const language = country ? languageOf(country) : locale.language
   const order = country ?? ORDER_OF_LANGUAGE[language] ?? POSTCODE_FIRST
   const isLatin = !/[^\P{L}\p{Script=Latin}]/u.test(texts.line + texts.street + texts.city)
   const isNumberFirst = ['en', 'fr'].includes(language) || NUMBER_FIRST.includes(order)
@@ -28,16 +28,7 @@ export function orderAddress(name: string, texts: AddressTexts, tag: string): re
   const lines =
     order === 'JP' && (!isLatin || locale.language === 'ja')
       ? orderJapanese(name, texts)
-      : [
-          orderParts(order, isLatin, [
-            name,
-            joinStreetLines(texts, isNumberFirst),
-            texts.city,
-            texts.region,
-            texts.postcode,
-          ]),
-          texts.country,
-        ]
+      : [orderParts(order, isLatin, name, joinStreetLines(texts, isNumberFirst), texts), texts.country]
   return lines.flatMap((text) => text.split('\n').map((line) => line.trim())).filter(Boolean)
 }
 
@@ -58,13 +49,21 @@ function joinStreetLines(
 function orderParts(
   postalCountry: string,
   isLatin: boolean,
-  parts: readonly [name: string, street: string, city: string, region: string, postcode: string],
+  name: string,
+  street: string,
+  { city, region, postcode }: AddressTexts,
 ): string {
-  const administrativeArea = parts[3] && '3'
-  const postalCode = parts[4] && '4'
-  const digits = { name: '0', addressLines: ['1'], locality: parts[2] && '2', administrativeArea, postalCode }
-  let pattern = formatAddress({ postalCountry, ...digits }, isLatin ? 'latin' : 'local').join('\n')
-  if (parts[2] && !pattern.includes('2')) pattern = pattern.replace('1', '1\n2')
+  const parts = [name, street, city, region, postcode]
+  const digits = {
+    postalCountry,
+    name: '0',
+    addressLines: ['1'],
+    locality: city && '2',
+    administrativeArea: region && '3',
+    postalCode: postcode && '4',
+  }
+  let pattern = formatAddress(digits, isLatin ? 'latin' : 'local').join('\n')
+  if (city && !pattern.includes('2')) pattern = pattern.replace('1', '1\n2')
   if (!pattern.includes('3')) pattern = pattern.replace(/2.*|$/, '$&\n3')
   if (!pattern.includes('4')) pattern += '\n4'
   return pattern.replace(/\p{L}+[- ]?/gu, '').replace(/\d/g, (digit) => parts[Number(digit)]!)

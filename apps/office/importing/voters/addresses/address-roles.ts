@@ -74,9 +74,9 @@ function guessRole(heading: string): AddressRole | undefined {
   for (const text of [heading.replace(/[()]/g, ''), heading]) {
     const key = headingKey(text).replace(/[_/]/g, '')
     const home = PARTS.get(key) ?? PARTS.get(key.replace(HOME, ''))
-    if (home !== undefined) return home
+    if (home) return home
     const mailing = PARTS.get(key.replace(MAILING, ''))
-    if (mailing !== undefined) return `mailing-${mailing}`
+    if (mailing) return `mailing-${mailing}`
   }
   return undefined
 }
@@ -100,12 +100,15 @@ const NUMBER_IN_NAME = new RegExp(
 export function findHouseNumbers(headings: readonly string[], rows: readonly TableRow[]): number | undefined {
   if (headings.some((heading) => guessRole(heading) === 'number')) return undefined
 
-  const preferred = selectPlainest(headings)
+  const isStreet = (heading = ''): boolean => {
+    const role = guessRole(heading)
+    const isPlainer = (other: string): boolean => guessRole(other) === role && rankOf(other) < rankOf(heading)
+    return (role === 'street' || role === 'line') && !headings.some(isPlainer)
+  }
   const column = headings.findIndex(
     (heading, i) =>
       /^(?:n[or°]?|num|number|numm?er|numero|cislo|broj|номер|#)$/.test(headingKey(heading) || heading) &&
-      preferred.includes(headings[i - 1] ?? '') &&
-      ['street', 'line'].includes(guessRole(headings[i - 1] ?? '') ?? ''),
+      isStreet(headings[i - 1]),
   )
   if (column === -1) return undefined
 
@@ -154,16 +157,6 @@ function classifyHeading(
 
   const role = guessRole(heading)
   return role && { heading, role, line: 0 }
-}
-
-/** Returns the plainest headings of each part. */
-function selectPlainest(headings: readonly string[]): readonly string[] {
-  const ranked = headings
-    .filter(isAddressHeading)
-    .map((heading) => ({ heading, role: guessRole(heading), rank: rankOf(heading) }))
-  return ranked
-    .filter(({ role, rank }) => !ranked.some((other) => other.role === role && other.rank < rank))
-    .map(({ heading }) => heading)
 }
 
 /** Ranks "City" before "Home city", and that before "City (old)". */

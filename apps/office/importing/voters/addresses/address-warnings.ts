@@ -1,7 +1,8 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
 
-import { includesAny } from '../../../../../core/base/lists.ts'
+import { compact, includesAny } from '../../../../../core/base/lists.ts'
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
+import type { Optional } from '../../../base/lists.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../../tables/headings.ts'
 import { isDitto } from '../../tables/table.ts'
 import {
@@ -43,7 +44,7 @@ export function checkAddresses(
       if (!printed.map(unmark).includes(unmark(heading))) unprinted.add(unmark(heading))
     }
     const gap = findAddressGap(address, cells)
-    if (gap !== undefined) gaps[gap].push(name)
+    if (gap) gaps[gap].push(name)
   }
 
   const mayBeNeeded = (heading: string): boolean =>
@@ -52,13 +53,15 @@ export function checkAddresses(
       : !OWN_COLUMNS.includes(heading) && kindOf(heading) !== 'email'
   const leftOut = [...unprinted].filter(mayBeNeeded)
 
-  const doubts: TranslatableMessage[] = []
-  if (!hasAddress && placed.length === 0) doubts.push(say.address.none)
-  if (leftOut.length > 0)
-    doubts.push(say.address.leftOut({ columns: leftOut.map((heading) => `"${heading}"`).join(', ') }))
-  for (const gap of GAPS)
-    if (gaps[gap].length > 0) doubts.push((t) => t.address[gap]({ names: someOf(t, gaps[gap], String) }))
-  return doubts
+  return compact<TranslatableMessage>([
+    !hasAddress && placed.length === 0 && say.address.none,
+    leftOut.length > 0 &&
+      say.address.leftOut({ columns: leftOut.map((heading) => `"${heading}"`).join(', ') }),
+    ...GAPS.map(
+      (gap): Optional<TranslatableMessage> =>
+        gaps[gap].length > 0 && ((t) => t.address[gap]({ names: someOf(t, gaps[gap], String) })),
+    ),
+  ])
 }
 
 /** Returns the heading that a column has in the list of voters. */

@@ -67,8 +67,7 @@ function isPostal(text: string): boolean {
 /** Whether the only city follows the mailing address, as in "Address, Mailing address, City". */
 function sharesPlace(address: AddressColumns, mailing: readonly string[], cells: CellsByHeading): boolean {
   if (address['mailing-city']?.length || address['mailing-postcode']?.length) return false
-  const used = headingsOf(address)
-  const ordered = intersect(Object.keys(cells), used)
+  const ordered = intersect(Object.keys(cells), headingsOf(address))
   const first = ordered.findIndex(
     (heading) => address.city?.includes(heading) || address.postcode?.includes(heading),
   )
@@ -88,8 +87,7 @@ export function formatAddressLines(
     const text = joinCells(cells, columns[part], separator).replaceAll('\r', '')
     return part === 'apartment' || part === 'box' ? addLabel(text, columns[part]?.[0]) : text
   }
-  const texts = objectFrom(ADDRESS_PARTS, (part) => textOf(part)) as AddressTexts
-  return orderAddress(name, texts, language)
+  return orderAddress(name, objectFrom(ADDRESS_PARTS, textOf) as AddressTexts, language)
 }
 
 /**

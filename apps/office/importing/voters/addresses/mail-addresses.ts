@@ -1,5 +1,7 @@
 /** Finds e-mail addresses in spreadsheet cells and in bounced e-mails. */
 import { domainToUnicode } from 'node:url'
+import { setOf } from '../../../../../core/base/collections.ts'
+import { collect } from '../../../../../core/base/lists.ts'
 import { ADDRESS_LENGTH_MAX } from '../../../base/limits.ts'
 
 /**
@@ -52,11 +54,9 @@ export function extractAddresses(text: string): ReadonlySet<string> {
   const words = undoEscapes(text)
     .split(/[\s<>()[\]\\,;:"“”„«»「」『』（）＜＞、。，：；،؛…\p{Bidi_Control}]+/u)
     .filter((word) => word.includes('@'))
-  return new Set(
-    words.flatMap((word) => {
-      // An apostrophe at either end is a quotation mark. Inside, it belongs to the address.
-      const address = extractAddress(word.replace(/^(?:\w+=)?['‘`]|['’]s$|['’`.?!]{1,4}$/g, ''))
-      return address === undefined ? [] : [addressKey(address)]
-    }),
+  // An apostrophe at either end is a quotation mark. Inside, it belongs to the address.
+  const addresses = collect(words, (word) =>
+    extractAddress(word.replace(/^(?:\w+=)?['‘`]|['’]s$|['’`.?!]{1,4}$/g, '')),
   )
+  return setOf(addresses, addressKey)
 }

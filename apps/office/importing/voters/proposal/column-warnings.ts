@@ -1,4 +1,6 @@
 /** Finds the columns whose proposed role, or lack of one, the user should check. */
+
+import { without } from '../../../../../core/base/lists.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { headingKey } from '../../tables/headings.ts'
 import { optionValue, type RoleColumns } from '../../tables/mapping.ts'
@@ -35,7 +37,7 @@ export function checkColumns(
   const doubts: MappingWarning[] = []
   const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
     const [key, field] = DOUBTS[code]
-    if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
+    if (columns.length === 0 || stated[field === 'address' ? 'line' : field]) return
 
     const option = (role: string, indexes: readonly number[]) => [
       role,
@@ -52,7 +54,6 @@ export function checkColumns(
       ...ids.map((i) => option('id', [i])),
       ...readings.map((reading) => option(field, reading)),
     ]
-
     doubts.push({
       code,
       message: say.mapping[key]({ columns: columnsText(columns, headings) }),
@@ -63,16 +64,16 @@ export function checkColumns(
     })
   }
 
-  const unused = (shape: CellShape): readonly number[] =>
-    freeColumns(table, roles).filter((i) => profiles[i]!.shape === shape)
+  const free = freeColumns(table, roles)
+  const unused = (shape: CellShape): readonly number[] => free.filter((i) => profiles[i]!.shape === shape)
 
-  const isUnknown = (i: number): boolean => hasHeading && guessCompoundKind(headings[i]!) === undefined
+  const isUnknown = (i: number): boolean => hasHeading && !guessCompoundKind(headings[i]!)
   const isPartial = name.length === 1 && !profiles[name[0]!]!.hasSpaces && nameLike.length > 0
   const areNumbers = headings.length > 1 && !hasHeading && name.some((i) => profiles[i]!.shape === 'number')
-  if (rivals.name !== undefined) add('name-unclear', rivals.name)
+  if (rivals.name) add('name-unclear', rivals.name)
   else if (isPartial || areNumbers || (headings.length > 1 && name.some(isUnknown))) add('name-guessed', name)
 
-  if (rivals.weight !== undefined) add('weight-unclear', rivals.weight)
+  if (rivals.weight) add('weight-unclear', rivals.weight)
   else if (weight.length === 0) add('numbers-unused', unused('number'))
   // `weight` is the heading that psephos itself writes and documents.
   else
@@ -82,7 +83,6 @@ export function checkColumns(
     )
 
   // A heading such as "N° adhérent" says that its column has numbers, but not whose.
-  const isAsked = (i: number): boolean => weight.length === 0 && profiles[i]!.shape === 'number'
   const mayBeIds = (i: number): boolean =>
     isUnknown(i) &&
     mentions(headings[i]!, 'id') &&
@@ -90,10 +90,7 @@ export function checkColumns(
     profiles[i]!.isFilled &&
     isUnique(table, [i])
   if (id.length === 0)
-    add(
-      'ids-unused',
-      freeColumns(table, roles).filter((i) => !isAsked(i) && mayBeIds(i)),
-    )
+    add('ids-unused', without(free, weight.length === 0 ? unused('number') : []).filter(mayBeIds))
 
   // A list whose street the user had to name can have a second address, with better known headings.
   if (stated.line?.length || stated.street?.length) {
@@ -118,24 +115,19 @@ export function checkColumns(
       unused('street').filter((i) => profiles[i]!.isVaried),
     )
 
-  return [...doubts, ...warnOfSeparator(table)]
+  // A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is.
+  if (!stated.name && headings.length <= 1 && table.rows.every(({ cells }) => /,\S/.test(cells[0]!)))
+    doubts.push({
+      code: 'separator-possible',
+      message: say.mapping.maybeSeparator,
+      option: 'separator',
+      remedy: 'confirm-commas',
+    })
+  return doubts
 }
 
 /** Adds the readings in which the first two candidates are the parts of one name, in either order. */
 function addJoinedReadings(candidates: readonly (readonly number[])[]): readonly (readonly number[])[] {
   const [first = [], second] = candidates
   return second ? [...candidates, [...first, ...second], [...second, ...first]] : candidates
-}
-
-/** A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is. */
-function warnOfSeparator({ headings, rows, stated }: ProfiledTable): readonly MappingWarning[] {
-  if (stated.name || headings.length > 1 || !rows.every(({ cells }) => /,\S/.test(cells[0]!))) return []
-  return [
-    {
-      code: 'separator-possible',
-      message: say.mapping.maybeSeparator,
-      option: 'separator',
-      remedy: 'confirm-commas',
-    },
-  ]
 }

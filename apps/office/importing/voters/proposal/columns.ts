@@ -1,6 +1,6 @@
 /** Proposes the columns with names, voter numbers, e-mail addresses and weights. */
 
-import { without } from '../../../../../core/base/lists.ts'
+import { indexesWhere, intersect, sortDescending, without } from '../../../../../core/base/lists.ts'
 import { hasRepeats } from '../../../base/lists.ts'
 import { type ColumnKind, kindOf } from '../../tables/headings.ts'
 import type { RoleColumns } from '../../tables/mapping.ts'
@@ -71,10 +71,7 @@ function proposeByHeadings(table: ProfiledTable, kindOfHeading: typeof kindOf): 
  * "Apellidos", "Nombre" means the first name.
  */
 function chooseNameColumns(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
-  const first = at('first')
-  const last = at('last')
-  const whole = at('name')
-
+  const [first, last, whole] = [at('first'), at('last'), at('name')]
   const pair = [
     [first, last],
     [whole, last],
@@ -175,7 +172,7 @@ function completeName(
     (row) => has(row, compound) || !has(row, first) || isTotal(row.cells[first[0]!] ?? ''),
   )
   const named = [first, isComplete ? compound : []].find(isNamed)
-  if (named === undefined) {
+  if (!named) {
     const varied = freeColumns(table, stated).filter(
       (i) => profiles[i]!.isVaried && kindOf(headings[i]!) !== 'weight',
     )
@@ -192,9 +189,11 @@ function completeName(
 /** Returns the columns without a role that could hold names. Those with several words in a cell come first. */
 export function findNameLike(table: ProfiledTable, roles: RoleColumns<VoterRole>): readonly number[] {
   const { profiles } = table
-  return freeColumns(table, roles)
-    .filter((i) => profiles[i]!.shape === 'words' && profiles[i]!.isFilled && profiles[i]!.isVaried)
-    .sort((a, b) => Number(profiles[b]!.hasSpaces) - Number(profiles[a]!.hasSpaces))
+  const alike = indexesWhere(
+    profiles,
+    ({ shape, isFilled, isVaried }) => shape === 'words' && isFilled && isVaried,
+  )
+  return sortDescending(intersect(freeColumns(table, roles), alike), (i) => Number(profiles[i]!.hasSpaces))
 }
 
 /** Whether these columns together tell all rows apart. Rows that leave them empty do not count. */

@@ -13,7 +13,7 @@ function splitWords(heading: string): readonly string[] {
 export function guessCompoundKind(heading: string): ColumnKind | undefined {
   const words = splitWords(heading)
   const joined = kindOf(heading) ?? kindOf(words.join('')) ?? kindOf(words.toReversed().join(''))
-  if (joined !== undefined) return joined
+  if (joined) return joined
 
   const kinds = words.filter((word) => word.length > 2 || kindOf(word)).map(kindOf)
   if (kinds.length < 2 || kinds.includes(undefined)) return undefined

@@ -11,7 +11,7 @@ import { countFilled, profileColumn, sampleRows, shapeOf, usualFilling } from '.
 const TITLE_ROWS_MAX = 10
 
 export interface HeadingProposal {
-  readonly heading: TableRow | undefined
+  readonly heading?: TableRow | undefined
   readonly doubts: readonly MappingWarning[]
 }
 
@@ -31,18 +31,17 @@ export function proposeHeading(
   const names = named.filter((name) => isByWords || !name.split(/[+,]/).every(isLetter))
 
   const worded = findWordedHeading(rows, names)
-  if (worded !== undefined && (isByWords || isNamed(worded, names) || !isVoterLike(worded, first, rows))) {
+  if (worded && (isByWords || isNamed(worded, names) || !isVoterLike(worded, first, rows))) {
     const titles = rows.slice(0, rows.indexOf(worded))
     const voter = findVoterAmong(titles, worded, rows)
-    if (voter !== undefined)
-      return { heading: worded, doubts: [{ ...warnOfLeftOut(voter, worded), isBlocking: true }] }
+    if (voter) return { heading: worded, doubts: [{ ...warnOfLeftOut(voter, worded), isBlocking: true }] }
     const full = titles.find((row) => countFilled(row) >= usual)
-    return { heading: worded, doubts: full === undefined ? [] : [warnOfLeftOut(full, worded)] }
+    return { heading: worded, doubts: full ? [warnOfLeftOut(full, worded)] : [] }
   }
 
   const below = sampleRows(rows.slice(rows.indexOf(first) + 1))
   const shapes = first.cells.map((cell, i) => [shapeOf(cell), profileColumn(below, i).shape] as const)
-  if (shapes.some(([top]) => top === 'email')) return { heading: undefined, doubts: [] }
+  if (shapes.some(([top]) => top === 'email')) return { doubts: [] }
   const alike = countWhere(shapes, ([top, others]) => top === others && top !== 'words' && top !== 'empty')
   const unlike = countWhere(
     shapes,
@@ -50,10 +49,10 @@ export function proposeHeading(
       usual > 1 && (top === 'words' || top === 'code') && others !== top && others !== 'empty',
   )
 
-  const isKnown = first.cells.some((cell) => guessCompoundKind(cell) !== undefined)
+  const isKnown = first.cells.some(guessCompoundKind)
   const isProposed = isKnown ? unlike > 0 || alike === 0 : unlike > alike
   if (!isProposed || isByWords || below.length === 0)
-    return { heading: undefined, doubts: alike > 0 && unlike === 0 && !isKnown ? [] : [warnOfCounted(first)] }
+    return { doubts: alike > 0 && unlike === 0 && !isKnown ? [] : [warnOfCounted(first)] }
   if (isKnown && unlike > 0 && alike === 0) return { heading: first, doubts: [] }
   // Odd cells, such as "n/a" among numbers, must not cost a voter the vote.
   return { heading: first, doubts: [{ ...warnOfLeftOut(first, first), isBlocking: !isKnown }] }
@@ -64,10 +63,9 @@ export function findWordedHeading(rows: readonly TableRow[], named: readonly str
   let best: TableRow | undefined
   let max = 0
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
-    const score =
-      countWhere(row.cells, (cell) => kindOf(cell) !== undefined) + (isNamed(row, named) ? 100 : 0)
+    const score = countWhere(row.cells, kindOf) + (isNamed(row, named) ? 100 : 0)
     // Prefer a later row only if it has more filled cells, because a voter's name can look like a heading.
-    const isWider = best === undefined || countFilled(row) > countFilled(best)
+    const isWider = !best || countFilled(row) > countFilled(best)
     if ((isNamed(row, named) || (isWider && isHeading(row.cells))) && score > max) {
       best = row
       max = score
@@ -82,11 +80,12 @@ function isNamed({ cells }: TableRow, named: readonly string[]): boolean {
 
 /** Whether a row with a known word, such as the status "Owner", shares that word with a voter below it. */
 function isVoterLike(row: TableRow, first: TableRow, rows: readonly TableRow[]): boolean {
-  if (row.number < first.number)
-    return countFilled(row) === 1 && first.cells.some((cell) => guessCompoundKind(cell))
+  if (row.number < first.number) return countFilled(row) === 1 && first.cells.some(guessCompoundKind)
   const others = sampleRows(rows).filter(({ cells }) => cells.join() !== row.cells.join())
-  const recurs = (cell: string, i: number): boolean => others.some(({ cells }) => cells[i] === cell)
-  return row !== first && row.cells.every((cell, i) => kindOf(cell) === undefined || recurs(cell, i))
+  return (
+    row !== first &&
+    row.cells.every((cell, i) => !kindOf(cell) || others.some(({ cells }) => cells[i] === cell))
+  )
 }
 
 /** Finds a title that is probably a voter. The supposed heading is then a voter with an odd name. */

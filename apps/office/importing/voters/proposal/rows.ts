@@ -1,6 +1,7 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 
 import { countWhere, includesAny } from '../../../../../core/base/lists.ts'
+import { present } from '../../../../../core/base/present.ts'
 import { rowNumbers, type TableRow } from '../../tables/table.ts'
 import { joinName, type VoterColumns } from '../columns.ts'
 import { isWeight } from '../weights.ts'
@@ -28,7 +29,7 @@ export function proposeRows(
 ): RowProposal {
   const { rows } = table
   const isWide =
-    heading !== undefined &&
+    table.hasHeading &&
     [columns.weight, columns.id, columns.email].some((i) => i !== undefined && !columns.name.includes(i))
   const words = heading?.cells.join('\n')
 
@@ -49,31 +50,39 @@ export function proposeRows(
   const isVoterLike = (row: TableRow): boolean =>
     !isByWords && usual > 2 && countFilled(row) >= usual && hasId(row, columns) && !addingUp.includes(row)
 
-  const doubts = new Map<TableRow, MappingWarning>(
-    notes
-      .filter(isCalledTotal)
-      .map((row) => [row, { ...doubtRow('maybeVoter', row), isBlocking: isVoterLike(row) }]),
-  )
-  for (const row of findOddRows(voters, columns)) doubts.set(row, doubtRow('maybeNote', row))
+  const doubts = new Map<TableRow, MappingWarning>()
+  const doubt = (key: keyof typeof CODES, row: TableRow, isBlocking?: boolean): void => {
+    const { number: line } = row
+    doubts.set(row, {
+      code: CODES[key],
+      message: rowMessage(key, row),
+      option: 'skipRows',
+      lines: [line],
+      remedy: 'keep-or-skip-row',
+      values: { line },
+      ...present({ isBlocking }),
+    })
+  }
+  for (const row of notes.filter(isCalledTotal)) doubt('maybeVoter', row, isVoterLike(row))
+  for (const row of findOddRows(voters, columns)) doubt('maybeNote', row)
 
   const withLeftOut = body.length > rows.length ? body.filter(({ number }) => !skipped.has(number)) : []
   for (const row of [voters, withLeftOut].flatMap((summed) => findSumRows(summed, table, columns))) {
     if (isByWords || !isLabelled(row, columns))
-      doubts.set(row, {
-        ...doubtRow('maybeSum', row),
-        isBlocking: !isByWords && voters.length > 3 && 2 * countFilled(row) < usual,
-      })
+      doubt('maybeSum', row, !isByWords && voters.length > 3 && 2 * countFilled(row) < usual)
     else {
       skipped.add(row.number)
       // "Total Care Ltd" can hold half of the shares, and a company's name can be in any column.
-      const isBlocking = row.cells.some((cell) => /\p{L}/u.test(cell) && !isWeight(cell))
-      doubts.set(row, { ...doubtRow('maybeVoter', row), isBlocking })
+      doubt(
+        'maybeVoter',
+        row,
+        row.cells.some((cell) => /\p{L}/u.test(cell) && !isWeight(cell)),
+      )
     }
   }
 
-  const odd = findTitleOrFooter(voters, heading !== undefined, isWide)
-  if (odd !== undefined && !skipped.has(odd.number))
-    doubts.set(odd, { ...doubtRow('maybeNote', odd), isBlocking: true })
+  const odd = findTitleOrFooter(voters, table.hasHeading, isWide)
+  if (odd && !skipped.has(odd.number)) doubt('maybeNote', odd, true)
   return { skipped, doubts: [...doubts.values()] }
 }
 
@@ -139,7 +148,7 @@ function findTitleOrFooter(
   if (!hasHeading && first && isTitle(labelOf(first)) && !(second && isTitle(labelOf(second)))) return first
 
   const [dated, another] = isWide ? [] : voters.filter((row) => isDated(labelOf(row)))
-  if (dated === undefined || another !== undefined) return undefined
+  if (!dated || another) return undefined
   return dated === first || voters.slice(-FOOTER_ROWS_MAX).includes(dated) ? dated : undefined
 }
 
@@ -149,14 +158,3 @@ function labelOf({ cells, stored = cells }: TableRow): string {
 }
 
 const CODES = { maybeVoter: 'sum-left-out', maybeSum: 'sum-possible', maybeNote: 'note-possible' } as const
-
-function doubtRow(key: keyof typeof CODES, row: TableRow): MappingWarning {
-  return {
-    code: CODES[key],
-    message: rowMessage(key, row),
-    option: 'skipRows',
-    lines: [row.number],
-    remedy: 'keep-or-skip-row',
-    values: { line: row.number },
-  }
-}

@@ -1,10 +1,9 @@
 /** The model of an election group, derived once from its certified records. A single election is a group of one. */
 
-import { groupBy } from '../../core/base/collections.ts'
 import { type ElectionStatus, hasEndedWithoutResult } from '../../core/ledger/record/status.ts'
 import { contestsIn, type ElectionGroup, type GroupMember, groupOfOne } from '../queries/group.ts'
 import type { CertifiedElection } from '../types.ts'
-import { type CertifiedMember, type Member, memberOf } from './member.ts'
+import { type CertifiedMember, memberOf } from './member.ts'
 
 /** A place in a group, with the facts of the election that holds it. */
 export interface ModelMember extends GroupMember, CertifiedMember {
@@ -34,10 +33,6 @@ export interface GroupModel<M extends ModelMember = ModelMember> extends Electio
   readonly slowest: M
   /** The sets of members whose votes add up to one verdict, and are declared together. A roster is in none. */
   readonly contests: MemberSets<M>
-  /** The sets of members whose counts are released and begin together. A roster is in none. */
-  readonly counts: MemberSets<M>
-  /** The sets of members that have the same voting codes, and whose rolls are signed together. */
-  readonly rolls: MemberSets<M>
   /** Whether the members' votes add up to a single verdict for the group's id, which no member has by itself. */
   readonly addsUp: boolean
   /** All members with their originals. A corrected election comes before its copy. */
@@ -83,8 +78,6 @@ function deriveModel(group: ElectionGroup): GroupModel {
     live: members.filter((member) => !hasEndedWithoutResult(member)),
     slowest: slowestOf(members),
     contests,
-    counts: group.kind === 'meeting' ? contests : [members],
-    rolls: [...groupBy(members, ({ codesId }) => codesId).values()],
     addsUp: group.kind === 'poll',
     lineage: members.flatMap(({ corrected, read }) => [...corrected, read]),
   }
@@ -110,11 +103,6 @@ function slowestOf(members: readonly ModelMember[]): ModelMember {
   const rank = ({ status, ceremony }: ModelMember): number =>
     2 * STATUS_ORDER[status] + Number(ceremony.step === 'done')
   return members.toSorted((a, b) => rank(a) - rank(b) || b.closesAt - a.closesAt)[0]!
-}
-
-/** Returns the set that has this election, such as its count among `group.counts`; empty if none has it. */
-export function findSet(sets: MemberSets, { uuid }: Pick<Member, 'uuid'>): readonly ModelMember[] {
-  return sets.find((set) => set.some((member) => member.uuid === uuid)) ?? []
 }
 
 /** Returns the model of the group that has only this election. */

@@ -355,10 +355,9 @@ export class NetworkCache {
     question: Question<T | undefined>,
     freshMs = READING_FRESH_MS,
   ): Promise<CachedRead<T>> {
-    const { running, readAt = 0, ...before } = this.#entries.get(key) ?? {}
-    const isFresh = Date.now() - readAt < freshMs && before.isOutdated !== true
-    if (running === undefined && isFresh && before.problem === undefined)
-      return this.#entries.get(key) as CachedRead<T>
+    const cached = this.#entries.get(key) ?? {}
+    const { running, readAt = 0, isOutdated, problem } = cached
+    if (!running && !isOutdated && !problem && Date.now() - readAt < freshMs) return cached as CachedRead<T>
 
     const begun = Date.now()
     const patience = this.#isSilent ? SILENT_WAIT_MS : READING_WAIT_MS

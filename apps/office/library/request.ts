@@ -1,10 +1,15 @@
-/** Offers a request of several registrars to a program. */
+/** Offers requests of several registrars, disposals and holds to a program. */
 
 import type * as z from 'zod'
 import { reconciliationOf } from '../../../client/result/reconciliation.ts'
 import { decisionJson } from '../../../client/verdict/json.ts'
 import { present } from '../../../core/base/present.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 import type { CosigningPlan } from '../acts/cosign.ts'
+import type { VerifiedDossier } from '../acts/disposal/evidence.ts'
+import { HOLD_ACT, planNamedHold } from '../acts/disposal/hold.ts'
+import { planNamedDisposal } from '../acts/disposal/plan.ts'
+import { listHolds } from '../acts/disposal/view.ts'
 import { fetchEarlierOutcomes } from '../acts/earlier-run.ts'
 import type { ApprovedPlan } from '../acts/plan.ts'
 import { REQUEST_ACT } from '../acts/requests/act.ts'
@@ -12,10 +17,12 @@ import type { DisclosureOptions } from '../acts/requests/disclosure.ts'
 import { outcomeJson } from '../acts/requests/outcome.ts'
 import { isMade, signChange } from '../acts/requests/plan.ts'
 import type { Viewer } from '../acts/view.ts'
+import { usageError } from '../base/error.ts'
+import { verifyKeptPaths } from '../documents/report/kept-dossier.ts'
 import { type AnyStatus, outcomeOf } from '../network/queries/request-status.ts'
-import type { SigningSession } from '../network/session.ts'
+import type { SigningOffice, SigningSession } from '../network/session.ts'
 import type { RequestPlan } from './api.ts'
-import { checkId, checkOptions } from './arguments.ts'
+import { checkId, checkOptions, FLAG, REASON, TEXT, TEXTS } from './arguments.ts'
 import { type Officer, offerAct } from './officer.ts'
 
 /** A plan without requests says here whether its act is made. By default, it is. */
@@ -71,5 +78,47 @@ export function createRequestPlanner<Options extends DisclosureOptions>(
   return async (id, more = {}) => {
     const options = checkOptions(schema, more)
     return offerRequest(officer, (session) => makePlan(session, checkId(id), options), options)
+  }
+}
+
+const DISPOSING = REASON.extend({ dossier: TEXTS.min(1).optional(), keepNoDossier: FLAG })
+const HOLDING = z.strictObject({ reason: TEXT, lift: FLAG })
+
+export function createDisposalPlanner(officer: Officer): Registrar['planDisposal'] {
+  return async (id, more) => {
+    const { dossier, keepNoDossier, reason } = checkOptions(DISPOSING, more ?? {})
+    if (dossier && keepNoDossier) throw usageError('give either "dossier" or "keepNoDossier", not both')
+    checkId(id)
+
+    let earlier: VerifiedDossier | undefined
+    return offerRequest(officer, (session) => {
+      const verify = async (records: readonly ElectionRecord[]): Promise<VerifiedDossier> => {
+        earlier = await verifyKeptPaths(dossier!, { ...session, records, earlier })
+        return earlier
+      }
+      return planNamedDisposal(session, id, { evidence: keepNoDossier ? 'none' : dossier && verify, reason })
+    })
+  }
+}
+
+export function createHoldPlanner(officer: Officer, office: SigningOffice): Registrar['planHold'] {
+  return async (id, more) => {
+    const { reason, lift = false } = checkOptions(HOLDING, more)
+    const input = { office, reason, isLifting: lift }
+    const plan = (session: Parameters<typeof planNamedHold>[0]) => planNamedHold(session, checkId(id), input)
+    return offerAct(
+      officer,
+      {
+        ...HOLD_ACT,
+        report: (...made) => ({ lines: [], json: { isHeld: HOLD_ACT.report(...made).json.isHeld } }),
+      },
+      {
+        plan,
+        earlier: async (_, session) => {
+          const { isSettled, records } = await plan(session)
+          return isSettled ? { outcome: { isHeld: listHolds(records).length > 0 } } : undefined
+        },
+      },
+    )
   }
 }

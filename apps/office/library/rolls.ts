@@ -3,14 +3,12 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/connection/client.ts'
-import { memberFor } from '../../../client/group/member.ts'
+import type { CertifiedMember } from '../../../client/group/member.ts'
 import type { GroupModel } from '../../../client/group/model.ts'
 import { currentRecords, readOriginals } from '../../../client/queries/group.ts'
 import { present } from '../../../core/base/present.ts'
-import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { provisionsOf } from '../../../core/ledger/record/course.ts'
-import { hasEndedWithoutResult, statusOf } from '../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../core/ledger/types.ts'
+import { hasEndedWithoutResult } from '../../../core/ledger/record/status.ts'
 import { electionName } from '../acts/requests/faults.ts'
 import { describeSigned, fetchSettledRolls, planSettledRolls, ROLL } from '../acts/roll/earlier-paper.ts'
 import { fetchRollExchanges } from '../acts/strike/strike-keys.ts'
@@ -23,7 +21,6 @@ import { requiredScale, rescaleList } from '../importing/voters/scale.ts'
 import { carryMailAddresses } from '../mail/corrected-addresses.ts'
 import { fetchModel } from '../network/queries/members.ts'
 import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../network/queries/papers.ts'
-import { fetchExchanges } from '../network/queries/records.ts'
 import { copyCodes } from '../register/codes/changes/copy.ts'
 import { labelOf } from '../register/codes/compare.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
@@ -93,16 +90,16 @@ export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
         return { files, credentials: earlier }
       }
 
-      for (const record of records) {
-        const obstacle = await fetchObstacleToCodes(client, group, record)
+      for (const member of group.members) {
+        const obstacle = await fetchObstacleToCodes(client, group, member)
         if (obstacle !== undefined)
-          throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
+          throw usageError(`no codes were made: ${electionName(member.record)} ${obstacle}`)
       }
 
       const table = tableOf(rescaleList(list, requiredScale(records[0]!)))
       for (const column of openColumns(list.layout, audienceColumns(papers?.series)))
         warn(reporter, openColumnWarning(column, list.layout).message)
-      const spares = wantedSpares(provisionsOf(records[0]!).spares)
+      const spares = wantedSpares(group.members[0]!.terms.spares)
       await fillAtomically(out, (draft) =>
         papers
           ? generatePapers(papers, table, { ...options, out: draft }, reporter)
@@ -160,20 +157,20 @@ export function createCodeCopier(officer: Officer): Registrar['copyCodes'] {
 async function fetchObstacleToCodes(
   client: Client,
   { only, addsUp }: GroupModel,
-  record: ElectionRecord,
+  member: CertifiedMember,
 ): Promise<string | undefined> {
-  const { uuid, questions } = record.draft
-  const papers = only && !only.corrects && (await fetchPapersAround(client, record))
+  const { record, status, roll, corrects, terms, isExchange } = member
+  const papers = only && !corrects && (await fetchPapersAround(client, record))
   if (papers) return `is a ballot paper; give the id of all, ${papers.id}`
   if (addsUp) return 'is one electorate of this poll; make the codes for the uuid of each'
 
-  if (hasEndedWithoutResult(record)) return `is ${statusOf(record)}; it needs a new draft`
-  if (record.roll !== undefined) return 'has accepted its roll already, and "out" does not have its codes'
-  if (memberFor(record).corrects) return 'is a corrected copy; use copyCodes'
-  if (provisionsOf(record).returnCodes)
+  if (hasEndedWithoutResult(member)) return `is ${status}; it needs a new draft`
+  if (roll) return 'has accepted its roll already, and "out" does not have its codes'
+  if (corrects) return 'is a corrected copy; use copyCodes'
+  if (terms.returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
 
-  const hasExchanges = exchangeIn(questions) || (await fetchExchanges(client, uuid)).length > 0
+  const hasExchanges = isExchange || (await client.exchanges(member)).length > 0
   return hasExchanges ? 'needs tickets for an exchange; use psephos credentials tickets' : undefined
 }
 

@@ -49,7 +49,9 @@ import {
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { SECOND } from '../../support/desk/registrar.ts'
 import { assertSameOffers, openLibraryAt } from '../../support/desk/same-offers.ts'
+import { shows } from '../../support/desk/shows.ts'
 import { codesIn } from '../../support/desk/spares.ts'
+import { officeTexts } from '../../support/desk/texts.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 
 type Kind = 'election' | 'poll' | 'meeting'
@@ -338,7 +340,7 @@ class Walk {
       if ((offer.form || !page.page.includes('?')) && (await isOver())) return
       offer = stepsOn(page).find((step) => !pressed.has(keyOf(step)))
     }
-    this.#hasOutdatedMotion ||= page.text.includes(TEXTS.errors['motion-outdated'])
+    this.#hasOutdatedMotion ||= shows(page, officeTexts.motionError.outdated({}))
     assert.ok(isMeeting, `the task stays listed, and ${page.page} says: ${wordsIn(visibleHtml(page.text))}`)
   }
 

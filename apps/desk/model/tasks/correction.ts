@@ -53,7 +53,7 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
 export function cancellationsOf(
-  { original, edit }: { readonly original: Member; readonly edit?: string | undefined },
+  { original, edit }: PendingCorrection,
   now: number,
 ): readonly SignatureRequest[] {
   return requestsOf([original], now).filter(

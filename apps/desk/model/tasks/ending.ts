@@ -1,4 +1,4 @@
-/** The tasks with which registrars end an election, and fill a vacant seat. */
+/** The tasks with which registrars end an election, fill a vacant seat, and dispose of its data. */
 
 import { type Member, memberFor } from '../../../../client/group/member.ts'
 import {
@@ -10,6 +10,7 @@ import {
   isDraft,
 } from '../../../../core/ledger/record/status.ts'
 import { isDeclarable } from '../../../office/acts/declaration/declaration.ts'
+import { mayHold } from '../../../office/acts/disposal/hold.ts'
 import { findOffer } from '../../../office/acts/offers.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../../office/acts/release/release.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
@@ -124,4 +125,22 @@ export const successor: TaskRule = (snapshot) => {
     open.some(isNeeded) ||
     snapshot.members.every((member) => hasEndedWithoutResult(member) && member.isVotedOn)
   return optional(todo('successor'), !isDue)
+}
+
+/** Returns the offices in which this desk's keys can hold the vote. */
+export function listHolderOffices(snapshot: ElectionSnapshot): readonly ('registrar' | 'administrator')[] {
+  return (['registrar', 'administrator'] as const).filter((office) => {
+    const key = office === 'registrar' && snapshot.isRemoved ? undefined : snapshot[office]
+    return key !== undefined && jointMembers(snapshot).some((member) => mayHold(member, office, key))
+  })
+}
+
+/** A scheduled disposal stays in sight of every officer, because each of them can stop it. */
+export const disposal: TaskRule = (snapshot) => {
+  const members = jointMembers(snapshot)
+  if (listHolderOffices(snapshot).length === 0) return undefined
+  if (members.some(({ isDisposed }) => isDisposed)) return done('disposal')
+  if (members.some(({ isDisposalScheduled }) => isDisposalScheduled)) return todo('disposal-due')
+  const requests = requestsIn(snapshot, 'dispose')
+  return requests.length > 0 ? signing('disposal', requests, snapshot) : undefined
 }

@@ -1,4 +1,4 @@
-/** The page of a poll, which links to the tasks of each electorate, and the words for an election's status. */
+/** The page of a poll, which links to the tasks of each electorate, and the parts that each vote's page has. */
 
 import type { Schedule } from '../../../../client/group/member.ts'
 import type { GroupModel, ModelMember } from '../../../../client/group/model.ts'
@@ -12,16 +12,17 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
+import { widgetLines } from '../../../office/hosting/widget.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { drawCopyLink } from '../draft/links.ts'
-import { list, paragraph, rowLink } from '../frame/components.ts'
+import { details, list, type PageContent, paragraph, rowLink } from '../frame/components.ts'
+import { readyText } from '../frame/fields.ts'
 import { buttonLine } from '../frame/patterns.ts'
 import { about, fetchZone } from '../frame/subject.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { buttonParagraph } from '../parts.ts'
 import { timeText } from '../phrases.ts'
-import { drawWidgetLines } from './widget.ts'
 
 /**
  * Maximum number of groups for which a poll's page shows the next task. A larger poll shows only each group's
@@ -80,4 +81,13 @@ async function describeNextTask(request: DeskPageRequest, uuid: string): Promise
   const [next] = vote ? voteTasks(vote).due : []
   const t = request.texts.elections
   return next && `${next.state === 'todo' ? t.next : t.states.awaited}: ${t.tasks[next.id]}`
+}
+
+/** Draws the lines for an election, a poll or a series, if the validators have web addresses. */
+export async function drawWidgetLines({ texts, network }: DeskPageRequest, id: string): Promise<PageContent> {
+  const { value: group } = await network!.group(id)
+  const lines = group && widgetLines(network!.trust, await network!.knownOffices(), group)
+  return (
+    lines !== undefined && details(texts.widget.title, readyText(texts, 'widget', texts.widget.label, lines))
+  )
 }

@@ -79,6 +79,10 @@ export interface SignatureRequest extends SignatureProgress {
   readonly follows?: 'spare-letter' | 'tell-voters' | undefined
 }
 
+type Found = Omit<SignatureRequest, 'member'>
+
+const withMember = (found: Found): SignatureRequest => ({ ...found, member: memberFor(found.record) })
+
 /**
  * Returns the requests that lack signatures, and the made ones whose follow-up still helps voters. `group` has the
  * whole poll or series.
@@ -104,13 +108,14 @@ export function requestsOf(
           ]),
     )
     .filter((request) => request.missing > 0 || (request.follows && isCurrent(request, now)))
+    .map(withMember)
 }
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
 export function lastSpareLetters(election: MemberOrRecord, now: number): readonly SignatureRequest[] {
-  return listChangeRequests(toRecord(election), now, []).filter(
-    (request) => request.missing === 0 && request.follows === 'spare-letter' && !isRevoked(request),
-  )
+  return listChangeRequests(toRecord(election), now, [])
+    .filter((request) => request.missing === 0 && request.follows === 'spare-letter' && !isRevoked(request))
+    .map(withMember)
 }
 
 /** Returns the time from which an act can no longer be signed in all these elections. Totals have none. */
@@ -137,7 +142,7 @@ export function awaits({ missing, awaited }: SignatureProgress, registrar: Uint8
 }
 
 /** Of rival rolls, the one with the most signatures counts here. */
-function findRollRequest(record: ElectionRecord): SignatureRequest | undefined {
+function findRollRequest(record: ElectionRecord): Found | undefined {
   const { draft, rolls } = record
   if (record.roll === undefined && !isDraft(record)) return undefined
 
@@ -147,20 +152,18 @@ function findRollRequest(record: ElectionRecord): SignatureRequest | undefined {
     kind: isMeetingMotion(record) ? 'motion' : 'roll',
     id: `roll-${draft.uuid}`,
     record,
-    member: memberFor(record),
     ...signaturesOf(record, indexes, requestDeadline('roll', [record])),
     ...(lacksMakerSignature(record) && { awaited: [findNamedCodeMaker(record)!] }),
     follows: companionOf(record).corrects === undefined ? undefined : 'tell-voters',
   }
 }
 
-function findKeyRequest(record: ElectionRecord): SignatureRequest | undefined {
+function findKeyRequest(record: ElectionRecord): Found | undefined {
   if (!isDraft(record) || record.roll === undefined || !lacksReturnKey(record)) return undefined
   return {
     kind: 'return-key',
     id: `return-key-${record.draft.uuid}`,
     record,
-    member: memberFor(record),
     signed: [],
     awaited: [printerOf(buildCurrentDraft(record))],
     missing: 1,
@@ -169,7 +172,7 @@ function findKeyRequest(record: ElectionRecord): SignatureRequest | undefined {
 }
 
 /** The record does not say who has struck off whom. So all registrars are awaited, and at least one must act. */
-function findStrikesRequest(record: ElectionRecord, now: number): SignatureRequest | undefined {
+function findStrikesRequest(record: ElectionRecord, now: number): Found | undefined {
   if (!canStrikeVotersOff(record) || undecidedStrikes(record) === 0) return undefined
   const lapse = record.requests?.strikes.find((strike) => now < strike.lapsesAt)?.lapsesAt
   const signatures = signaturesOf(record, [], earliest([requestDeadline('strikes', [record]), lapse]))
@@ -177,7 +180,6 @@ function findStrikesRequest(record: ElectionRecord, now: number): SignatureReque
     kind: 'strikes',
     id: `strikes-${record.draft.uuid}`,
     record,
-    member: memberFor(record),
     ...signatures,
     missing: 1,
   }
@@ -187,15 +189,14 @@ function listChangeRequests(
   record: ElectionRecord,
   now: number,
   group: readonly ElectionRecord[],
-): readonly SignatureRequest[] {
-  const requestOf = (asked: ChangeRequest, signers: readonly number[]): SignatureRequest => ({
+): readonly Found[] {
+  const requestOf = (asked: ChangeRequest, signers: readonly number[]): Found => ({
     kind:
       isMeetingMotion(record) && ['open', 'close', 'cancel'].includes(asked.change.kind)
         ? 'motion'
         : 'change',
     id: requestId(asked),
     record,
-    member: memberFor(record),
     asked,
     ...signaturesOf(record, signers, requestDeadline(asked, [record])),
     follows: followUpOf(record, asked.change, group),
@@ -225,7 +226,7 @@ function listEndingRequests(
   record: ElectionRecord,
   records: readonly ElectionRecord[],
   now: number,
-): readonly SignatureRequest[] {
+): readonly Found[] {
   const asked = listWaitingActs(record, now)
   const due = listDueActs(record, records, now).filter(
     (kind) => !asked.some((request) => request.kind === kind),
@@ -238,14 +239,13 @@ function listEndingRequests(
         kind,
         id: `${kind}-${record.draft.uuid}`,
         record,
-        member: memberFor(record),
         ...signaturesOf(record, [], deadline),
       }
     }),
   ]
 }
 
-function listWaitingActs(record: ElectionRecord, now: number): readonly SignatureRequest[] {
+function listWaitingActs(record: ElectionRecord, now: number): readonly Found[] {
   return waitingActs([record], now)
     .filter((waiting) => !isChange(waiting))
     .map((waiting) => {
@@ -254,14 +254,13 @@ function listWaitingActs(record: ElectionRecord, now: number): readonly Signatur
         kind,
         id: idOf(waiting),
         record,
-        member: memberFor(record),
         waiting,
         ...lackingIn(waiting, now),
       }
     })
 }
 
-function servesDisposal({ kind }: SignatureRequest): boolean {
+function servesDisposal({ kind }: Found): boolean {
   return kind === 'dispose' || kind === 'succeed'
 }
 
@@ -294,7 +293,7 @@ function followUpOf(
   record: ElectionRecord,
   change: PlanChange,
   group: readonly ElectionRecord[],
-): SignatureRequest['follows'] {
+): Found['follows'] {
   // The hall follows the motions by itself, and the meeting's roster has the same changes of voters.
   if (isMeetingMotion(record)) return undefined
   if ('spare' in change) return 'spare-letter'
@@ -305,7 +304,7 @@ function followUpOf(
 }
 
 /** Whether a made act still matters to voters, and no later act has replaced it. */
-function isCurrent(made: SignatureRequest, now: number): boolean {
+function isCurrent(made: Found, now: number): boolean {
   const { record, asked } = made
   const change = asked?.change
   if (change?.kind === 'cancel') return record.course?.successor === undefined && now < closingOf(record)
@@ -314,7 +313,7 @@ function isCurrent(made: SignatureRequest, now: number): boolean {
   return asked === madeChanges(record).findLast(({ request }) => request.change.kind === 'move')?.request
 }
 
-function isRevoked({ record, asked }: SignatureRequest): boolean {
+function isRevoked({ record, asked }: Found): boolean {
   return (
     asked !== undefined && 'spare' in asked.change && revocationOf(record, asked.change.spare) !== undefined
   )

@@ -28,7 +28,7 @@ import {
 } from '../../office/documents/text/records-text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { fetchModel } from '../../office/network/queries/members.ts'
-import { otherQuestionsMessage } from '../../office/network/queries/other-questions.ts'
+import { otherQuestionsMessage } from '../../office/network/queries/polls.ts'
 import { statusText } from '../../office/network/queries/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -24,8 +24,7 @@ import {
 } from '../../office/documents/text/verification.ts'
 import { trustOf } from '../../office/network/connection.ts'
 import { fetchModel } from '../../office/network/queries/members.ts'
-import { requireAddable } from '../../office/network/queries/other-questions.ts'
-import { descriptionMessages } from '../../office/network/queries/polls.ts'
+import { descriptionMessages, requireAddable } from '../../office/network/queries/polls.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 

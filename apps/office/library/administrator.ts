@@ -25,11 +25,10 @@ import type { SigningSession } from '../network/session.ts'
 import { requireAllotment } from '../register/rolls/series/allot.ts'
 import type { OfficeOptions } from './api.ts'
 import { checkArgument, checkId, checkOptions, OPTIONAL_TEXT, TEXT, TEXTS, TIME } from './arguments.ts'
-import { createHoldPlanner } from './disposal.ts'
 import type { Administrator } from './drafts.ts'
 import { offerAct, openOfficer } from './officer.ts'
 import { createSuccessorPlanner } from './registrar.ts'
-import { offerRequest } from './request.ts'
+import { createHoldPlanner, offerRequest } from './request.ts'
 import { buildVoterList } from './voters.ts'
 
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']

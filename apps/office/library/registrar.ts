@@ -38,11 +38,16 @@ import {
   TEXTS,
   TIME,
 } from './arguments.ts'
-import { createDisposalPlanner, createHoldPlanner } from './disposal.ts'
 import { createMailPlanner } from './mail.ts'
 import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
-import { createRequestPlanner, type EndedPlan, offerRequest } from './request.ts'
+import {
+  createDisposalPlanner,
+  createHoldPlanner,
+  createRequestPlanner,
+  type EndedPlan,
+  offerRequest,
+} from './request.ts'
 import { createCodeCopier, createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const CHANGING = DISCLOSING.extend({ mayRelease: FLAG })

@@ -14,8 +14,7 @@ import { awaitedForResult } from '../../../office/acts/standing.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { isDue } from '../../store/attendance.ts'
 import { liveAmong } from '../members.ts'
-import { disposal } from './disposal.ts'
-import { declare, lacksDeclaration, print, release } from './ending.ts'
+import { declare, disposal, lacksDeclaration, print, release } from './ending.ts'
 import {
   blocked,
   done,

@@ -25,10 +25,15 @@ import { requestsOf } from '../../../office/network/queries/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { fetchPublishedPoll } from '../../model/groups.ts'
-import { type ElectionListRow, entriesOf, type GroupOutline, readListedGroups } from '../../model/listing.ts'
+import {
+  type ElectionListRow,
+  entriesOf,
+  findOldVotes,
+  type GroupOutline,
+  readListedGroups,
+} from '../../model/listing.ts'
 import { readPlace } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
-import { findOldVotes } from '../../model/old-votes.ts'
 import { isAdministratorOf } from '../../model/tasks/correction.ts'
 import { isToDo } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'

@@ -34,7 +34,7 @@ import {
 } from '../../model/meeting.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { saveMotions } from '../../store/motions.ts'
-import { drawWidgetLines } from '../elections/widget.ts'
+import { drawWidgetLines } from '../elections/poll.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,

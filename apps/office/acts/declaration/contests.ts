@@ -14,7 +14,7 @@ import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Lot } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { requireSameQuestions } from '../../network/queries/other-questions.ts'
+import { requireSameQuestions } from '../../network/queries/polls.ts'
 import { electionName } from '../requests/faults.ts'
 import { narrowGroup } from '../requests/subjects.ts'
 

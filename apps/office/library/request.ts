@@ -1,6 +1,6 @@
 /** Offers requests of several registrars, disposals and holds to a program. */
 
-import type * as z from 'zod'
+import * as z from 'zod'
 import { reconciliationOf } from '../../../client/result/reconciliation.ts'
 import { decisionJson } from '../../../client/verdict/json.ts'
 import { present } from '../../../core/base/present.ts'
@@ -21,7 +21,7 @@ import { usageError } from '../base/error.ts'
 import { verifyKeptPaths } from '../documents/report/kept-dossier.ts'
 import { type AnyStatus, outcomeOf } from '../network/queries/request-status.ts'
 import type { SigningOffice, SigningSession } from '../network/session.ts'
-import type { RequestPlan } from './api.ts'
+import type { Registrar, RequestPlan } from './api.ts'
 import { checkId, checkOptions, FLAG, REASON, TEXT, TEXTS } from './arguments.ts'
 import { type Officer, offerAct } from './officer.ts'
 

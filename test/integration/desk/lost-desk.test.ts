@@ -149,7 +149,7 @@ describe('a lost desk', () => {
           openPapers(scene)
 
           const second = await emptyDesk('registrar 2')
-          assertShows(await second.recover(backup), officeTexts.restoring.misplaced)
+          assertShows(await second.recover(backup), officeTexts.handoverError.misplaced)
           for (const id of ['', '0'.repeat(64)]) assert.equal((await second.recover(sent, id)).status, 422)
           assert.equal(
             (await second.recover(sent, toHex(chain.networkId))).page,

@@ -32,7 +32,7 @@ export async function restoreVote(
   const isBackup = step === BACKUP_STEP
   const vote = isUuid(named) && (await resolveElection(desk.network!, folderOf(desk, named)))
   if (!vote || vote.voteId !== election.voteId || vote.members.length === 0)
-    throw new Refusal('handover-misplaced', say.restoring.misplaced)
+    throw new Refusal('handover-misplaced', say.handoverError.misplaced)
 
   // The sender may have left since.
   const seated = vote.members.flatMap(({ draftedRegistrars, registrars }) => [

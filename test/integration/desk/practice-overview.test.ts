@@ -12,7 +12,13 @@ describe('the overview of the practice', () => {
   it('counts voters on paper among the people who have voted', async () => {
     const visit = { texts: TEXTS, folder: { settings: { read: async () => ({ page: [] }) } } }
     const paper = { named: 4, struck: 4, totals: [] }
-    const record = { phase: 'tallied', draft: { ...DRAFT, trustees: [], mandatoryTrustees: [] }, ballots: 6, voted: 6, paper }
+    const record = {
+      phase: 'tallied',
+      draft: { ...DRAFT, trustees: [], mandatoryTrustees: [] },
+      ballots: 6,
+      voted: 6,
+      paper,
+    }
     const drawn = await electionSection(
       visit as unknown as DeskPageRequest,
       memberFor(record as unknown as ElectionRecord),

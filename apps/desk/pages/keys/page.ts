@@ -5,6 +5,7 @@ import { isValidPartyName } from '../../../../node/home/card.ts'
 import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
 import { decodeKeyFile } from '../../../../node/keys/files/key-files.ts'
 import { findPassphraseError, normalisePassphrase } from '../../../../node/keys/files/keystore.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { readInput } from '../../../office/base/files/read-write.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { cardFileOf } from '../../../office/founding/officer-keys.ts'
@@ -38,7 +39,7 @@ import {
   type PageResponse,
 } from '../page.ts'
 import { buttonParagraph, linkParagraph, namedField } from '../parts.ts'
-import { checkForm, redrawing, refuseForm } from '../refusals.ts'
+import { checkForm, redrawing, refuseForm, requireFile } from '../refusals.ts'
 import { findOldKeys } from './replace.ts'
 
 export const keysPage: DeskPage = { path: 'keys', show: showKeys }
@@ -204,26 +205,33 @@ export async function takeNew(
  * Imports a key file. Refuses a key that the network does not know, so that the clerk notices a wrong file at
  * once.
  */
-async function takeFile(
-  { texts, folder, network }: DeskPageRequest,
-  office: DeskOffice,
-  form: SubmittedForm,
-): Promise<void> {
+async function takeFile(request: DeskPageRequest, office: DeskOffice, form: SubmittedForm): Promise<void> {
+  const { texts, folder, network } = request
   const t = texts.keys
-  const file = (await form.file('file')) ?? refuseForm({ file: texts.noFile })
+  const file = await requireFile(request, form, 'file')
   const passphrase = normalisePassphrase(form.exact('file-passphrase'))
   if (findPassphraseError(passphrase) !== undefined) refuseForm({ 'file-passphrase': t.shortPassphrase })
 
-  const key = await unlockKeyFile(file, office, passphrase).catch((error: unknown) =>
-    refuseForm(
-      codeOf(error) === 'passphrase-wrong' ? { 'file-passphrase': t.wrongPassphrase } : { file: t.badFile },
-    ),
+  const key = await unlockKeyFile(file, office, passphrase).catch(
+    refuseKeyFile(texts, 'file', 'file-passphrase'),
   )
 
   const offices = (await network!.offices()).value ?? refuseForm({ '': texts.errors['no-peer'] })
   const name = nameInNetwork(offices, office, key.publicKey) ?? refuseForm({ file: t.strangeKey })
 
   await storeKey(folder, { office, name }, key.privateKey, { passphrase })
+}
+
+/** Returns a handler that shows an error of {@link unlockKeyFile} at the field of the file, or of its passphrase. */
+export function refuseKeyFile(
+  { keys: t }: Texts,
+  file: string,
+  passphrase: string,
+): (error: unknown) => never {
+  return (error) =>
+    refuseForm(
+      codeOf(error) === 'passphrase-wrong' ? { [passphrase]: t.wrongPassphrase } : { [file]: t.badFile },
+    )
 }
 
 /** Decrypts a chosen key file. Throws `passphrase-wrong`, or another error for a wrong file. */

@@ -27,7 +27,7 @@ import {
   paragraph,
   remark,
 } from '../frame/components.ts'
-import { codeOf, errorDetails } from '../frame/errors.ts'
+import { codeOf, errorDetails, errorText } from '../frame/errors.ts'
 import { DICTATED, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { submitRow, withContentAbove } from '../frame/patterns.ts'
@@ -168,7 +168,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if ('error' in found) {
     const screen = await drawChoice(
       request,
-      { address: siteErrors[codeOf(found.error) ?? ''] ?? texts.errors.unknown },
+      { address: siteErrors[codeOf(found.error) ?? ''] ?? errorText(texts, found.error) },
       form,
     )
     return withContentAbove(screen, errorDetails(texts, found.error))

@@ -18,7 +18,7 @@ import { codeOf } from '../frame/errors.ts'
 import { checkbox, electionFileForm, field, fileField, OTHER_PASSPHRASE } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { unlockKeyFile } from '../keys/page.ts'
+import { refuseKeyFile, unlockKeyFile } from '../keys/page.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -118,14 +118,10 @@ async function openOldKey(
   const offices = (await network?.offices())?.value
   if (offices === undefined || !isRemoved(offices, 'registrar', publicKey)) return undefined
 
-  const t = texts.keys
   const lacksKey = { 'old-key': texts.safekeeping.restore.oldKey }
   const file = (await form.file('old-key')) ?? refuseForm(lacksKey)
   const oldKey = await unlockKeyFile(file, 'registrar', normalisePassphrase(form.exact('old'))).catch(
-    (error: unknown) =>
-      refuseForm(
-        codeOf(error) === 'passphrase-wrong' ? { old: t.wrongPassphrase } : { 'old-key': t.badFile },
-      ),
+    refuseKeyFile(texts, 'old-key', 'old'),
   )
   return equalBytes(oldKey.publicKey, publicKey) ? oldKey : refuseForm(lacksKey)
 }

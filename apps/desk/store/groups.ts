@@ -1,6 +1,6 @@
 /** Stores in `groups.json` which ids were sent for the draft of a poll, or of several ballot papers. */
 
-import { isDerivedId } from '../../office/importing/drafts/group-rules.ts'
+import { isDerivedId } from '../../office/base/group-rules.ts'
 import type { ElectionFolder } from './election.ts'
 import { electionFile, fileSchema, STRING_OR_EMPTY, STRINGS_OR_NONE } from './json-file.ts'
 

@@ -24,6 +24,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
+import { maxMotionsOf } from '../../base/group-rules.ts'
 import { hasRemainingFiles } from '../../importing/drafts/appearance/copy.ts'
 import type { PublishedFiles } from '../../importing/drafts/appearance/published.ts'
 import {
@@ -56,7 +57,6 @@ import {
   splitExchange,
 } from '../../importing/drafts/exchange-field.ts'
 import { type ExchangePlan, planExchanges } from '../../importing/drafts/exchange-plan.ts'
-import { maxMotionsOf } from '../../importing/drafts/group-rules.ts'
 import { labelProblems, listLabels } from '../../importing/drafts/labels.ts'
 import {
   isPapersFile,

@@ -26,7 +26,7 @@ import {
 } from '../../../../core/ledger/record/companion.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { mayBeElectorate } from '../../importing/drafts/group-rules.ts'
+import { mayBeElectorate } from '../../base/group-rules.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {

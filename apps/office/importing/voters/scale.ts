@@ -11,7 +11,7 @@ import { companionOf, type WithCompanion } from '../../../../core/ledger/record/
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { sharesWeights } from '../drafts/group-rules.ts'
+import { sharesWeights } from '../../base/group-rules.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'
 import { commonMultiple } from './weights.ts'
 

@@ -1,9 +1,9 @@
 /** The rules that apply only to the drafts of polls and meetings. A draft has no group yet that could state them. */
 
-import { companionOf, type WithCompanion } from '../../../../core/ledger/record/companion.ts'
-import { pollIdIn } from '../../../../core/ledger/record/poll-id.ts'
-import { isRoster, isSeriesId, membershipOf } from '../../../../core/ledger/record/series.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { companionOf, type WithCompanion } from '../../../core/ledger/record/companion.ts'
+import { pollIdIn } from '../../../core/ledger/record/poll-id.ts'
+import { isRoster, isSeriesId, membershipOf } from '../../../core/ledger/record/series.ts'
+import type { ElectionRecord } from '../../../core/ledger/types.ts'
 
 /** Whether an election is part of a poll, or becomes one if its administrator drafts the other electorates. */
 export function mayBeElectorate(uuid: string): boolean {

@@ -5,7 +5,7 @@ import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { mail } from '../../../apps/desk/model/tasks/mail.ts'
 import type { ElectionSnapshot } from '../../../apps/desk/model/tasks/task.ts'
 import { singleMember } from '../../../apps/office/network/queries/selection.ts'
-import { scheduleOf } from '../../../client/group/member.ts'
+import { memberFor, scheduleOf } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { electorateUuid } from '../../../core/ledger/record/poll.ts'
 import { statusOf } from '../../../core/ledger/record/status.ts'
@@ -27,7 +27,10 @@ function openThenHeld(): readonly ElectionRecord[] {
 describe('the desk during a hold', () => {
   it('sends no e-mail that calls people to vote', () => {
     const maySend = (record: ElectionRecord): boolean =>
-      isInTime({ election: { slowest: { record } } } as ElectionMail, 'codes')
+      isInTime(
+        { election: { slowest: memberFor(record), members: [memberFor(record)] } } as unknown as ElectionMail,
+        'codes',
+      )
     assert.deepEqual(openThenHeld().map(maySend), [true, false])
   })
 

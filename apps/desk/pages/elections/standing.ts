@@ -6,6 +6,7 @@ import { votesText } from '../../../../client/format/votes.ts'
 import type { Member } from '../../../../client/group/member.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import { awaitsCount, isUpcoming, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { findOffer } from '../../../office/acts/offers.ts'
 import { hasTooFewBallots } from '../../../office/acts/release/release.ts'
 import { findHeldUpPapers } from '../../../office/acts/release/short-papers.ts'
 import {
@@ -18,7 +19,6 @@ import { say } from '../../../office/base/diagnostics/message.ts'
 import { type Html, html } from '../../../office/base/format/html.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { isolated } from '../../../office/documents/report/locale.ts'
-import { selectSubjects } from '../../model/changes/acts.ts'
 import { meetingStanding } from '../../model/listing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { liveAmong } from '../../model/members.ts'
@@ -165,7 +165,7 @@ export function shortageChoices(
   const choices: (readonly [string, string])[] = []
 
   const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
-  if (!isMoveAsked && selectSubjects('reopen', group, snapshot).length > 0)
+  if (!isMoveAsked && findOffer('reopen', group, snapshot).ok)
     choices.push([linkTo('change', uuid, { act: 'reopen' }), actName(texts, 'reopen')])
   if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([

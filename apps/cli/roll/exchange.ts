@@ -4,10 +4,12 @@
  */
 
 import { toHex } from '../../../core/base/bytes.ts'
+import { sumBigInts, sumOf } from '../../../core/base/collections.ts'
+import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { table } from '../../office/base/format/text.ts'
+import { count, table, toInteger } from '../../office/base/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { sizesText, sizesView } from '../../office/register/rolls/exchange/credentials.ts'
+import { weightsOf } from '../../office/register/codes/weight-report.ts'
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/register/rolls/exchange/roll.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -24,27 +26,40 @@ export async function runExchange(
     writeExchangedRoll(client, uuid, { ...options, list }, context),
   )
 
-  const { file, eligible, exchanges } = roll
+  const { file, eligible, exchanges, entries } = roll
+  const sizes = compact([
+    eligible !== undefined && `${eligible} eligible`,
+    count(
+      sumOf(exchanges, ({ tickets }) => tickets),
+      'ticket',
+    ),
+    count(
+      sumOf(exchanges, ({ ballots }) => ballots),
+      'ballot',
+    ),
+    count(entries.length, 'credential'),
+  ])
   const hash = toHex(roll.hash)
   context.say(
     table([
       ['exchange', 'weight', 'group', 'tickets', 'ballots', 'credentials'],
-      ...exchanges.map(({ uuid: exchange, weight, group, groups, ...sizes }) => [
+      ...exchanges.map(({ uuid: exchange, weight, group, groups, tickets, ballots, credentials }) => [
         exchange,
         weight,
         `${group + 1} of ${groups}`,
-        sizes.tickets,
-        sizes.ballots,
-        sizes.credentials,
+        tickets,
+        ballots,
+        credentials,
       ]),
     ]),
     '',
-    `${sizesText(roll, eligible)}: nobody was added on the way.`,
+    `${sizes.join(' >= ')}: nobody was added on the way.`,
     eligible === undefined && 'The tickets were not compared with the list of voters: add --voters FILE.',
     `${file} is the roll of election ${uuid}, hash ${hash}. ` +
       'Every registrar and auditor gets the same one. Publish it, then let the other registrars sign it:',
     shell`  psephos roll publish ${uuid} ${file} ${context.given.registrar}`,
     inPipe(shell`  psephos roll sign ${uuid} ${file} ${context.given.registrar}`),
   )
-  context.end({ election: uuid, file, hash, ...sizesView(roll, eligible) })
+  const totalWeight = toInteger(sumBigInts(weightsOf(entries)))
+  context.end({ election: uuid, file, hash, eligible, exchanges, credentials: entries.length, totalWeight })
 }

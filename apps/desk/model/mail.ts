@@ -1,7 +1,6 @@
 /** Loads an election's recipients, their e-mails and the mail server, and says which mailing can be sent. */
 
 import { splitTelephone } from '../../../client/queries/telephone.ts'
-import { isUpcoming } from '../../../core/ledger/record/status.ts'
 import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { isMailingInTime } from '../../office/mail/cast.ts'
@@ -94,7 +93,8 @@ export async function castMailWarning(
 ): Promise<Problem | undefined> {
   let recent: Problem | undefined
   for (const election of elections.filter(checksMaker)) {
-    if (!(await hasAddresses(desk, election))) continue
+    const mails = await unlessFailed(loadMail(desk, election))
+    if (mails?.recipients.every(({ address }) => address === undefined)) continue
     const where = elections.length > 1 ? `${oneLine(election.name)}: ` : ''
     if (!election.snapshot.files.mails?.isCastTold)
       return { code: 'cast-unsent', message: (t) => where + t.cast.unsent }
@@ -103,14 +103,6 @@ export async function castMailWarning(
       recent ??= { code: 'cast-recent', message: (t) => where + t.cast.recent({ days: COMPLAINT_DAYS }) }
   }
   return recent
-}
-
-/** Whether any voter has an address. True if a file is damaged, because that must not stop a declaration. */
-async function hasAddresses(desk: Desk, election: DeskElection): Promise<boolean> {
-  return (
-    (await unlessFailed(loadMail(desk, election)))?.recipients.some(({ address }) => address !== undefined) ??
-    true
-  )
 }
 
 /** Returns an election's mailings. A voter who got the code by e-mail would have no check numbers. */
@@ -122,11 +114,6 @@ export function mailingsOf(election: DeskElection): readonly Mailing[] {
 /** Returns the election's mailing with this name, or undefined if there is none. */
 export function mailingOf(election: DeskElection, name: string): Mailing | undefined {
   return oneOf(mailingsOf(election), name)
-}
-
-/** Whether voting has not opened yet. */
-export function isEarly({ election }: ElectionMail): boolean {
-  return isUpcoming(election.slowest)
 }
 
 /** Whether a mailing may be sent now. */

@@ -123,6 +123,10 @@ export interface MergedChoices {
   ballots(entries: readonly VerifiedEntry[]): Promise<readonly HandedTicket[]>
 }
 
+const GROUP_FULL =
+  'their group of the exchange is full, so they are not on the roll. ' +
+  'A server may have filled it on purpose. Tell the other registrars, and send these people letters'
+
 const FILES_DIFFER = 'it has signed files with different entries after the end, so none of its files counts'
 
 /**
@@ -169,7 +173,7 @@ export async function mergeChoices(
   const { standing, common, faults: conflicts } = resolveConflicts(held, files.length)
   const { kept, dropped } = capGroups(standing, terms)
   for (const conflict of conflicts) faults.push(conflict)
-  faults.push(...warnOfFullGroups(dropped))
+  faults.push(...warnAbout(namesOn(dropped), { code: 'group-full', detail: GROUP_FULL }))
   for (const [file, { registrar }] of heads.entries()) faults.push(...warnOfMissing(file, registrar, kept))
 
   const merged = {
@@ -229,7 +233,11 @@ async function verifyFile(
       detail: `${entriesDo} not count: ${reason}`,
     }
   })
-  return [...warnOfReplaced(head.registrar, replaced), ...refusals]
+  const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
+  return [
+    ...warnAbout(namesInListOrder(replaced), { code: 'entries-replaced', desk: head.registrar, detail }),
+    ...refusals,
+  ]
 }
 
 function warnOfSessions({ acceptsSessions }: EnrolmentTerms): readonly MergeWarning[] {
@@ -335,25 +343,12 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
   }
 }
 
-/**
- * Lists the people whose entries an enrolment server claims to have replaced. The claim cannot be proved, so
- * each server gets its own list. In a shared list, a cheating server could add many false names to hide the
- * names that an honest server reports.
- */
-function warnOfReplaced(registrar: string, replaced: ReadonlySet<IndexedVoter>): readonly MergeWarning[] {
-  if (replaced.size === 0) return []
-  const people = namesInListOrder(replaced)
-  const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
-  return [{ code: 'entries-replaced', desk: registrar, people, detail }]
-}
-
-function warnOfFullGroups(dropped: readonly VerifiedEntry[]): readonly MergeWarning[] {
-  if (dropped.length === 0) return []
-
-  const detail =
-    'their group of the exchange is full, so they are not on the roll. ' +
-    'A server may have filled it on purpose. Tell the other registrars, and send these people letters'
-  return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
+/** Returns a warning about some people, unless there are none. */
+export function warnAbout(
+  people: readonly string[],
+  warning: Omit<MergeWarning, 'people'>,
+): readonly MergeWarning[] {
+  return people.length === 0 ? [] : [{ ...warning, people }]
 }
 
 function warnOfMissing(
@@ -362,19 +357,14 @@ function warnOfMissing(
   entries: readonly VerifiedEntry[],
 ): readonly MergeWarning[] {
   const missing = entries.filter(({ files }) => !files.has(file))
-  if (missing.length === 0) return []
-
-  return [
-    {
-      code: 'entries-missing',
-      desk: registrar,
-      people: missing.map(({ person }) => person.name),
-      detail:
-        `it lacks ${missing.length} of ${entries.length} entries that other servers have: it was away ` +
-        "for a while, the voters' devices did not hand in there, or it leaves voters out. " +
-        'They are on the roll',
-    },
-  ]
+  return warnAbout(namesOn(missing), {
+    code: 'entries-missing',
+    desk: registrar,
+    detail:
+      `it lacks ${missing.length} of ${entries.length} entries that other servers have: it was away ` +
+      "for a while, the voters' devices did not hand in there, or it leaves voters out. " +
+      'They are on the roll',
+  })
 }
 
 function buildRolls(
@@ -397,4 +387,8 @@ export function buildRoll(election: string, entries: readonly VerifiedEntry[]): 
 /** Returns the key that an entry puts on the roll of an election or exchange. */
 export function keyIn(election: string, { tickets }: VerifiedEntry): string | undefined {
   return tickets.find((ticket) => ticket.election === election)?.credential
+}
+
+function namesOn(entries: readonly VerifiedEntry[]): readonly string[] {
+  return entries.map(({ person }) => person.name)
 }

@@ -22,6 +22,7 @@ import { OfficeError, usageError } from '../../office/base/error.ts'
 import { PersonDirectory } from '../../office/importing/voters/directory.ts'
 import { finderOf, labelOf } from '../../office/register/codes/compare.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'
+import { findExisting } from '../../office/register/codes/forget.ts'
 import { readRegisterFile } from '../../office/register/codes/register.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
 import type { IndexedVoter, VoterIndex } from '../entries/people.ts'
@@ -120,7 +121,7 @@ export async function readLetters(
 
     letters.push({ election, people: holders, unnamed: [] })
     const [reserve] = [...exchanges].find(([, terms]) => isReserveOf(terms, exchanges.get(election)!)) ?? []
-    const file = await findReserveRegister(directory)
+    const [file] = await findExisting(directory, ['reserve-register.xlsx', 'reserve-register.csv'])
     if (reserve !== undefined && file !== undefined)
       reserveRegisters.push({ reserve, file, holders, owners: await readHolders(reserve, file) })
   }
@@ -139,12 +140,6 @@ interface ReserveRegister {
   readonly holders: readonly Enrollee[]
   /** The people in `file`, with their tickets for the reserve exchange. */
   readonly owners: readonly Enrollee[]
-}
-
-async function findReserveRegister(directory: string): Promise<string | undefined> {
-  for (const name of ['reserve-register.xlsx', 'reserve-register.csv'])
-    if (await pathExists(join(directory, name))) return join(directory, name)
-  return undefined
 }
 
 /** Attaches the names from a reserve exchange's register to its tickets. The rolls do not change. */

@@ -303,7 +303,7 @@ function readContent({ group }: Audience, input: MailingInput): Omit<MailContent
   const { mailing, directory, server, subject, text, page, language = 'en' } = input
   if (text === undefined && page === undefined && mailing !== 'cast')
     throw usageError("give the address of the voters' page, or your own text that says where to vote")
-  if (readLanguage(language).text === undefined && (text === undefined || subject === undefined))
+  if (readLanguage(language).templates === undefined && (text === undefined || subject === undefined))
     throw usageError(`psephos has no e-mails in "${language}"; give your own subject and text`)
 
   const { id, name, members, slowest } = group

@@ -13,16 +13,9 @@ import { pathExists } from '../../../node/home/home.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { createReadCache } from '../base/files/read-cache.ts'
-import { readBytesAs } from '../base/files/read-write.ts'
-import { CREDENTIALS_BYTES_MAX } from '../base/limits.ts'
 import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../importing/voters/directory.ts'
-import {
-  credentialsIn,
-  type PrivateCredential,
-  readCredentials,
-  registerIn,
-} from '../register/codes/credentials-file.ts'
+import { loadVotersCodes, type PrivateCredential, registerIn } from '../register/codes/credentials-file.ts'
 import type { LineHistory } from '../register/codes/history.ts'
 import { type RegisterEntry, readRegister, readSpareCodes } from '../register/codes/register.ts'
 import { loadReturnSecrets } from '../register/codes/return-secret.ts'
@@ -110,11 +103,8 @@ export class RecipientCodes {
   static async open(uuid: string, directory: string, hasSpare = false): Promise<RecipientCodes> {
     if ((await loadReturnSecrets(directory)).length > 0)
       throw new Refusal('only-letters', say.returnCodes.onlyLetters)
-    const list = await credentialsIn(directory)
-    // The spare codes outlast the voters' codes.
-    const isForgotten = hasSpare && !(await pathExists(list))
     return new RecipientCodes(uuid, [
-      ...(isForgotten ? [] : await readBytesAs(list, CREDENTIALS_BYTES_MAX, readCredentials)),
+      ...(await loadVotersCodes(directory, hasSpare)),
       ...(hasSpare ? await readSpareCodes(directory) : []),
     ])
   }

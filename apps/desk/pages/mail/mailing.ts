@@ -57,7 +57,7 @@ import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
 import { contentOf, type MailingView, mailingForm, notYetText, obstacleText, serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
-import { drawProgress, mailingUrl, pause, startSending, tryNow } from './sending.ts'
+import { drawProgress, mailingUrl, startSending, steerMailing } from './sending.ts'
 
 export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
@@ -245,10 +245,8 @@ async function submit(
       return goOn
     }
     case 'pause':
-      pause(work, pageUrl)
-      return goOn
     case 'try-now':
-      tryNow(work, pageUrl)
+      steerMailing(work, pageUrl, does === 'pause' ? 'pause' : 'retry')
       return goOn
     case 'send':
       return send(request, mails, mailing, form)

@@ -121,20 +121,17 @@ export function drawLetterless(request: DeskPageRequest, mails: ElectionMail): H
   ])
 }
 
-/** Returns the mail server's reason if it has not taken a voter's e-mail, or has returned it. */
-function reasonFor({ log }: ElectionMail, mailing: Mailing, { voter }: MailRecipient): string | undefined {
-  return log.stateOf(mailing, voter).reason
-}
-
 /** Returns the voters whose e-mails wait again after a failure that is not the fault of their addresses. */
 function listHeldUp(mails: ElectionMail, mailing: Mailing): readonly MailRecipient[] {
-  return votersWith(mails, mailing, 'waiting').filter((one) => reasonFor(mails, mailing, one) !== undefined)
+  return votersWith(mails, mailing, 'waiting').filter(
+    (one) => mails.log.stateOf(mailing, one.voter).reason !== undefined,
+  )
 }
 
 /** Says which e-mails wait again, and why. A fault of the sender goes first, because it needs action. */
 function drawHeldUp(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Html | undefined {
   const t = request.texts.mail
-  const reason = (one: MailRecipient): string => reasonFor(mails, mailing, one) ?? ''
+  const reason = (one: MailRecipient): string => mails.log.stateOf(mailing, one.voter).reason ?? ''
   const waiting = listHeldUp(mails, mailing)
   const blocked = waiting.filter((one) => classifyReply(reason(one), 'message').cause === 'sender')
   const [voters, text] = blocked.length > 0 ? [blocked, t.blocked] : [waiting, t.later]
@@ -149,7 +146,7 @@ function drawRefused(request: DeskPageRequest, mails: ElectionMail, mailing: Mai
   const t = request.texts.mail
   const voters = votersWith(mails, mailing, 'refused')
   if (voters.length === 0) return undefined
-  const reason = (one: MailRecipient): string => reasonFor(mails, mailing, one) ?? ''
+  const reason = (one: MailRecipient): string => mails.log.stateOf(mailing, one.voter).reason ?? ''
   return details(t.refused({ count: voters.length }), [
     namesHtml(request, voters, reason),
     mailingForm(mails, mailing, [button(t.retry, 'retry', 'secondary')]),

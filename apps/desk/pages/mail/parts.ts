@@ -1,12 +1,13 @@
 /** Parts that the pages about e-mails share. */
 
+import { isUpcoming } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import { listNamedPapers } from '../../../office/documents/letters/voters-papers.ts'
 import type { MailContent } from '../../../office/mail/compose.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
 import { votersLanguage } from '../../languages.ts'
-import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'
+import { type ElectionMail, isInTime } from '../../model/mail.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
@@ -44,7 +45,7 @@ export function notYetText(
 ): string | undefined {
   if (isInTime(mails, mailing)) return undefined
   if (mailing === 'cast') return texts.mail.cast.notYet
-  return isEarly(mails) ? texts.mail.notYet : undefined
+  return isUpcoming(mails.election.slowest) ? texts.mail.notYet : undefined
 }
 
 /** Returns what the e-mails of a mailing say, in the voters' language. */

@@ -37,13 +37,9 @@ interface Controls {
 /** The outer map has one entry for each desk. The inner map is keyed by the URL of the mailing's page. */
 const running = memoize((_: BackgroundWork) => new Map<string, Controls>())
 
-export function pause(work: BackgroundWork, pageUrl: string): void {
-  running(work).get(pageUrl)?.pause.abort()
-}
-
-/** Ends a mailing's wait for a busy mail server. */
-export function tryNow(work: BackgroundWork, pageUrl: string): void {
-  running(work).get(pageUrl)?.retry?.abort()
+/** Pauses a mailing, or ends its wait for a busy server. */
+export function steerMailing(work: BackgroundWork, pageUrl: string, control: keyof Controls): void {
+  running(work).get(pageUrl)?.[control]?.abort()
 }
 
 export interface SendRequest {

@@ -11,8 +11,7 @@ import { comparedRollsAct } from '../../../office/acts/roll/source-acts.ts'
 import { COMPARISON_LIMITS, describeRoll } from '../../../office/acts/roll/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { listProblems } from '../../../office/base/diagnostics/problem.ts'
-import { type Html, userText } from '../../../office/base/format/html.ts'
-import { PeopleDiffer } from '../../../office/register/codes/compare.ts'
+import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
 import { hasSignedOthersRoll, othersRolls } from '../../model/tasks/index.ts'
@@ -21,7 +20,7 @@ import { comparedIn, compareParts, comparingOf, keepCompared } from '../../model
 import { namesMaker } from '../../model/voters/maker.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { countedLines, facts, paragraph } from '../frame/components.ts'
+import { paragraph } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
 import { choices, electionFileForm, fileField } from '../frame/fields.ts'
 import { handoverParts } from '../frame/handover.ts'
@@ -48,9 +47,6 @@ export const comparePage: DeskPage = electionPage({
   show,
   submit: redrawing(submit, askForFile),
 })
-
-/** Maximum number of names that the page shows for each kind of difference. */
-const NAMES_SHOWN = 20
 
 /** Shows the last comparison for signing, or else asks for the file. */
 async function show(
@@ -124,12 +120,10 @@ async function askForFile(
     }
 
   const publisher = rolls.map((roll) => snapshot.nameOf(roll.publisher)).join(' / ')
-  const pageUrl = linkTo('compare', uuid)
-  const trust = papers ? undefined : askForTrust(request, pageUrl)
+  const trust = papers ? undefined : askForTrust(request, linkTo('compare', uuid))
   return {
     ...common,
     body: [
-      drawDifferences(request, pageUrl),
       comparing === 'sign' && hasLapsed(election) && paragraph(t.lapsed),
       paragraph(comparing === 'sign' ? t.story({ publisher }) : t.keepStory),
       electionFileForm('compare', uuid, [
@@ -157,22 +151,6 @@ function askForTrust({ texts: { compare: t }, work }: DeskPageRequest, pageUrl: 
 
   const options = toOptions(['yes', 'no'], { yes: t.trust, no: t.noTrust })
   return choices({ name: 'trust', legend: t.trustQuestion, options })
-}
-
-/** Shows the people whose entries differed when the two lists were last compared. */
-function drawDifferences({ texts, work }: DeskPageRequest, pageUrl: string): Html | undefined {
-  const error = work.at(pageUrl)?.error
-  if (!(error instanceof PeopleDiffer)) return undefined
-
-  const { strangers, missing, reweighted } = error.differences
-  const kinds = [
-    [texts.compare.strangers, strangers],
-    [texts.compare.missing, missing],
-    [texts.voters.changed, reweighted],
-  ] as const
-  return facts(
-    kinds.map(([kind, names]) => names.length > 0 && [kind, countedLines(names.map(userText), NAMES_SHOWN)]),
-  )
 }
 
 async function submit(

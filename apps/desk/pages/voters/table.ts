@@ -92,8 +92,7 @@ async function drawVoters(
   const { uuid, progress, folder, acceptedRoll } = election
   const t = texts.table
   const offered = wanted('offered') === '' ? undefined : progress.offered
-  const stored = offered ?? progress.voters
-  const voters = valueIn((await viewIfKept(folder, stored))?.list)
+  const voters = valueIn((await viewIfKept(folder, offered ?? progress.voters))?.list)
   const rows = offered && voters ? listRows(voters) : await loadRows(election, voters)
 
   const frame = {

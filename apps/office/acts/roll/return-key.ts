@@ -124,7 +124,7 @@ export async function planReturnKeys(client: Client, directory: string): Promise
     read: await fetchMember(client, returnSecret.election),
   }))
   requireCurrent(recordsRead(secrets))
-  const content = await mapAsync(secrets, (returnSecret) => fetchKeyState(returnSecret.read, returnSecret))
+  const content = await mapAsync(secrets, fetchKeyState)
   const elections = stored.map(({ election }) => election)
   return { act: 'return-key', office: 'registrar', elections, content, problems: [], secrets }
 }
@@ -166,10 +166,10 @@ export async function sendDueReturnKeys(
   return mapAsync(signed, ({ uuid }) => fetchMember(client, uuid))
 }
 
-async function fetchKeyState(
-  member: CertifiedMember,
-  returnSecret: ReturnSecret,
-): Promise<ReturnKeyStatus['state'] | 'due'> {
+async function fetchKeyState({
+  read: member,
+  ...returnSecret
+}: ReturnKeyPlan['secrets'][number]): Promise<ReturnKeyStatus['state'] | 'due'> {
   const { returnKey, roll } = member.record
   if (returnKey && !hasEndedWithoutResult(member) && isSharedBy(returnSecret, returnKey)) return 'sent'
   if (!needsReturnKey(member)) return 'unneeded'

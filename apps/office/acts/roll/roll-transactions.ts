@@ -3,6 +3,7 @@
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
 import { tabulate } from '../../../../core/base/lists.ts'
+import { present } from '../../../../core/base/present.ts'
 import { createSigner } from '../../../../core/crypto/signatures.ts'
 import { hasSignedRoll } from '../../../../core/ledger/changes/spares.ts'
 import { provisionsOf } from '../../../../core/ledger/record/course.ts'
@@ -17,7 +18,7 @@ import { includesBytes } from '../../base/lists.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
-import { isAsMakerSigned, signedFields } from '../../register/codes/signed-roll.ts'
+import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
 
 type Sender = Pick<SigningSession, 'client' | 'trust' | 'key' | 'timeoutS'>
 
@@ -119,7 +120,7 @@ export async function signRoll(
     uuid,
     registrar: publicKey,
     rollHash: roll.hash,
-    ...signedFields(roll),
+    ...present({ spares: roll.spares, fingerprint: roll.fingerprint }),
     ...(acceptsDisclosure && { acceptsDisclosure }),
   } as const
   const hasSigned = (record: ElectionRecord): boolean => {

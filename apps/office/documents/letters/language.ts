@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { say } from '../../base/diagnostics/message.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { canShowTimesIn, clockTime, localFormat } from '../../base/format/local-time.ts'
-import { buildTemplates, type LetterRules } from './texts.ts'
+import { buildTemplates, type LetterRules, type LetterTexts } from './texts.ts'
 
 /** Modern scripts that are written from right to left (ISO 15924). */
 const RIGHT_TO_LEFT = new Set([
@@ -24,12 +24,8 @@ export interface LetterLanguage {
   /** The language tag (BCP 47). */
   readonly tag: string
   readonly direction: 'ltr' | 'rtl'
-  /** The default letter in this language, if there is one. */
-  readonly text?: string
-  /** The default letter whose QR code opens a voters' page. */
-  readonly pageText?: string
-  /** The default letter for an exchange. */
-  readonly exchangeText?: string
+  /** The texts that come with psephos, if it has this language. */
+  readonly templates?: LetterTexts | undefined
 }
 
 /** Parses a language tag such as `de`, `fr-CA` or `ar`. */
@@ -41,12 +37,10 @@ export function readLanguage(tag: string, rules: LetterRules = {}): LetterLangua
     throw wrongSetting('language', say.letters.badValue({ value: tag, what: 'language' }))
   }
 
-  const templates = buildTemplates(rules)
-  const texts = Object.hasOwn(templates, locale.language) ? templates[locale.language] : undefined
   return {
     tag: locale.toString(),
     direction: RIGHT_TO_LEFT.has(locale.maximize().script ?? '') ? 'rtl' : 'ltr',
-    ...(texts && { text: texts.plain, pageText: texts.withPage, exchangeText: texts.exchange }),
+    templates: buildTemplates(rules)[locale.language],
   }
 }
 

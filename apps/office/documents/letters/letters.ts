@@ -14,12 +14,11 @@ import { present } from '../../../../core/base/present.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
 import { placeOnRoll } from '../../../../core/election/voters/roll.ts'
 import type { FlatRoll } from '../../../../core/election/voters/roll-stream.ts'
-import { pathExists } from '../../../../node/home/home.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { Refusal, refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { orFail } from '../../base/error.ts'
-import { readAs, readBytesAs } from '../../base/files/read-write.ts'
+import { readAs } from '../../base/files/read-write.ts'
 import { announcedEnd, machineTimeZone } from '../../base/format/local-time.ts'
 import * as limits from '../../base/limits.ts'
 import { headingKey } from '../../importing/tables/headings.ts'
@@ -29,9 +28,8 @@ import { checkAddresses, laysOutAddress } from '../../importing/voters/addresses
 import type { SigningKey } from '../../network/session.ts'
 import {
   type CredentialHolder,
-  credentialsIn,
+  loadVotersCodes,
   type PrivateCredential,
-  readCredentials,
 } from '../../register/codes/credentials-file.ts'
 import { readSpareCodes } from '../../register/codes/register.ts'
 import { type LetterCounts, rollForLetters } from '../../register/codes/roll.ts'
@@ -115,11 +113,7 @@ export async function readLetters(
   options: Omit<LettersOptions, 'out'>,
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<ReadyLetters> {
-  const list = await credentialsIn(directory)
-  // The spare codes outlast the voters' codes (`forget.ts`).
-  const isForgotten = options.spares && !(await pathExists(list))
-  const voters = isForgotten ? [] : await readBytesAs(list, limits.CREDENTIALS_BYTES_MAX, readCredentials)
-
+  const voters = await loadVotersCodes(directory, options.spares)
   const columns = Object.keys(voters[0]?.columns ?? {})
   const address = await loadAddressColumns(directory, columns)
   const { acceptedRoll, assumedZone, digitsFor, votersPapers, secrecy, ...written } = await readContent(
@@ -193,12 +187,8 @@ function markNamesakes(voters: readonly CredentialHolder[]): readonly PrivateCre
 export type LetterKind = 'plain' | 'page' | 'exchange'
 
 /** Returns the language's default template for this kind of letter. Throws if there is none. */
-export function requireDefaultTemplate(
-  { tag, text, pageText, exchangeText }: LetterLanguage,
-  kind: LetterKind,
-): string {
-  const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
-  if (chosen !== undefined) return chosen
+export function requireDefaultTemplate({ tag, templates }: LetterLanguage, kind: LetterKind): string {
+  if (templates !== undefined) return templates[kind]
   throw new Refusal('template-missing', say.letters.noLanguage({ language: tag }), 'translate-template')
 }
 

@@ -2,20 +2,15 @@
 
 import { join } from 'node:path'
 import { isDisclosureLikely, type WeightGroup } from '../../../../core/election/voters/secrecy.ts'
-import { pathExists } from '../../../../node/home/home.ts'
 import { readAs } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
+import { findExisting } from '../../register/codes/forget.ts'
 import { rollForLetters } from '../../register/codes/roll.ts'
 import type { NamedPaper } from './voters-papers.ts'
 
 /** Returns the paths of the rolls in a directory of codes: that of all voters, and those of the ballot papers. */
-export async function findRollFiles(directory: string, papers: readonly NamedPaper[]): Promise<string[]> {
-  const files: string[] = []
-  for (const folder of ['', ...papers.map(({ election }) => election)]) {
-    const file = join(directory, folder, 'roll.json')
-    if (await pathExists(file)) files.push(file)
-  }
-  return files
+export function findRollFiles(directory: string, papers: readonly NamedPaper[]): Promise<readonly string[]> {
+  return findExisting(directory, ['roll.json', ...papers.map(({ election }) => join(election, 'roll.json'))])
 }
 
 /** Whether one of these rolls needs an acceptance. `known` has the weights of the first, if it is read already. */

@@ -13,7 +13,7 @@ export interface LetterTexts {
   /** The basic letter, in which `--where` says where to vote. */
   readonly plain: string
   /** The letter whose QR code opens a voters' page (`--page`). */
-  readonly withPage: string
+  readonly page: string
   /** The letter for an exchange. */
   readonly exchange: string
 }
@@ -39,7 +39,7 @@ export function buildTemplates({
   const fields = { ...UNFILLED, isOneBallot: oneBallot || returnCodes, hasReturnCodes: returnCodes }
   return mapValues(ALL_TEXTS, ({ plain, withPage, exchange }) => ({
     plain: plain(fields),
-    withPage: withPage(fields),
+    page: withPage(fields),
     exchange: exchange(fields),
   }))
 }

@@ -187,6 +187,20 @@ export async function loadAllCodes(folder: string): Promise<readonly string[]> {
     : (findSeriesFolder(folder) ?? folder)
   const spares = join(directory, SPARE_CODES_FILE)
   const paths = [await credentialsIn(directory), ...((await pathExists(spares)) ? [spares] : [])]
-  const lists = await mapAsync(paths, (path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials))
+  const lists = await mapAsync(paths, loadCredentials)
   return lists.flat().map(({ credential }) => credential)
+}
+
+/** Loads a file of private credentials. */
+export function loadCredentials(path: string): Promise<readonly CredentialHolder[]> {
+  return readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
+}
+
+/** Loads the voters' codes in a directory. The spare codes outlast them, so `mayBeForgotten` accepts their lack. */
+export async function loadVotersCodes(
+  directory: string,
+  mayBeForgotten = false,
+): Promise<readonly CredentialHolder[]> {
+  const path = await credentialsIn(directory)
+  return mayBeForgotten && !(await pathExists(path)) ? [] : loadCredentials(path)
 }

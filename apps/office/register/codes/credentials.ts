@@ -40,7 +40,14 @@ import type { ListedVoter, VoterList } from '../../importing/voters/voter-list.t
 import type { VoterFileOptions } from '../../importing/voters/voters-file.ts'
 import type { SigningKey } from '../../network/session.ts'
 import { HISTORY_COLUMN, historyCell, type TracedPerson } from './history.ts'
-import { issueHere, issueOnThreads, type NewCredentials, pointAt, pointsFor } from './issue.ts'
+import {
+  type IssueTask,
+  issueHere,
+  issueOnThreads,
+  type NewCredentials,
+  pointAt,
+  pointsFor,
+} from './issue.ts'
 import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
@@ -250,13 +257,14 @@ export async function issueWithProgress(
   uuid: string,
   { length: count }: readonly ListedVoter[],
   reporter: Reporter,
+  { kind = 'credentials', among }: Pick<IssueTask, 'among'> & { readonly kind?: string } = {},
 ): Promise<NewCredentials> {
   // Free the list's cells before the threads need their own memory.
   await collectAfterLargeCount(count)
   const reportProgress = throttleProgress(reporter)
   return issueOnThreads(
-    { uuid, count },
-    (done) => reportProgress(() => `credentials: ${done} of ${count}`),
+    { uuid, count, among },
+    (done) => reportProgress(() => `${kind}: ${done} of ${count}`),
     reporter.signal(),
   )
 }

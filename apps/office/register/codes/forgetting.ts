@@ -8,7 +8,6 @@ import { join } from 'node:path'
 import type { Client } from '../../../../client/connection/client.ts'
 import type { GroupModel } from '../../../../client/group/model.ts'
 import { allRecords, currentRecords } from '../../../../client/queries/group.ts'
-import { equalBytes } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { compact, flatMapAsync, includesAny, mapAsync, without } from '../../../../core/base/lists.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
@@ -20,11 +19,9 @@ import { pathExists } from '../../../../node/home/home.ts'
 import type { Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { changeFile } from '../../base/files/change-file.ts'
-import { readBytesAs } from '../../base/files/read-write.ts'
 import { csvChunks, encodeWorkbook } from '../../base/files/spreadsheet.ts'
 import { tableFormatOf } from '../../base/files/table-format.ts'
 import { indent } from '../../base/format/text.ts'
-import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { joinLines } from '../../base/lists.ts'
 import { fetchWholeModel } from '../../network/queries/members.ts'
 import { versionsOf } from '../../network/queries/papers.ts'
@@ -33,14 +30,14 @@ import { labelOf, quotedNames } from './compare.ts'
 import {
   type CredentialHolder,
   credentialsIn,
+  loadVotersCodes,
   RETURN_SECRET_FILE,
-  readCredentials,
   registerIn,
 } from './credentials-file.ts'
 import { codeDirectories, deletePrivate, findPrivateFiles, registersIn } from './forget.ts'
 import { MOTIONS_FILE } from './motion-rolls.ts'
 import { readRegisterFile, readSpareCodes } from './register.ts'
-import { asAccepted, readRoll } from './roll.ts'
+import { isAcceptedBy, readRoll } from './roll.ts'
 import { findMeetingOf } from './shared-codes.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
 
@@ -129,8 +126,7 @@ async function hasAcceptedRoll(directory: string, records: readonly ElectionReco
     const file = join(folder, 'roll.json')
     if (!(await pathExists(file))) continue
     const roll = await readRoll(file)
-    if (records.some((record) => record.roll && equalBytes(asAccepted(roll, record).hash, record.roll.hash)))
-      return true
+    if (records.some((record) => isAcceptedBy(record, roll))) return true
   }
   return false
 }
@@ -218,8 +214,7 @@ async function findKeptCodes(
   isUndelivered: (code: string) => boolean,
 ): Promise<KeptCodes | undefined> {
   const path = await credentialsIn(directory)
-  if (!(await pathExists(path))) return undefined
-  const all = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
+  const all = await loadVotersCodes(directory, true)
   const holders = all.filter(({ credential }) => isUndelivered(credential))
   return holders.length === 0 ? undefined : { path, holders, deleted: all.length - holders.length }
 }

@@ -21,15 +21,15 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ofFile } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { createReadCache } from '../../base/files/read-cache.ts'
-import { readBytesAs, readInput } from '../../base/files/read-write.ts'
+import { readInput } from '../../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { readList } from '../../importing/tables/read.ts'
 import {
   type CredentialHolder,
   convertHolders,
   type HolderConverter,
+  loadCredentials,
   type PrivateCredential,
-  readCredentials,
 } from './credentials-file.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { HISTORY_COLUMN, parseHistory, type TracedPerson } from './history.ts'
@@ -201,8 +201,7 @@ export async function requireUnbrokenSeal(uuid: string, file: string, read: Regi
 export async function readSpareCodes(
   directory: string,
 ): Promise<readonly (Partial<SpareCode> & PrivateCredential)[]> {
-  const path = join(directory, SPARE_CODES_FILE)
-  const lines = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
+  const lines = await loadCredentials(join(directory, SPARE_CODES_FILE))
   return lines.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line) }))
 }
 

@@ -137,7 +137,12 @@ export async function hasOtherRoll(
     const { uuid } = record.draft
     if (record.roll === undefined || memberFor(record).codesId !== id) continue
     const roll = await readRoll(join(out, uuid === id ? '' : uuid, 'roll.json'))
-    if (!equalBytes(asAccepted(roll, record).hash, record.roll.hash)) return true
+    if (!isAcceptedBy(record, roll)) return true
   }
   return false
+}
+
+/** Whether an election has accepted this roll, in either of its forms. */
+export function isAcceptedBy(record: ElectionRecord, roll: RollFile): boolean {
+  return record.roll !== undefined && equalBytes(asAccepted(roll, record).hash, record.roll.hash)
 }

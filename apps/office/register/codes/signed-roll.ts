@@ -87,11 +87,6 @@ export function requireSameSpares(
   throw new Refusal('register-unfit', say.register.paperSpares({ paper: paper.draft.name }))
 }
 
-/** Returns the fields that a signature names beside the roll's hash. */
-export function signedFields({ spares, fingerprint }: RollFile): Pick<RollFile, 'spares' | 'fingerprint'> {
-  return { ...(spares && { spares }), ...(fingerprint && { fingerprint }) }
-}
-
 /** Whether the maker of the codes has signed these fields. */
 export function isAsMakerSigned(record: ElectionRecord, { spares, fingerprint }: RollFile): boolean {
   return fingerprint !== undefined && hasMakerSignedRegister(record, spares, fingerprint)

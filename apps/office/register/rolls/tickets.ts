@@ -20,7 +20,7 @@ import { listText } from '../../../../core/base/text.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/exchange/exchange.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import type { RollEntry } from '../../../../core/election/types.ts'
-import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../../base/error.ts'
 import { readText, writeNewFile } from '../../base/files/read-write.ts'
 import { DRAFT_BYTES_MAX } from '../../base/limits.ts'
@@ -29,12 +29,13 @@ import type { VoterList } from '../../importing/voters/voter-list.ts'
 import {
   type CredentialsOptions,
   type IssuedFiles,
+  issueWithProgress,
   linksFor,
   tableOf,
   writeIssued,
   writeRoll,
 } from '../codes/credentials.ts'
-import { issueOnThreads, type NewCredentials, pointAt, pointsFor } from '../codes/issue.ts'
+import { type NewCredentials, pointAt, pointsFor } from '../codes/issue.ts'
 import { weightsWithoutExchange } from './exchange/weights.ts'
 
 export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
@@ -105,13 +106,18 @@ export async function generateTickets(
     if (voters.length === 0) continue
 
     const reserve = exchanges.find((candidate) => isReserveOf({ ...candidate, election }, exchange))
-    const issued = await issueTickets(exchange, reserve?.uuid, voters.length, reporter)
-    const directory = join(out, exchange.uuid)
-    const linkOf = linksFor({ ...options, election: exchange.uuid })
+    const { uuid: first, group, groups } = exchange
+    // A ticket must belong to the exchange's group, and to the same group in the reserve.
+    const among = groups > 1 ? { group, groups, reserve: reserve?.uuid } : undefined
+    const issued = await issueWithProgress(first, voters, reporter, { kind: 'tickets', among }).catch(
+      interrupted,
+    )
+    const directory = join(out, first)
+    const linkOf = linksFor({ ...options, election: first })
     const inReserve = reserve && pointsFor(reserve.uuid, issued.credentials)
     const files = await writeIssued(directory, { ...table, voters }, issued, {
       ...options,
-      election: exchange.uuid,
+      election: first,
       reserve: reserve?.uuid,
       linkOf,
       inReserve,
@@ -122,11 +128,11 @@ export async function generateTickets(
     const draft = join(directory, 'exchange.json')
     await writeNewFile(draft, draftText(shown, exchange), 0o644)
     made.push({
-      election: exchange.uuid,
+      election: first,
       voters: voters.length,
       ...files,
       draft,
-      roll: await writeTicketRoll(exchange.uuid, issued),
+      roll: await writeTicketRoll(first, issued),
       ...(reserve && {
         reserve: { election: reserve.uuid, roll: await writeTicketRoll(reserve.uuid, inReserve!) },
       }),
@@ -176,24 +182,6 @@ async function readElection(path: string): Promise<z.infer<typeof FILE>> {
   const read = FILE.safeParse(jsonOf(await readText(path, DRAFT_BYTES_MAX)))
   if (read.success) return read.data
   throw new OfficeError('election-invalid', `${path} names no exchanges`).withRemedy('save-election-json')
-}
-
-/**
- * Generates tickets that belong to the exchange's group. If there is a reserve exchange, the tickets belong
- * to the same group in that exchange too.
- */
-function issueTickets(
-  { uuid, group, groups }: Listed,
-  reserve: string | undefined,
-  count: number,
-  reporter: Reporter,
-): Promise<NewCredentials> {
-  const reportProgress = throttleProgress(reporter)
-  return issueOnThreads(
-    { uuid, count, among: groups > 1 ? { group, groups, reserve } : undefined },
-    (done) => reportProgress(() => `tickets: ${done} of ${count}`),
-    reporter.signal(),
-  ).catch(interrupted)
 }
 
 /**

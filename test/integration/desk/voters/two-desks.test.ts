@@ -14,7 +14,7 @@ import { aDeskDraft, bringList, cosign, SECOND, seenIn } from '../../../support/
 import { assertLacks, assertShows, including } from '../../../support/desk/shows.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../../support/desk/signing.ts'
 import { signingForm } from '../../../support/desk/signing-form.ts'
-import { letterTexts, officeTexts, texts } from '../../../support/desk/texts.ts'
+import { letterTexts, officeTexts } from '../../../support/desk/texts.ts'
 import { aPreparation, aRoll, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const DRAFT = aDeskDraft()
@@ -51,14 +51,10 @@ describe('the desks of two registrars', () => {
 
       await bringList(browser, election, LIST.replace('Cy', 'Di'))
       await browser.post('compare', { election, file })
-      const mismatch = ['class="mistakes"', texts.compare.missing] as const
+      const mismatch = ['class="mistakes"', 'Cy', 'Di', 'people-differ'] as const
       assertShows((await browser.open(`compare?election=${election}`)).text, ...mismatch)
       await bringList(browser, election, LIST)
-      assertLacks(
-        await browser.open(`compare?election=${election}`),
-        'class="mistakes"',
-        texts.compare.missing,
-      )
+      assertLacks(await browser.open(`compare?election=${election}`), 'class="mistakes"', 'people-differ')
 
       const preview = await browser.post('compare', { election, file })
       assert.match(preview.text, /Voters: 3.*last signature.*vote for people who do not/s)

@@ -28,7 +28,11 @@ const CREDENTIAL = 'L3ZAs-KRownQ-HAFQG-wxSFgx'
 const HOSTILE =
   '</bdi></p></title><script>alert(1)</script>\'"><img src=https://example.org/x>\u202e\u2066--><!--'
 
-function aPage(language: string, texts: string, text = readLanguage(language).text ?? ''): string {
+function aPage(
+  language: string,
+  texts: string,
+  text = readLanguage(language).templates?.plain ?? '',
+): string {
   const content = {
     language: readLanguage(language),
     template: unwrap(readTemplate(text)),

@@ -21,7 +21,7 @@ const PAGES = ['https://vote.example.org', 'https://votes.uni.example/bridge'] a
 function aPage(language: string, contact: string, pages: readonly string[] = PAGES): string {
   const content = {
     language: readLanguage(language),
-    template: unwrap(readTemplate(readLanguage(language).pageText!)),
+    template: unwrap(readTemplate(readLanguage(language).templates!.page)),
     election: 'The bridge',
     uuid: UUID,
     opens: 'in May',
@@ -177,6 +177,6 @@ describe('psephos credentials letters --page', () => {
 
   it('prints its text, to be changed', async () => {
     const run = await runCommand(['credentials', 'template', '--page', '--language', 'de'])
-    assert.equal(run.stdout, buildTemplates({}).de?.withPage)
+    assert.equal(run.stdout, buildTemplates({}).de?.page)
   })
 })

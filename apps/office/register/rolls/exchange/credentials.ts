@@ -9,7 +9,6 @@ import { storedCauseText } from '../../../../../client/causes/text.ts'
 import type { Client } from '../../../../../client/connection/client.ts'
 import type { CertifiedExchange } from '../../../../../client/queries/exchanges.ts'
 import { equalBytes } from '../../../../../core/base/bytes.ts'
-import { sumBigInts, sumOf } from '../../../../../core/base/collections.ts'
 import { collect, compact, countWhere } from '../../../../../core/base/lists.ts'
 import { payloadHash } from '../../../../../core/election/archive/events.ts'
 import { isReserveOf } from '../../../../../core/election/exchange/exchange.ts'
@@ -23,10 +22,8 @@ import { say, type TranslatableMessage, warn } from '../../../base/diagnostics/m
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { localTime } from '../../../base/format/local-time.ts'
-import { count, toInteger } from '../../../base/format/text.ts'
 import { canHaveResult } from '../../../network/queries/records.ts'
 import { byCredential } from '../../codes/credentials.ts'
-import { weightsOf } from '../../codes/weight-report.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
@@ -195,27 +192,6 @@ function chooseHeld(
         'copy-or-go-on',
       )
     })
-}
-
-/** Formats the numbers of eligible people, tickets, ballots and credentials, joined by ">=". */
-export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
-  const sum = (of: 'tickets' | 'ballots'): number => sumOf(exchanges, (exchange) => exchange[of])
-  const steps = compact([
-    eligible !== undefined && `${eligible} eligible`,
-    count(sum('tickets'), 'ticket'),
-    count(sum('ballots'), 'ballot'),
-    count(entries.length, 'credential'),
-  ])
-  return steps.join(' >= ')
-}
-
-/** Returns the numbers of people, tickets, ballots and credentials for the output of `--json`. */
-export function sizesView(
-  { exchanges, entries }: ExchangedRoll,
-  eligible?: number,
-): Readonly<Record<string, unknown>> {
-  const totalWeight = toInteger(sumBigInts(weightsOf(entries)))
-  return { eligible, exchanges, credentials: entries.length, totalWeight }
 }
 
 /** The people on a registrar's own list of voters. */

@@ -277,7 +277,8 @@ export async function requireOneGroupEach(
 
   const noted = signer ? await loadNotedHolders(signer, rivals, list, own.people) : []
   const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
-  const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
+  const all = [...whole, ...noted]
+  const twice = twiceText(all) ?? sharedText(all)
   if (twice !== undefined && !despiteExchange)
     throw new Refusal('people-differ', say.exchanges.doNotSign({ fault: twice }), 'despite-exchange')
   if (twice !== undefined) warn(reporter, (texts) => `${twice(texts)}.`)

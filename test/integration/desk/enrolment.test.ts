@@ -221,15 +221,15 @@ describe('an election whose voters log in, at the desk', () => {
       const altered = Buffer.from(good.replace('The bridge', 'The canal'))
       for (const evidence of [other, altered, Buffer.from('nonsense')]) {
         const page = await browser.send('enrolment', { election, does: 'bring', evidence })
-        assertShows(page, texts.failedAt(), texts.errors['evidence-invalid'])
+        assertShows(page, texts.failedAt(), 'evidence-invalid')
         assertLacks(page, officeTexts.roll.enrolled(), officeTexts.choice.few())
       }
       const bring = (evidence: Uint8Array) => browser.send('enrolment', { election, does: 'bring', evidence })
       assertShows(await bring(Buffer.from(good)), officeTexts.roll.enrolled({ enrolled: 1, eligible: 3 }))
       const later = await someEvidence(place, ['ben'], closesAt + 1000, 'registrar 2')
-      assertShows(await bring(later), texts.errors['terms-differ'])
+      assertShows(await bring(later), texts.enrolment.termsDiffer)
       const fitting = await someEvidence(place, ['ben'], closesAt, 'registrar 2')
-      assertLacks(await bring(fitting), texts.errors['terms-differ'])
+      assertLacks(await bring(fitting), texts.enrolment.termsDiffer)
     }))
 })
 

@@ -194,7 +194,7 @@ describe('e-mails at the desk', () => {
             if (/\.jsonl?$/.test(name))
               assertLacks(await readFile(join(folder, name), 'utf8'), 'green~pears', 'PRIVATE KEY')
           const back = await later.send('mail-server', { ...settingsOf(server), user: 'desk', password: 'x' })
-          assertShows(back, texts.errors['mail-password-off'])
+          assertShows(back, officeTexts.mail.errors.passwordOff())
           assertLacks(await readFile(join(folder, 'mail-server.json'), 'utf8'), 'oauth')
         }),
       ))
@@ -343,7 +343,7 @@ describe('e-mails at the desk', () => {
         const fields = { ...settingsOf(server), user: 'desk' }
         assertShows(await browser.send('mail-server', fields), texts.mailServer.faults.password)
         const refused = await browser.send('mail-server', { ...fields, password: 'x' })
-        assertShows(refused, texts.errors['mail-login-refused'])
+        assertShows(refused, officeTexts.mail.errors.loginRefused())
         await browser.send('mail-server', { ...fields, password: 'green pears' })
         const later = await restart()
         const seen = seenIn(await takeText(later, 'notice'))

@@ -164,7 +164,7 @@ describe('a meeting at the desk', () => {
         texts.elections.states.todo,
         texts.elections.tasks.meeting,
       )
-      assertShows(await press('bring', { motions: Buffer.from('[]') }), texts.errors['motions-unfit'])
+      assertShows(await press('bring', { motions: Buffer.from('[]') }), officeTexts.register.motionsFile())
       assert.equal((await press('unlock', { passphrase: 'wrong' })).status, 422)
       await takeSeat(scene)
       const shown = fieldsFor(await sees('value="sign"'), 'sign')

@@ -6,6 +6,7 @@ import { indexBy } from '../../../../core/base/collections.ts'
 import { present } from '../../../../core/base/present.ts'
 import type { Result } from '../../../../core/base/result.ts'
 import { sha256Hex } from '../../../../core/crypto/hash.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import { ofFile } from '../../../office/base/error.ts'
 import { ambiguousListError } from '../../../office/base/files/ambiguous-list.ts'
 import { hasCodePage, listSpellings, type Spelling } from '../../../office/base/files/decode-text.ts'
@@ -109,7 +110,7 @@ export function hasList({ path }: ElectionFolder, { file, bytes }: Omit<StoredLi
 function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
   if (!options.isInUse && lacksEncoding(bytes, options))
     return {
-      list: ambiguousListError('file-unreadable', 'encoding', 'it is not in UTF-8'),
+      list: ambiguousListError('file-unreadable', 'encoding', say.lists.notUtf8),
       layout: undefined,
     }
 

@@ -62,7 +62,7 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       const lone = await bring(fileOf(3, invented, { registrar: 'All of them', terms: { opensAt: 1 } }))
       assertLacks(lone, 'All of them', texts.enrolment.review)
       assert.equal(await signs({ complete: 'yes' }), false)
-      assertShows(await bring(fileOf(1, honest)), texts.errors['terms-differ'])
+      assertShows(await bring(fileOf(1, honest)), texts.enrolment.termsDiffer)
       assert.equal(await signs({ complete: 'yes' }), false)
       assert.match(
         await bring(fileOf(2, honest)),
@@ -133,7 +133,7 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       for (const exportedAt of [Date.now() - 2 * DAY_MS, undefined])
         assertShows(
           await bring(fileOf(2, interim, { exportedAt })),
-          texts.errors['evidence-older'],
+          officeTexts.evidence.older(),
           officeTexts.roll.enrolled({ enrolled: 2, eligible: 3 }),
         )
       assertLacks(await bring(fileOf(2, final)), texts.failedAt())
@@ -190,10 +190,7 @@ describe("the clerk's desk, with the file of a cheating enrolment server", () =>
       const own = fileOf(1, honest)
       await bring(own)
       await bring(fileOf(2, honest))
-      assertShows(
-        await bring(Buffer.from(own.toString().replace('"third"', '"other"'))),
-        texts.errors['evidence-invalid'],
-      )
+      assertShows(await bring(Buffer.from(own.toString().replace('"third"', '"other"'))), 'evidence-invalid')
       assert.equal(await signs({ complete: 'yes' }), true)
     }))
 

@@ -86,7 +86,7 @@ describe('desks with a named maker', () => {
       )
       const roll = readFileSync(codesFile(maker, election, 'roll.json'))
       const unsealed = await browser.post('compare', { election, passphrase, roll, register, trust: 'yes' })
-      assertShows(unsealed, texts.errors['register-unsealed'])
+      assertShows(unsealed, officeTexts.roll.errors.unsealed())
       await browser.sign(await browser.post('compare', { election, file: old }), '')
       assert.equal(recordOf(second.chain, election).rolls[0]!.signers.length, 2)
 

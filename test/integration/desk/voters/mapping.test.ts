@@ -243,7 +243,7 @@ describe('the mapping of a list at the desk', () => {
       )
       assertShows(
         await answer({ 'skip-11': undefined }),
-        texts.voters.faults.twice(),
+        officeTexts.lists.faults.twice(),
         texts.columns.skipLine({ line: 6 }),
       )
       await press('skip')

@@ -9,7 +9,7 @@ import { nameKey } from '../../../../office/importing/voters/names.ts'
 import type { LineError, VoterListRejection } from '../../../../office/importing/voters/voter-list.ts'
 import type { ListView } from '../../../model/voters/list.ts'
 import { facts, largePanel, panelOf, paragraph } from '../../frame/components.ts'
-import { errorDetails, errorText } from '../../frame/errors.ts'
+import { errorText } from '../../frame/errors.ts'
 import { formatWarnings } from './warnings.ts'
 
 /** Returns the error of a list, if it lies in certain lines. */
@@ -55,11 +55,6 @@ export function drawListRejection(
   error: VoterListRejection,
   layout: VoterListLayout | undefined,
 ): Html | undefined {
-  if ('fault' in error && error.fault !== undefined && error.words === undefined) {
-    const { kind, lines, name } = error.fault
-    const text = texts.voters.faults[kind]({ line: lines[0]!, lines: lines.join(', '), name })
-    return largePanel([paragraph(text), errorDetails(texts, error)])
-  }
   const isBlocked = !('fault' in error) && layout?.doubts.some(({ isBlocking }) => isBlocking)
   return layout && isBlocked
     ? panelOf(formatWarnings(texts, layout))

@@ -70,7 +70,7 @@ describe('an election whose voters log in, at the desk', () => {
       const seen = /name="seen" value="(\w+)"/.exec(brought.text)?.[1] ?? ''
       await browser.send('voters', { election, does: 'take', seen })
       const page = await browser.send('language', { language: 'de', place: `publish?election=${election}` })
-      assert.match(page.text, /zu viele verschiedene Stimmenzahlen.*<details>.*80 different weights/s)
+      assert.match(page.text, /80 verschiedene Stimmenzahlen/)
     }))
 
   it('says in German that a server has an invalid entry', () =>

@@ -177,7 +177,7 @@ describe('e-mails at the desk', () => {
                 ...more,
               })
             ).text
-          assert.match(await save(given('x')), /may be wrong or expired|not a valid key file/)
+          assert.match(await save(given('x')), /mail-(token-denied|key-invalid)/)
           assertShows(await save({}), missing)
           assertShows(await save(given(secret)), texts.mailServer.tested())
           assertShows(await browser.open(`mail-server?election=${election}`), texts.mail.secretKnown)

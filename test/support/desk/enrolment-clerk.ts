@@ -5,6 +5,7 @@ import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
 import { loadPaperPeople } from '../../../apps/desk/model/paper/people.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { singleMember } from '../../../apps/office/network/queries/selection.ts'
+import { memberOf } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
 import { preparedElection } from '../../../core/ledger/record/exchange.ts'
@@ -97,10 +98,9 @@ export function withEnrolmentClerk(
         publishRollAs(chain, uuid, entries, ...names)
       },
       paperPeople: async () => {
-        const exchanges = drafts.map(({ uuid }) => ({
-          record: record(uuid),
-          ceremony: electionCeremony(chain.state, uuid),
-        }))
+        const exchanges = drafts.map(({ uuid }) =>
+          memberOf({ record: record(uuid), ceremony: electionCeremony(chain.state, uuid) }),
+        )
         const members = singleMember({
           record: record(election),
           ceremony: electionCeremony(chain.state, election)!,

@@ -261,10 +261,7 @@ describe('a final file that stops the count', () => {
       await bring(honest[0]!)
       // An earlier release can have stored a file that this one cannot count.
       await appendFile(join(path, 'enrolment', name!), 'x\n')
-      assert.match(
-        await bring(honest[1]!),
-        /could not combine the files.*\w{40} of registrar 3.*Remove a registrar/s,
-      )
+      assert.match(await bring(honest[1]!), /count-failed.*\w{40} \(registrar 3\).*value="remove"/s)
       await remove('registrar 3')
       assertShows(
         await bring(honest[1]!),

@@ -130,7 +130,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       await bringList(browser, election, LIST)
       const stranger = await compare(browser, FALSE_REGISTERS.stranger)
       assert.equal(recordOf(chain, election).roll, undefined)
-      assert.match(stranger, /Not on your list.*Mallory \(99\).*without a code.*Ben \(12\)/s)
+      assert.match(stranger, /people-differ.*Mallory \(99\).*Ben \(12\)/s)
       for (const register of Object.values(FALSE_REGISTERS))
         assert.match(await compare(browser, register), /people-differ/)
       for (const register of [REGISTER.replace(BEN!, ADA!), 'name,credential\nAda,x\n'])

@@ -22,6 +22,11 @@ export interface Box extends RegisterElection {
   readonly read: CertifiedMember
 }
 
+/** Returns the elections that have a roll, and can have a result. */
+export function listRolled({ members }: DeskElection): readonly CertifiedMember[] {
+  return liveAmong(members).filter(({ roll }) => roll)
+}
+
 /** Returns the registers that this desk has made or kept. Throws if one is missing. */
 export async function loadPapersRegisters(election: DeskElection): Promise<DeskRegisters> {
   const missing = (name: string): never => {
@@ -33,10 +38,10 @@ export async function loadPapersRegisters(election: DeskElection): Promise<DeskR
     read,
     register: (await registerFor(election, read)) ?? missing(read.title),
   })
-  const live = liveAmong(election.members).filter(({ roll }) => roll)
+
   return {
     all,
-    papers: await mapAsync(live, paired),
+    papers: await mapAsync(listRolled(election), paired),
     cancelled: await mapAsync(cancelledIn(election), paired),
   }
 }

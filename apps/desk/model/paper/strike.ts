@@ -6,7 +6,7 @@ import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff, isDraft } from '../../../../core/ledger/record/status.ts'
-import { offerOf } from '../../../office/acts/offer.ts'
+import { type Offer, offerOf } from '../../../office/acts/offer.ts'
 import { checkStrike } from '../../../office/acts/strike/standing.ts'
 import { planStrikes, type StrikePlan } from '../../../office/acts/strike/strike.ts'
 import type { GroupSelection } from '../../../office/network/queries/selection.ts'
@@ -46,7 +46,12 @@ export function takesCodes(election: GroupSelection): boolean {
 
 /** Whether this desk's registrar can strike off voters now. */
 export function isStrikeable(snapshot: DeskElection['snapshot']): boolean {
-  return offerOf(() => checkStrike({ selected: snapshot.members }, snapshot)).ok
+  return offerAt(checkStrike, snapshot).ok
+}
+
+/** Runs the check of an act about strikes for this desk's registrar. */
+export function offerAt(check: typeof checkStrike, snapshot: DeskElection['snapshot']): Offer {
+  return offerOf(() => check({ selected: snapshot.members }, snapshot))
 }
 
 /**

@@ -11,8 +11,7 @@ import { mapAsync } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
 import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { offerOf } from '../../../office/acts/offer.ts'
-import { checkStrike, checkUnstrike } from '../../../office/acts/strike/standing.ts'
+import { checkStrike, checkStrikeRetraction, checkUnstrike } from '../../../office/acts/strike/standing.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
 import { sheetOf } from '../../../office/counting/paper/paper-figures.ts'
@@ -29,7 +28,7 @@ import { changeTicks } from '../../model/paper/namesakes.ts'
 import { type DeskElectorate, loadPaperElectorate, loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, loadPaperStatus, type PaperStatus, type PaperStep } from '../../model/paper/status.ts'
-import { hasNoPaper, labelOf, pollingMember, takesCodes } from '../../model/paper/strike.ts'
+import { hasNoPaper, labelOf, offerAt, pollingMember, takesCodes } from '../../model/paper/strike.ts'
 import {
   sourcesIn,
   ticked,
@@ -86,7 +85,7 @@ import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { drawSource, drawSources, drawTakeOver, saveFile, takeOver } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
 import { drawImportForm, showPreview, submitList } from './paper-list.ts'
-import { canRetract, drawLapsed } from './retract.ts'
+import { drawLapsed } from './retract.ts'
 import {
   checkSearch,
   drawCheckedName,
@@ -187,7 +186,7 @@ function findObstacle(texts: Texts, election: DeskElection): string | undefined 
   const member = pollingMember(election)
   if (member === undefined) return texts.errors['no-peer']
   if (hasCountBegun(member) && isRegistrar(election.snapshot) && !hasNoPaper(election)) return undefined
-  const offer = offerOf(() => checkStrike({ selected: election.members }, election.snapshot))
+  const offer = offerAt(checkStrike, election.snapshot)
   return offer.ok ? undefined : errorText(texts, offer.error)
 }
 
@@ -257,7 +256,8 @@ function drawOtherWays(
   const swaps = sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
   const urgent = [...views].filter(([view]) => swaps && view !== 'tick')
   const others = [...views].filter(([view]) => !swaps || view === 'tick')
-  const canTakeBack = canRetract(election) && sent > 0 && step !== undefined && step !== 'lapsed'
+  const canTakeBack =
+    sent > 0 && step && step !== 'lapsed' && offerAt(checkStrikeRetraction, election.snapshot).ok
   const dismissal = [
     hidden('counters', countersOf(election.members)),
     button(t.dismiss, 'dismiss', 'secondary'),
@@ -269,8 +269,7 @@ function drawOtherWays(
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
       canTakeBack && linkToPage('retract-strike', uuid, translate(say.strike.retraction.title, texts.tag)),
-      offerOf(() => checkUnstrike({ selected: election.members }, election.snapshot)).ok &&
-        linkToPage('unstrike', uuid, texts.unstrike.agreed),
+      offerAt(checkUnstrike, election.snapshot).ok && linkToPage('unstrike', uuid, texts.unstrike.agreed),
     ]),
     step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
   ]

@@ -1,14 +1,13 @@
 /** The page on which a registrar takes back the signature under a strike that still lacks others. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { offerOf } from '../../../office/acts/offer.ts'
 import { checkStrikeRetraction } from '../../../office/acts/strike/standing.ts'
 import { planStrikeRetraction, STRIKE_RETRACTION } from '../../../office/acts/strike/strike.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { fetchUnfinished } from '../../model/paper/late.ts'
-import { paperVoterOf } from '../../model/paper/strike.ts'
+import { offerAt, paperVoterOf } from '../../model/paper/strike.ts'
 import { tickOf, unsigned } from '../../model/paper/ticks.ts'
 import { changePaperFile } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
@@ -25,11 +24,6 @@ import { drawCheckedName } from './search.ts'
 const PATH = 'retract-strike'
 
 export const retractStrikePage: DeskPage = actPage(PATH, showRetraction, ['paper'])
-
-/** Whether a strike lacks signatures, so that this desk's registrar may take one back. */
-export function canRetract({ members, snapshot }: DeskElection): boolean {
-  return offerOf(() => checkStrikeRetraction({ selected: members }, snapshot)).ok
-}
 
 /** Offers to sign lapsed strikes again, or to take one back. */
 export function drawLapsed({ unstrike: t, tag }: Texts, uuid: string): PageContent {
@@ -54,7 +48,9 @@ async function showRetraction(
     title: translate(say.strike.retraction.title, texts.tag),
     back: [next, texts.paper.title] as const,
   }
-  const voters = canRetract(election) ? await fetchUnfinished(request, election) : []
+  const voters = offerAt(checkStrikeRetraction, election.snapshot).ok
+    ? await fetchUnfinished(request, election)
+    : []
   if (voters.length === 0) return messageScreen(frame, t.none)
 
   const voter = voters.find((tick) => tickOf(tick) === form?.text('voter'))

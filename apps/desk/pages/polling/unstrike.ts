@@ -1,7 +1,6 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
 import { setOf } from '../../../../core/base/collections.ts'
-import { offerOf } from '../../../office/acts/offer.ts'
 import type { AnyPlan } from '../../../office/acts/requests/plan.ts'
 import { checkUnstrike } from '../../../office/acts/strike/standing.ts'
 import { planUnstrike, unstrikePlan } from '../../../office/acts/strike/unstrike.ts'
@@ -12,7 +11,7 @@ import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople } from '../../model/paper/search.ts'
-import { paperVoterOf } from '../../model/paper/strike.ts'
+import { offerAt, paperVoterOf } from '../../model/paper/strike.ts'
 import { tickOf, unsigned, unticked } from '../../model/paper/ticks.ts'
 import { loadKnownVoters, votersOfRequest } from '../../model/paper/unstrike.ts'
 import { changePaperFile, type KnownVoter } from '../../store/paper.ts'
@@ -45,7 +44,7 @@ async function showUnstrike(
   const { texts, query, now } = request
   const { uuid, snapshot } = election
   const t = texts.unstrike
-  const offer = offerOf(() => checkUnstrike({ selected: election.members }, snapshot))
+  const offer = offerAt(checkUnstrike, snapshot)
   if (!offer.ok) return messageScreen(t.agreed, errorText(texts, offer.error))
   const id = form?.text('request') ?? query.request
   if (id) return showCosigning(request, election, id, form)

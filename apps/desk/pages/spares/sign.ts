@@ -19,8 +19,7 @@ import type { MotionRolls } from '../../../office/register/codes/motion-rolls.ts
 import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadMotions } from '../../model/meeting.ts'
-import { liveAmong } from '../../model/members.ts'
-import { loadPapersRegisters } from '../../model/paper/boxes.ts'
+import { listRolled, loadPapersRegisters } from '../../model/paper/boxes.ts'
 import { findRegister } from '../../model/paper/people.ts'
 import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -48,11 +47,6 @@ export function offerVoterChange(
   return offerOf(() =>
     VOTER_CHECKS[kind]({ selected: members, members: group?.members ?? [] }, snapshot, voter),
   )
-}
-
-/** Returns the elections that a new voter can get. */
-export function listRolled({ members }: DeskElection): readonly Member[] {
-  return liveAmong(members).filter(({ roll }) => roll)
 }
 
 /** Loads the register for signing; undefined if this desk has none. Throws if it lacks that of a paper. */

@@ -3,7 +3,6 @@
  * paper ballots.
  */
 
-import type { Member } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { countWhere } from '../../../../core/base/lists.ts'
 import { budgetsOf } from '../../../../core/ledger/paper/budget-totals.ts'
@@ -30,15 +29,9 @@ import {
   totalsOutcome,
   withdrawnOnPaper,
 } from '../../network/queries/totals-status.ts'
-import { asMember } from '../requests/faults.ts'
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
-export function paperView(
-  election: ElectionRecord | Member,
-  genesis: CertifiedGenesis,
-  time = 0,
-): object | undefined {
-  const { record } = asMember(election)
+export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, time = 0): object | undefined {
   const { paper } = record
   const opening = ticketsView(record)
   const stated = statedTotals(record, time)
@@ -86,8 +79,7 @@ function totalsView(record: ElectionRecord, totals: PaperTotals): object {
 }
 
 /** Describes the votes on paper, if there are any. Requests that have expired by `time` are left out. */
-export function paperText(election: ElectionRecord | Member, wording: Wording, time = 0): string | undefined {
-  const { record } = asMember(election)
+export function paperText(record: ElectionRecord, wording: Wording, time = 0): string | undefined {
   const { paper, draft } = record
   if (!usesPaper(record, time) && !provisionsOf(record).paper) return undefined
 

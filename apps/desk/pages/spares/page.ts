@@ -11,6 +11,7 @@ import type { Html } from '../../../office/base/format/html.ts'
 import type { VoterChangeRow } from '../../../office/register/codes/voter-register.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { listRolled } from '../../model/paper/boxes.ts'
 import { isStruckAnywhere } from '../../model/paper/late.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
@@ -36,13 +37,7 @@ import {
 import { listIfAny } from '../parts.ts'
 import { redrawing } from '../refusals.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import {
-  listRolled,
-  loadSignersRegister,
-  offerVoterChange,
-  takeDecision,
-  type VoterChangeCause,
-} from './sign.ts'
+import { loadSignersRegister, offerVoterChange, takeDecision, type VoterChangeCause } from './sign.ts'
 
 const submit = redrawing(takeDecision, drawChanges)
 

@@ -7,6 +7,7 @@
 
 import { hasFields } from '../../../../core/base/collections.ts'
 import { mapAsync, without } from '../../../../core/base/lists.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import { inTurn } from '../../../office/base/files/change-file.ts'
 import { linesOf } from '../../../office/counting/paper/typed-lines.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
@@ -79,7 +80,7 @@ async function showTotals(
       election.slowest === undefined
         ? whyNoRecord(request, election)
         : hasNoPaper(election)
-          ? texts.ending.noPaper
+          ? translate(say.striking.noPaper({ name: election.name }), texts.tag)
           : final || other
     return {
       title: texts.elections.tasks.totals,

@@ -118,14 +118,11 @@ function requireOneMapping({ files }: FileCount): BallotMapping {
 /** Shows each column with its role. Places are numbered, because their order decides the count. */
 function mappingLines({ headings, roles, rows, mapping }: MappedSheet): readonly string[] {
   const { place = [], answer = [], copies = [] } = roles
-  const named = [
-    ...place.map((at, i) => [
-      mapping.nameSeparator && place.length === 1 ? 'all places' : `place ${i + 1}`,
-      [at],
-    ]),
-    ...answer.map((at, i) => [`answer ${mapping.answers?.[i] ?? i + 1}`, [at]]),
-  ]
-  return drawMappingTable(headings, { ...Object.fromEntries(named), copies }, rows)
+  const named: Record<string, readonly number[]> = {}
+  for (const [i, at] of place.entries())
+    named[mapping.nameSeparator && place.length === 1 ? 'all places' : `place ${i + 1}`] = [at]
+  for (const [i, at] of answer.entries()) named[`answer ${mapping.answers?.[i] ?? i + 1}`] = [at]
+  return drawMappingTable(headings, { ...named, copies }, rows)
 }
 
 /** Shows how files of ballots were read. If something was left out, asks the user to check that. */

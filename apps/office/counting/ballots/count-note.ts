@@ -90,7 +90,7 @@ export function applyNote(read: FileRankings): FileRankings {
     fields?.answers !== size ||
     (fields.seats ?? 1) > size ||
     [...withdrawn, ...(tieOrder ?? [])].some((answer) => answer >= size) ||
-    (tieOrder !== undefined && (tieOrder.length !== size || hasRepeats(tieOrder)))
+    (tieOrder && (tieOrder.length !== size || hasRepeats(tieOrder)))
   )
     rejectFile(
       `its note "${START}…" says how to count, but is damaged or does not fit its ${size} answers; ` +

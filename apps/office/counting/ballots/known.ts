@@ -1,6 +1,6 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
 
-import { compact, countWhere, itemsAt } from '../../../../core/base/lists.ts'
+import { compact, countWhere, itemsAt, sortDescending } from '../../../../core/base/lists.ts'
 import type { Result } from '../../../../core/base/result.ts'
 import { isSameValue } from '../../../../core/base/same-value.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/types.ts'
@@ -56,7 +56,7 @@ function chooseSpelling(bytes: Uint8Array, names: readonly string[]): string | u
     const text = read.ok ? read.value.text.toLowerCase() : ''
     return { encoding, found: countWhere(names, (name) => text.includes(name.toLowerCase())) }
   })
-  return spellings.sort((a, b) => b.found - a.found)[0]?.encoding
+  return sortDescending(spellings, ({ found }) => found)[0]?.encoding
 }
 
 /** Fits ballots to the method and the rule for mistakes, and matches their answers by name. */

@@ -139,10 +139,9 @@ export function findCountColumns(
   if (answer.length > 0 === place.length > 0)
     rejectFile('the mapping must have columns either under "answer" or under "place"')
   if (copies.length > 1) rejectFile('the mapping has several columns under "copies"; name only one')
-  const twice = [...answer, ...place, ...copies].find(
-    ({ at }, i, mapped) => mapped.findIndex((column) => column.at === at) < i,
-  )
-  if (twice !== undefined) rejectFile(`the mapping has ${twice.title} twice; name each column once`)
+  const mapped = [...answer, ...place, ...copies]
+  const twice = mapped.find(({ at }, i) => mapped.findIndex((column) => column.at === at) < i)
+  if (twice) rejectFile(`the mapping has ${twice.title} twice; name each column once`)
 
   if (place.length > 0) return { role: 'place', used: place, copies: copies[0] }
   const isNamed = answers
@@ -188,7 +187,7 @@ export function countCopies(
   { copies }: CountColumns,
   { number }: BallotTable,
 ): number {
-  if (copies === undefined) return 1
+  if (!copies) return 1
 
   const cell = cells[copies.at] ?? ''
   const whole = wholeNumberIn(expandExponent(normaliseSigns(cell)) ?? '')

@@ -109,6 +109,7 @@ export async function loadFiles(
     if (answers.length !== read.answers.length || (isUnnamed && files.length > 1 && !options.answers))
       throw usageError(`${file} has ${read.answers.length} answers without names; name them with --answers`)
 
+    const names = listText(answers.map((name) => `"${name}"`))
     const isMapped = options.mapping?.answers ?? options.mapping?.columns.answer
     loaded.push({
       ...read,
@@ -117,7 +118,12 @@ export async function loadFiles(
       ...(encoding && { isDoubtful: true }),
       answers,
       account:
-        read.table && !known.answers && !isMapped ? [...read.account, inferredText(answers)] : read.account,
+        read.table && !known.answers && !isMapped
+          ? [
+              ...read.account,
+              `inferred as the answers: ${names}. To be sure, name all answers with --answers`,
+            ]
+          : read.account,
       warnings: twin ? [...warnings, `it equals ${twin.file}. Both are counted`] : warnings,
     })
     known = { answers, ...present({ method, grades }), ...known }
@@ -222,11 +228,6 @@ function checkSheetOptions(sheets: number, options: BallotLoadOptions): void {
     throw usageError(
       `the same rows would be left out of ${sheets} sheets; count each with --out, and then those files together`,
     )
-}
-
-function inferredText(answers: readonly string[]): string {
-  const names = listText(answers.map((name) => `"${name}"`))
-  return `inferred as the answers: ${names}. To be sure, name all answers with --answers`
 }
 
 /** Adds an archive's rule for mistakes and the votes that it lacks, by its companion. Asks for withdrawals. */

@@ -29,7 +29,7 @@ export function readJsonBallots(text: string): FileRankings {
 export function asBallots(json: unknown): readonly NumbersBallot[] | undefined {
   if (!Array.isArray(json) || json.length === 0 || json.length > ROWS_MAX) return undefined
 
-  const answers = Array.isArray(json[0]) ? json[0].length : 0
+  const answers = json[0]?.length
   const isBallot = (row: unknown): boolean =>
     Array.isArray(row) &&
     row.length === answers &&

@@ -10,7 +10,7 @@
  */
 
 import { sumOf } from '../../../../core/base/collections.ts'
-import { compact } from '../../../../core/base/lists.ts'
+import { compact, sortBy } from '../../../../core/base/lists.ts'
 import {
   expandBallots,
   type FileRankings,
@@ -96,7 +96,9 @@ interface Header {
 }
 
 function parseNewHeader(lines: readonly NumberedLine[]): Header {
-  const comments = lines.filter(({ text }) => text.startsWith('#'))
+  const { comments = [], data = [] } = Object.groupBy(lines, ({ text }) =>
+    text.startsWith('#') ? 'comments' : 'data',
+  )
   const fields = (name: string): readonly Numbered[] =>
     matchNumbered(comments, new RegExp(`^# ?${name} ?(\\d*) ?:(.*)$`, 'i'))
   return {
@@ -105,7 +107,7 @@ function parseNewHeader(lines: readonly NumberedLine[]): Header {
     title: fields('TITLE')[0]?.[1],
     type: fields('DATA TYPE')[0]?.[1].toLowerCase(),
     voters: fields('NUMBER VOTERS')[0]?.[1],
-    data: lines.filter(({ text }) => !text.startsWith('#')),
+    data,
   }
 }
 
@@ -121,10 +123,9 @@ function parseOldHeader(lines: readonly NumberedLine[]): Header {
 
 /** Returns the number and the text of each line that matches, sorted by number. */
 function matchNumbered(lines: readonly NumberedLine[], pattern: RegExp): readonly Numbered[] {
-  return lines
-    .flatMap(({ text }): readonly Numbered[] => {
-      const [, number, name] = pattern.exec(text) ?? []
-      return name === undefined ? [] : [[Number(number), name.trim()]]
-    })
-    .sort(([a], [b]) => a - b)
+  const matches = lines.map(({ text }) => pattern.exec(text)).filter((match) => match !== null)
+  return sortBy(
+    matches.map(([, number, name]): Numbered => [Number(number), name!.trim()]),
+    ([number]) => number,
+  )
 }

@@ -54,7 +54,7 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
     const table = layOutTable(sheet.rows, rows, options)
     if (!stated?.skippedRows || isOtherFile) causes.push(...warnOfSecondHeading(table))
     const { mapping, doubts } = proposeColumns(table, isOtherFile)
-    const { warnings = [], ...rest } = readMappedBallots(sheet, { ...source, ...rows, ...mapping }, options)
+    const { warnings = [], ...rest } = readMappedBallots(sheet, table, { ...source, ...rows, ...mapping })
     return { ...rest, warnings: compact([...causes, ...doubts, ...warnings, warnOfEmptyEnd(text)]) }
   })
   return read.ok

@@ -31,21 +31,19 @@ import {
   columnTitles,
   countCopies,
   findCountColumns,
-  layOutTable,
   rolesIn,
   rowText,
   warnOfRows,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
-import { type FileRankings, listSome, quote, type RankingOptions, rejectFile } from './rankings.ts'
+import { type FileRankings, listSome, quote, rejectFile } from './rankings.ts'
 
 /** Reads the ballots of a sheet. A fault names the line, or the field of the mapping. */
 export function readMappedBallots(
   sheet: TableSheet,
+  table: BallotTable,
   mapping: BallotMapping,
-  options: RankingOptions,
 ): FileRankings {
-  const table = layOutTable(sheet.rows, mapping, options)
   const { rows, headings, headingRow } = table
   const parts = findCountColumns(table, mapping)
   const { role, used, copies } = parts
@@ -88,7 +86,7 @@ export function readMappedBallots(
     others.length > 0 && 'every row counts, whatever a column that is left out says',
   ])
 
-  const answers = role === 'place' ? read.answers : read.isUnnamed && options.answers
+  const answers = role === 'place' ? read.answers : read.isUnnamed && table.answers
   return {
     ...read,
     table: {

@@ -145,6 +145,6 @@ export function exchangeProblems(
 
 function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {
   const iso = (time: number): string => new Date(time).toISOString().replace('.000', '')
-  const exchange = safeExchangeAt === undefined ? '' : `the exchange's opensAt to ${iso(safeExchangeAt)} and `
+  const exchange = safeExchangeAt ? `the exchange's opensAt to ${iso(safeExchangeAt)} and ` : ''
   return `set ${exchange}the election's opensAt to ${iso(safeOpensAt)}`
 }

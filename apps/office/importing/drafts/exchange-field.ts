@@ -5,7 +5,7 @@
  */
 
 import type * as z from 'zod'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
+import type { CodedError, Result } from '../../../../core/base/result.ts'
 import { isObject } from '../../../../core/base/unknown.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { rejectDraft } from './draft-field.ts'
@@ -33,24 +33,19 @@ type FieldRefusal = CodedError<'draft-invalid'>
  * and the removed settings.
  */
 export function splitExchange(json: unknown): Result<DividedFile, FieldRefusal> {
-  if (!isObject(json) || !('exchange' in json)) return ok({ draft: json })
-
-  const { exchange: written, ...draft } = json
-  const read = ELECTION.shape.exchange.unwrap().safeParse(written)
-  if (!read.success)
-    return refuse(
-      'draft-invalid',
-      '"exchange" is true, or has any of opensAt, closesAt, voters (their number), weights (such as {1: ' +
-        '240, 5: 30}: the weight, and how many have it) and reserve (false, or its opensAt and closesAt)',
-    )
-
-  if (read.data === false) return ok({ draft })
-  const exchange = read.data === true ? {} : read.data
-  const { electorates } = draft
-  if (!Array.isArray(electorates)) return ok({ draft, exchange })
-
   return catchRejection(() => {
-    const parts = electorates.map((electorate) => splitElectorate(electorate, exchange))
+    if (!isObject(json) || !('exchange' in json)) return { draft: json }
+    const { exchange: written, ...draft } = json
+    const read =
+      ELECTION.shape.exchange.unwrap().safeParse(written).data ??
+      rejectDraft(
+        '"exchange" is true, or has any of opensAt, closesAt, voters (their number), weights (such as {1: ' +
+          '240, 5: 30}: the weight, and how many have it) and reserve (false, or its opensAt and closesAt)',
+      )
+    if (!read) return { draft }
+    const exchange = read === true ? {} : read
+    if (!Array.isArray(draft.electorates)) return { draft, exchange }
+    const parts = draft.electorates.map((electorate) => splitElectorate(electorate, exchange))
     return {
       draft: { ...draft, electorates: parts.map((part) => part.draft) },
       exchange,

@@ -80,7 +80,7 @@ function parseEnding(file: WrittenProvisions, draft: DraftField): Provisions {
     const ms = parseDuration(file[name]) ?? 0
     return ms >= MIN_WAIT_MS && ms <= MAX_WAIT_MS
       ? ms
-      : draft.at(name).note('wait-invalid', { days: MAX_WAIT_MS / 86_400_000 })
+      : draft.at(name).note('wait-invalid', { days: MAX_WAIT_MS / DAY_MS })
   }
   const least = draft
     .at('leastBallots')
@@ -140,8 +140,13 @@ export function checkWithoutLetters(
   draft: DraftField,
 ): undefined {
   if (returnCodes) draft.at('exchange').add({ code: 'only-letters', message: say.returnCodes.onlyLetters })
-  const advice = 'need codes that a registrar makes; leave out "spares" if voters log in or exchange tickets'
-  if (spares) draft.at('spares').refuse('spares-need-letters', advice)
+  if (spares)
+    draft
+      .at('spares')
+      .refuse(
+        'spares-need-letters',
+        'need codes that a registrar makes; leave out "spares" if voters log in or exchange tickets',
+      )
   if (maker)
     draft
       .at('maker')

@@ -45,9 +45,10 @@ export function rescale<T extends Weighted>(
   const finer = findFinerScale(lines, scale)
   if (finer) throw needsDraft(finer)
   return lines.map((line) => {
-    const { weight, weightScale: lineScale = 1n } = line
-    if (lineScale === scale) return line
-    return { ...line, weight: (weight * scale) / lineScale, weightScale: scale }
+    const { weight, weightScale = 1n } = line
+    return weightScale === scale
+      ? line
+      : { ...line, weight: (weight * scale) / weightScale, weightScale: scale }
   })
 }
 

@@ -9,6 +9,7 @@
  */
 
 import {
+  collect,
   compact,
   countDistinct,
   countWhere,
@@ -51,6 +52,7 @@ import {
   guessRoles,
   hasNames,
   hasVotes,
+  isReadable,
   measureRankedShare,
   numbersRows,
   splitContest,
@@ -93,19 +95,7 @@ export function chooseColumns(table: BallotTable): ChosenColumns {
   const words = columns.filter((column) => naming.includes(column) || hasNames(column, table))
   const numbers = without(possible, words)
 
-  const asked = findQuestionColumns(numbers).length > 0 ? findQuestionColumns(columns) : []
-  if (asked.length > 0 && naming.length === 0) {
-    refuseQuestions(asked)
-    const strays = without(numbers, asked).filter((column) => hasVotes(column, table))
-    refuseStrays(
-      strays,
-      'has numbers or marks, but is no part of the question',
-      suggestAnswers([...asked, ...strays]),
-    )
-    const names = asked.map((column) => answerOf(column))
-    if (canBeRanks(names, table)) refusePlacesOrAnswers(asked)
-    return { used: asked, answers: names }
-  }
+  if (hasRepeats(compact(numbers.map(questionOf))) && naming.length === 0) return useQuestion(numbers, table)
 
   refuseTurned(words, table)
   const open = words.filter((column) => columns.length === 1 || hasRankings(column) || !column.isLabel)
@@ -136,7 +126,7 @@ export function chooseColumns(table: BallotTable): ChosenColumns {
  */
 function findPlaceHeadings(columns: readonly BallotColumn[], table: BallotTable): readonly BallotColumn[] {
   const headed = columns.filter(({ heading }) => rankIn(heading))
-  const places = headed.map(({ heading }) => rankIn(heading)!)
+  const places = collect(columnHeadings(headed), rankIn)
   if (countDistinct(places, ({ place }) => place) > 1) return headed
   const votes = columns.filter((column) => hasVotes(column, table))
   return votes.length > 1 || places.some(({ rest }) => rest) ? [] : headed
@@ -194,15 +184,18 @@ function inferAnswers(
 
   const isRanking = (cells: readonly string[]): boolean =>
     isStrictRanking(cells.map((cell) => number(cell) ?? Infinity))
-  const isNoRanking = (_: unknown, row: number): boolean => !isRanking(used.map(({ cells }) => cells[row]!))
-  if (rows.length > 2 && used.every(({ cells }) => isRanking(cells)) && isMost(rows, isNoRanking))
+  if (
+    rows.length > 2 &&
+    used.every(({ cells }) => isRanking(cells)) &&
+    isMost(rows, (_, row) => !isRanking(used.map(({ cells }) => cells[row]!)))
+  )
     rejectFile(`${TURNED}. ${suggestAnswers(used)}`)
 
   // The beginnings of the headings can also be parties, and then each row is one ranking of all columns.
   if (!table.isRanked || measureRankedShare(rows, used, table) <= 0.5) refuseContests(used)
 
   // The reader of the cells refuses a column that it cannot read, and names the cell.
-  if (unclear.every(({ texts }) => texts.every((text) => number(text) !== undefined)))
+  if (unclear.every((column) => isReadable(column, table)))
     refuseStrays(unclear, 'can be an answer or something else', suggestAnswers(used))
   return { used, answers }
 }
@@ -286,10 +279,19 @@ function questionOf({ heading }: BallotColumn): string | undefined {
   return ASKED.exec(heading)?.[1]?.trim()
 }
 
-/** Returns the columns of a form's questions, if one question has several. */
-function findQuestionColumns(columns: readonly BallotColumn[]): readonly BallotColumn[] {
-  const asked = columns.filter((column) => questionOf(column) !== undefined)
-  return hasRepeats(asked.map(questionOf)) ? asked : []
+/** Uses the columns of a form's only question. `numbers` are the columns that can have votes. */
+function useQuestion(numbers: readonly BallotColumn[], table: BallotTable): ChosenColumns {
+  const used = table.columns.filter(({ heading }) => ASKED.test(heading))
+  refuseQuestions(used)
+  const strays = without(numbers, used).filter((column) => hasVotes(column, table))
+  refuseStrays(
+    strays,
+    'has numbers or marks, but is no part of the question',
+    suggestAnswers([...used, ...strays]),
+  )
+  const answers = used.map((column) => answerOf(column))
+  if (canBeRanks(answers, table)) refusePlacesOrAnswers(used)
+  return { used, answers }
 }
 
 function refuseQuestions(columns: readonly BallotColumn[], readQuestion = questionOf, otherwise = ''): void {

@@ -30,7 +30,7 @@ import type { BallotMapping } from '../mapping.ts'
 import { quote, type RankingsRejection, rejectFile } from '../rankings.ts'
 import { type ChosenColumns, chooseColumns, suggestCopies } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
-import { hasVotes, measureFit } from './roles.ts'
+import { hasVotes, isReadable, measureFit } from './roles.ts'
 import { checkRows, refuseSums, warnOfSumLabels } from './row-warnings.ts'
 
 export interface BallotMappingProposal {
@@ -191,7 +191,7 @@ function guessColumns(table: BallotTable): Chosen {
 
 function warnOfUncounted(others: readonly BallotColumn[], table: BallotTable): readonly string[] {
   return others
-    .filter((column) => hasVotes(column, table) && !column.texts.map(table.number).includes(undefined))
+    .filter((column) => hasVotes(column, table) && isReadable(column, table))
     .map(({ title }) => `${title} has numbers or marks, but is not counted`)
 }
 

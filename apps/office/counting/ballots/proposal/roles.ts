@@ -255,6 +255,11 @@ function measureRange({ texts }: BallotColumn, { number }: BallotTable): Record<
   return { low: minOf(texts, (text) => number(text)!), high: maxOf(texts, (text) => number(text)!, 0) }
 }
 
+/** Whether each cell of a column is a number, a mark, a grade or empty. */
+export function isReadable({ texts }: BallotColumn, { number }: BallotTable): boolean {
+  return texts.every((text) => number(text) !== undefined)
+}
+
 /** Whether a column without a label has a number, a mark or a grade. */
 export function hasVotes({ isLabel, texts }: BallotColumn, { number }: BallotTable): boolean {
   return !isLabel && texts.some(number)

@@ -32,21 +32,17 @@ export function compress(
   const qualities = frame.width > FRAMES[role].width ? PROJECT_QUALITIES : QUALITIES
   for (let scale = 1; ; scale *= 0.85) {
     const small = shrink(pixels, { width: pixels.width * scale, height: pixels.height * scale })
-    for (const bytes of listEncodings(role, small, qualities)) if (bytes.length <= frame.bytes) return bytes
+    const { data, width, height } = small
+    if (role === 'logo') {
+      const png = new PhotonImage(data, width, height).get_bytes()
+      if (png.length <= frame.bytes) return png
+      // JPEG has no transparency.
+      if (data.some((part, i) => i % 4 === 3 && part < 255)) continue
+    }
+    const opaque = new PhotonImage(layOnWhite(small).data, width, height)
+    for (const quality of qualities) {
+      const jpeg = opaque.get_bytes_jpeg(quality)
+      if (jpeg.length <= frame.bytes) return jpeg
+    }
   }
-}
-
-function* listEncodings(
-  role: PictureConversion['role'],
-  pixels: Pixels,
-  qualities: readonly number[],
-): Generator<Uint8Array> {
-  const { data, width, height } = pixels
-  if (role === 'logo') {
-    yield new PhotonImage(data, width, height).get_bytes()
-    const isTransparent = data.some((part, i) => i % 4 === 3 && part < 255)
-    if (isTransparent) return
-  }
-  const opaque = new PhotonImage(layOnWhite(pixels).data, width, height)
-  for (const quality of qualities) yield opaque.get_bytes_jpeg(quality)
 }

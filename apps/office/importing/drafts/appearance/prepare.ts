@@ -64,12 +64,7 @@ export async function prepareFile(
   const header = readHeader(bytes)
   if (!header.ok) return header
   const { orientation = 1 } = header.value
-  const conversion = {
-    role,
-    frame,
-    bytes,
-    orientation: orientation <= 8 ? orientation : 1,
-  }
+  const conversion = { role, frame, bytes, orientation: orientation <= 8 ? orientation : 1 }
   const converted = (await convertHere(conversion)) ?? (await convertOnThread(conversion))
   const picture = converted && decodePicture(converted)
   return picture?.ok ? ok(asFile(picture.value)) : DAMAGED

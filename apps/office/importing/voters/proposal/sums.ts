@@ -34,10 +34,15 @@ export function findSums(
       ofAll.push(row)
 
     const endsSection = isNear(value, section, count) && (count > 1 || isLabelled(row))
-    if (endsSection) ofSections.push(row)
-    inSections += endsSection ? value : 0n
-    section = endsSection ? 0n : section + value
-    count = endsSection ? 0 : count + 1
+    if (endsSection) {
+      ofSections.push(row)
+      inSections += value
+      section = 0n
+      count = 0
+    } else {
+      section += value
+      count++
+    }
     above += value
   }
 

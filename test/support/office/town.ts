@@ -39,13 +39,5 @@ export function inTown(use: (town: OfficeTown) => Promise<void>, chain: TestChai
   )
 }
 
-/** Checks what a command prints and how it ends. Returns its standard output. */
-export async function says(running: Promise<CommandRun>, text: RegExp, exitCode = 0): Promise<string> {
-  const run = await running
-  assert.match(run.stdout + run.stderr, text)
-  assert.equal(run.exitCode, exitCode, run.stderr)
-  return run.stdout
-}
-
 /** Returns the first id of a request in a text. */
 export const idIn = (text: string): string => /\b[0-9a-f]{40}\b/.exec(text)![0]

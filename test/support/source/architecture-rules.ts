@@ -201,6 +201,43 @@ export function checkDeskLayers(files: readonly SourceFile[]): readonly string[]
   })
 }
 
+/** The types that hold a record, its field, and the folders of the ledger that interpret it. A status is no record. */
+const RECORD_TYPE =
+  /\b(?:ElectionRecord|ElectionWithCeremony|CertifiedElection|ElectionSummary|ElectionGroup|GroupMember|WithCompanion|(?:current|all|selected)Records|records(?:In|Read))\b/
+const RECORD_FIELD = /(?<!\bz)\.record\b|[{,]\s*record\s*[,}:]/
+const RECORD_READER =
+  /(?<!\{ isSeriesId \}) from '[./]*core\/ledger\/(?:record\/(?!status|poll-id|electorate)|paper|tickets|mixing|changes|roll|requests|count|dkg|disposal|ballots)/
+
+/** The desk stores a recount in a field that is called `record`. */
+const STORED_RECOUNT: readonly string[] = ['apps/desk/store/afterwards.ts', 'apps/desk/model/recount.ts']
+
+/** Finds the files of desk and commands that name a record of the ledger. */
+export function findRecordReaders(files: readonly SourceFile[]): readonly string[] {
+  return files
+    .filter(({ path }) => /^apps\/(?:desk|cli)\//.test(path))
+    .filter(
+      ({ path, code, text }) =>
+        RECORD_TYPE.test(code) ||
+        RECORD_READER.test(text) ||
+        (RECORD_FIELD.test(code) && !STORED_RECOUNT.includes(path)),
+    )
+    .map(({ path }) => path)
+}
+
+const KIND_COMPARED = /(?:[kK]ind [=!]==|case) '(?:poll|papers|meeting|election)'/
+const KIND_ASKED =
+  /\b(?:is(?:Roster|Meeting\w*|CorrectedElectionCopy|PaperGroup|Poll(?:Id)?|Series(?:Id)?|Copy|Motion|Papers)|membershipOf|pollIdIn|seriesIdIn)\b/
+
+/** Finds the files of the apps that ask whether a group is a poll, a series, a meeting or a copy. */
+export function findKindAskers(files: readonly SourceFile[]): readonly string[] {
+  return files
+    .filter(
+      ({ path, code, text }) =>
+        path.startsWith('apps/') && (KIND_COMPARED.test(text) || KIND_ASKED.test(code)),
+    )
+    .map(({ path }) => path)
+}
+
 /** Finds Node.js modules and impure names in folders that may not use them. */
 export function checkPurity(files: readonly SourceFile[]): readonly string[] {
   return files.flatMap((file) => {

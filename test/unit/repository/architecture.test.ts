@@ -13,6 +13,8 @@ import {
   checkLedgerLayers,
   checkListTypes,
   checkPurity,
+  findKindAskers,
+  findRecordReaders,
   importsOf,
   parseLayers,
 } from '../../support/source/architecture-rules.ts'
@@ -46,17 +48,10 @@ describe('the architecture', () => {
       PRODUCT.filter(({ path, text }) => /^apps\/(?:cli|desk|pages)\//.test(path) && pattern.test(text))
         .map(({ path }) => path)
         .sort()
-    // These files have no group at hand: they see only a list, a folder's name, a code, or a voter's own papers.
+    // These files have no group at hand: they see only a list, or an id that a voter has typed.
     assert.deepEqual(
       frontEndsWith(/\b(?:isPollId|isSeriesId|pollIdIn|seriesIdIn|electorateUuid|memberUuids?)\(/),
-      [
-        'apps/cli/credential.ts',
-        'apps/cli/meeting/setup.ts',
-        'apps/cli/voting/vote.ts',
-        'apps/desk/model/changes/listed.ts',
-        'apps/desk/store/groups.ts',
-        'apps/pages/results/observing.ts',
-      ],
+      ['apps/cli/voting/vote.ts', 'apps/desk/model/changes/listed.ts'],
     )
     // These commands make, change or run a network of a chosen version.
     const ofNetworks = /^apps\/cli\/(?:demo|founding|governance|setup|trustee)\//
@@ -64,6 +59,24 @@ describe('the architecture', () => {
       frontEndsWith(/\bapplies\(/).filter((path) => !ofNetworks.test(path)),
       [],
     )
+  })
+
+  it('lets desk and commands read the model of a group, and no record of the ledger', () => {
+    const planted = [
+      'function draw(election: ElectionRecord): void {}',
+      'const { name } = member.record.draft',
+      'const names = members.map(({ record }) => record)',
+      "import { closingOf } from '../../core/ledger/record/course.ts'",
+    ].map((text) => aSourceFile('apps/desk/a.ts', text))
+    assert.deepEqual(findRecordReaders(PRODUCT), [])
+    assert.equal(findRecordReaders(planted).length, planted.length)
+  })
+
+  it('lets at most 25 files of the apps ask for the kind of a group', () => {
+    const planted = ["if (group.kind === 'poll') return", 'const papers = members.filter(isRoster)']
+    assert.equal(findKindAskers(planted.map((text) => aSourceFile('apps/a.ts', text))).length, planted.length)
+    const asking = findKindAskers(PRODUCT)
+    assert.ok(asking.length <= 25, `read a rule of the model in place of the kind:\n${asking.join('\n')}`)
   })
 
   const packages = ['importing', 'counting', 'register', 'documents'].map((name) => `apps/office/${name}`)
@@ -129,7 +142,7 @@ describe('the architecture', () => {
     assert.deepEqual(naming.map(({ path }) => path.replace('apps/office/', '')).sort(), [
       'base/files/decode-text.ts',
       'documents/letters/fields.ts',
-      'documents/letters/letters.ts',
+      'documents/letters/write-letters.ts',
       'founding/founder-home.ts',
       'hosting/export.ts',
       'importing/drafts/schema.ts',

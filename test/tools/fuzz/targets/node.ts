@@ -422,7 +422,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'count of the paper ballots',
-        covers: 'apps/office/counting/paper/paper-files.ts readPaperCount',
+        covers: 'apps/office/acts/paper/totals-file.ts readPaperCount',
         form: 'json',
         samples: [
           '{"ballots":7,"result":[[4,2],[0,0,7]]}',

@@ -4,6 +4,7 @@
  */
 
 import { existsSync } from 'node:fs'
+import type { Member } from '../../../client/group/member.ts'
 import type { MeetingMotion } from '../../../client/queries/motions.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { memoize } from '../../../core/base/memoize.ts'
@@ -22,17 +23,16 @@ import {
 } from '../../office/register/codes/motion-rolls.ts'
 import type { RollFile } from '../../office/register/codes/roll.ts'
 import { UNLOCKED_MS } from '../limits.ts'
-import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, heldOffices } from '../store/keys.ts'
 import { findMotions } from '../store/motions.ts'
 import { rollHash } from '../store/roll-hash.ts'
-import type { Desk } from './desk.ts'
+import { type Desk, folderOf } from './desk.ts'
 import type { Keyring } from './keyring.ts'
 import type { CachedRead, NetworkCache } from './network-cache.ts'
 import { acceptedCodes } from './voters/code-sets.ts'
 
-interface Seat {
+export interface Seat {
   readonly keyring: Keyring
   motions?: { readonly text: string; readonly rolls: MotionRolls }
   /** The last wording, for rewording. */
@@ -59,35 +59,25 @@ export function seatIn({ folder, keyring }: Desk, { id }: Pick<Meeting, 'id'>): 
   return seatsIn(folder).getOrInsertComputed(id, () => ({ keyring: keyring.separate(UNLOCKED_MS) }))
 }
 
-/** Returns the offices that this desk holds in a meeting. */
-export async function officesIn({ folder }: Desk, { roster }: Meeting): Promise<readonly DeskOffice[]> {
-  const holders = { administrator: [roster.administrator], registrar: roster.registrars }
-  return (await heldOffices(folder))
-    .filter(({ office, publicKey }) => includesBytes(holders[office], publicKey))
-    .map(({ office }) => office)
+/** The offices that this desk holds in a meeting, and those of their keys that are unlocked. */
+export interface MeetingKeys {
+  readonly offices: readonly DeskOffice[]
+  readonly keys: Partial<Record<DeskOffice, SigningKey>>
 }
 
-/** Returns the unlocked keys of those offices, after trying `passphrase` on the locked ones. */
-export async function meetingKeys(
-  desk: Desk,
-  meeting: Meeting,
-  passphrase = '',
-): Promise<Partial<Record<DeskOffice, SigningKey>>> {
-  const keys: Partial<Record<DeskOffice, SigningKey>> = {}
-  for (const office of await officesIn(desk, meeting)) {
+/** Loads the keys, after trying `passphrase` on the locked ones. */
+export async function loadMeetingKeys(desk: Desk, meeting: Meeting, passphrase = ''): Promise<MeetingKeys> {
+  const holders = { administrator: [meeting.roster.administrator], registrar: meeting.roster.registrars }
+  const offices = (await heldOffices(desk.folder))
+    .filter(({ office, publicKey }) => includesBytes(holders[office], publicKey))
+    .map(({ office }) => office)
+
+  const keys: MeetingKeys['keys'] = {}
+  for (const office of offices) {
     const key = await seatIn(desk, meeting).keyring.unlock(office, passphrase)
     if (key !== undefined) keys[office] = key
   }
-  return keys
-}
-
-/** Returns the uuid under which the desk knows a meeting. */
-export function rosterIdOf({ roster }: Meeting): string {
-  return roster.uuid
-}
-
-export function rosterFolder({ folder }: Desk, meeting: Meeting): ElectionFolder {
-  return new ElectionFolder(folder, rosterIdOf(meeting))
+  return { offices, keys }
 }
 
 /**
@@ -97,8 +87,8 @@ export function rosterFolder({ folder }: Desk, meeting: Meeting): ElectionFolder
 export async function loadMotions(desk: Desk, meeting: Meeting): Promise<Seat['motions']> {
   const seat = seatIn(desk, meeting)
   const { roster } = meeting
-  const path = findMotions(rosterFolder(desk, meeting), roster.roll!.hash)
-  const codes = path ? undefined : await findCodes(desk, meeting)
+  const path = findMotions(folderOf(desk, roster.uuid), roster.roll!.hash)
+  const codes = path ? undefined : await findCodes(desk, roster)
   if (path === undefined && codes === undefined) return undefined
   if (seat.motions !== undefined) return seat.motions
 
@@ -108,9 +98,9 @@ export async function loadMotions(desk: Desk, meeting: Meeting): Promise<Seat['m
 }
 
 /** Returns the directory with the codes of the accepted roll, if this desk has them. */
-async function findCodes(desk: Desk, meeting: Meeting): Promise<string | undefined> {
-  const accepted = toHex(meeting.roster.roll!.hash)
-  const { folder } = await acceptedCodes(rosterFolder(desk, meeting), accepted)
+async function findCodes(desk: Desk, roster: Member): Promise<string | undefined> {
+  const accepted = toHex(roster.roll!.hash)
+  const { folder } = await acceptedCodes(folderOf(desk, roster.uuid), accepted)
   const roll = folder.roll()
   if (roll === undefined || (await rollHash(roll, accepted)) !== accepted) return undefined
   return existsSync(await credentialsIn(folder.credentials)) ? folder.credentials : undefined

@@ -131,7 +131,7 @@ describe('the question about paper in a draft', () => {
         linkToPage('totals'),
       )
       for (const page of ['paper', 'strike', 'totals'])
-        assertShows(await browser.open(`${page}?election=${election}`), texts.ending.noPaper)
+        assertShows(await browser.open(`${page}?election=${election}`), officeTexts.striking.noPaper())
     }))
 })
 
@@ -435,7 +435,7 @@ describe('the declaration', () => {
       extend(chain, [])
       decryptBy(chain, election)
       assert.deepEqual(await duePages(browser, election), ['totals'])
-      assertShows(await browser.open(`declare?election=${election}`), texts.elections.obstacles['no-totals'])
+      assertShows(await browser.open(`declare?election=${election}`), officeTexts.fault.noTotals)
     }))
 
   it('is one signature for all motions of a meeting, also after its end', () =>

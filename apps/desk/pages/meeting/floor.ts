@@ -26,7 +26,6 @@ import { say } from '../../../office/base/diagnostics/message.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
 import { includesBytes } from '../../../office/base/lists.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
-import { rosterIdOf } from '../../model/meeting.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { quorumText } from '../elections/standing.ts'
 import {
@@ -141,7 +140,7 @@ function drawActForm(
   content: PageContent,
   reason: string = texts.meeting.reasons.usual,
 ): PageContent {
-  return electionForm('meeting', rosterIdOf(meeting), [
+  return electionForm('meeting', meeting.roster.uuid, [
     hidden('number', `${motion.number}`),
     hidden('reason', reason),
     hidden(PLAN_FIELD, hashOfPlan(planMotion(meeting, motion, act, reason, roll))),

@@ -1,6 +1,7 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
-import { followMeeting } from '../../../../client/queries/motions.ts'
+import type { Client } from '../../../../client/connection/client.ts'
+import { followMeeting, isOnFloor } from '../../../../client/queries/motions.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
@@ -14,7 +15,7 @@ import type { SigningSession } from '../../../office/network/session.ts'
 import { beginSigning } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { electionZone } from '../../model/load-election.ts'
-import { meetingKeys, readMeetingId, rosterIdOf } from '../../model/meeting.ts'
+import { loadMeetingKeys, type MeetingKeys, readMeetingId, type Seat, seatIn } from '../../model/meeting.ts'
 import type { DeskOffice } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -29,6 +30,7 @@ import { loadViewLocale } from '../frame/view.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
+  type DeskScreen,
   linkTo,
   type PageResponse,
   type RedirectResponse,
@@ -38,51 +40,61 @@ import { timeText } from '../phrases.ts'
 /** The name of the field with the hash of a plan whose consequences the clerk has seen. */
 const SEEN_FIELD = 'seen'
 
+/** A request for such a page, with the meeting and what this desk has of it. */
+export interface MeetingVisit extends DeskPageRequest, MeetingKeys {
+  readonly meeting: Meeting
+  /** The uuid of the roster. */
+  readonly uuid: string
+  readonly seat: Seat
+  readonly isOver: boolean
+}
+
 export function meetingPage(
   path: string,
-  show: (request: DeskPageRequest, meeting: Meeting) => Promise<PageResponse>,
-  submit: (request: DeskPageRequest, meeting: Meeting, form: SubmittedForm) => Promise<PageResponse>,
+  show: (visit: MeetingVisit) => Promise<PageResponse>,
+  submit: (visit: MeetingVisit, form: SubmittedForm) => Promise<PageResponse>,
 ): DeskPage {
   return {
     path,
     show: (request) => withMeeting(request, request.query.election ?? '', show),
-    submit: (request, form) =>
-      withMeeting(request, form.text('election'), (local, meeting) => submit(local, meeting, form)),
+    submit: (request, form) => withMeeting(request, form.text('election'), (visit) => submit(visit, form)),
   }
 }
 
 async function withMeeting(
   request: DeskPageRequest,
-  uuid: string,
-  use: (request: DeskPageRequest, meeting: Meeting) => Promise<PageResponse>,
+  named: string,
+  use: (visit: MeetingVisit) => Promise<PageResponse>,
 ): Promise<PageResponse> {
-  if (!isUuid(uuid)) return unknownElection(request)
+  if (!isUuid(named)) return unknownElection(request)
 
-  const { value: id, problem: unread } = await readMeetingId(request.network!, uuid)
+  const { value: id, problem: unread } = await readMeetingId(request.network!, named)
   if (id === undefined && unread === undefined) return unknownElection(request)
   const { value, problem = unread } = id === undefined ? {} : await request.network!.meeting(id)
   if (value === undefined) return { title: request.texts.problem, body: errorHtml(request.texts, problem) }
 
   const meeting = meetingOf(value)
-  const { roster } = meeting
-  if (roster.roll === undefined) return { goTo: linkIn(meeting, 'election') }
+  const { roster, motions } = meeting
+  const { uuid } = roster
+  if (roster.roll === undefined) return goToPage('election', uuid)
 
-  const subject = { name: roster.title, timeZone: await electionZone(request, roster.uuid, roster) }
+  const seat = seatIn(request, meeting)
+  const isOver = hasEndedWithoutResult(roster) && !motions.some(isOnFloor)
+  if (isOver) seat.keyring.lock()
+  const subject = { name: roster.title, timeZone: await electionZone(request, uuid, roster) }
   return about(request, subject, async (local) => {
-    const answer = await use(local, meeting)
+    const answer = await use({
+      ...local,
+      ...(await loadMeetingKeys(local, meeting)),
+      meeting,
+      uuid,
+      seat,
+      isOver,
+    })
     if (!('body' in answer)) return answer
     const end = facts([[local.texts.meeting.closes.label, timeText(local.texts, roster.closesAt)]])
     return { ...answer, body: [answer.body, end] }
   })
-}
-
-/** Returns the address of a page about the meeting or its roster. */
-export function linkIn(
-  meeting: Meeting,
-  path: string,
-  more: Readonly<Record<string, string | number>> = {},
-): string {
-  return linkTo(path, rosterIdOf(meeting), more)
 }
 
 interface MeetingAct<P extends ActPlan, Outcome = unknown> {
@@ -102,33 +114,35 @@ interface MeetingAct<P extends ActPlan, Outcome = unknown> {
  * Leads to the meeting's page, which shows how it ends. An act with consequences first gets a page of its own.
  */
 export async function signMeetingAct<P extends ActPlan, Outcome>(
-  request: DeskPageRequest,
-  known: Meeting,
+  visit: MeetingVisit,
   office: DeskOffice,
   asked: MeetingAct<P, Outcome>,
 ): Promise<PageResponse> {
-  const { work, network, folder } = request
-  const goTo = linkIn(known, 'meeting')
-  const key = (await meetingKeys(request, known))[office]
+  const { work, network, folder, meeting, uuid } = visit
+  const goTo = linkTo('meeting', uuid)
+  const key = visit.keys[office]
   if (key === undefined) return { goTo }
 
-  const preview = await previewConsequences(request, known, asked)
-  if ('screen' in preview) return preview.screen
+  const planAnew = async (client: Client): Promise<P> =>
+    asked.plan(meetingOf(await followMeeting(client, meeting.id, meeting)))
+  // The meeting's page reports a failure, when the background work meets it.
+  const bare = await planAnew(await network!.client()).catch((error: unknown) => {
+    if (!isFailure(error)) throw error
+  })
+  const seen = asked.form.text(SEEN_FIELD) || asked.shown
+  const preview =
+    bare && hashOfPlan(bare) === asked.shown ? await previewConsequences(visit, bare, seen, asked) : {}
+  if ('body' in preview) return preview
 
   await work.begin(goTo, async (reporter) => {
     const session = await beginSigning(folder, await network!.connection(), office, key, reporter)
-    const meeting = meetingOf(await followMeeting(session.client, known.id, known))
     try {
-      const plan = acceptDisclosure(
-        await addConsequences(request, await asked.plan(meeting)),
-        preview,
-        session.key,
-      )
-      const approved = approve(plan, asked.form.text(SEEN_FIELD) || asked.shown)
+      const plan = await addConsequences(visit, await planAnew(session.client))
+      const approved = approve(acceptDisclosure(plan, preview, session.key), seen)
       const outcome = await asked.act.sign(approved, session)
       await asked.onSigned?.(outcome, approved, session)
     } finally {
-      network!.forget(known.id)
+      network!.forget(meeting.id)
     }
   })
   return { goTo }
@@ -136,41 +150,31 @@ export async function signMeetingAct<P extends ActPlan, Outcome>(
 
 /** Draws the consequences that the clerk has not seen or accepted, with the same form again. Else reads the acceptance. */
 async function previewConsequences<P extends ActPlan>(
-  request: DeskPageRequest,
-  known: Meeting,
-  { shown, plan: makePlan, path, form, act }: Omit<MeetingAct<P>, 'onSigned'>,
-): Promise<{ readonly screen: PageResponse } | DisclosureOptions> {
-  let bare: P
-  try {
-    bare = await makePlan(meetingOf(await followMeeting(await request.network!.client(), known.id, known)))
-  } catch (error) {
-    // The meeting's page reports such a failure, when the background work meets it.
-    if (isFailure(error)) return {}
-    throw error
-  }
-  if (hashOfPlan(bare) !== shown) return {}
-
-  const plan = await addConsequences(request, bare)
-  const isSeen = hashOfPlan(plan) === (form.text(SEEN_FIELD) || shown)
-  const taken = isSeen ? takeDisclosure(request, plan, form) : { errors: {} }
+  visit: MeetingVisit,
+  bare: P,
+  seen: string,
+  { path, form, act }: Omit<MeetingAct<P>, 'onSigned'>,
+): Promise<DeskScreen | DisclosureOptions> {
+  const { texts, network, uuid, now } = visit
+  const plan = await addConsequences(visit, bare)
+  const isSeen = hashOfPlan(plan) === seen
+  const taken = isSeen ? takeDisclosure(visit, plan, form) : { errors: {} }
   if (!('errors' in taken)) return taken
 
-  const kept = without(form.names, [DISCLOSURE_FIELD])
-  const fields = objectFrom(kept, form.exact)
-  const viewer = { genesis: await request.network!.knownOffices(), publicKey: undefined, now: request.now }
-  const title = wordView(act.view(plan, viewer), viewer, await loadViewLocale(request.texts)).action
-  const screen: PageResponse = {
+  const fields = objectFrom(without(form.names, [DISCLOSURE_FIELD]), form.exact)
+  const viewer = { genesis: await network!.knownOffices(), publicKey: undefined, now }
+  const title = wordView(act.view(plan, viewer), viewer, await loadViewLocale(texts)).action
+  return {
     title,
     errors: taken.errors,
-    back: [linkIn(known, 'meeting'), request.texts.back],
-    notices: [{ rank: 'act', when: true, deadline: request.now, content: drawProblems(request, plan) }],
+    back: [linkTo('meeting', uuid), texts.back],
+    notices: [{ rank: 'act', when: true, deadline: now, content: drawProblems(visit, plan) }],
     body: postForm(path, [
       hiddenFields({ ...fields, [SEEN_FIELD]: hashOfPlan(plan) }),
-      drawDisclosure(request, plan, taken.errors, isSeen ? form : undefined),
+      drawDisclosure(visit, plan, taken.errors, isSeen ? form : undefined),
       submitRow(title),
     ]),
   }
-  return { screen }
 }
 
 /** Leads from a motion or a past meeting to the meeting's page, because neither has tasks of its own. */

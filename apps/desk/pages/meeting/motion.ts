@@ -21,7 +21,7 @@ import { readRuled } from '../../../office/importing/drafts/rules.ts'
 import { wholeIn } from '../../../office/importing/drafts/shares.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
 import type { SigningSession } from '../../../office/network/session.ts'
-import { loadMotionRoll, meetingKeys, rosterIdOf, seatIn } from '../../model/meeting.ts'
+import { loadMotionRoll } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { drawShareFields, takeShare } from '../draft/share-fields.ts'
@@ -30,7 +30,7 @@ import { largePanel } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { COUNT, electionForm, field, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
-import { submitRow, withContentAbove } from '../frame/patterns.ts'
+import { goToPage, submitRow, withContentAbove } from '../frame/patterns.ts'
 import { showPart } from '../frame/view.ts'
 import {
   type DeskPage,
@@ -38,34 +38,37 @@ import {
   type DeskScreen,
   type FieldErrors,
   hasErrors,
+  linkTo,
   type PageResponse,
 } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
-import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
+import { type MeetingVisit, meetingPage, signMeetingAct } from './meeting-page.ts'
 
 export const motionPage: DeskPage = meetingPage('motion', show, submit)
 
 /** The names under which `toFieldErrors` reports the fields of the first question. */
 const [MAJORITY, NEEDS, SEATS] = ['majority-1-1', 'needs-1', 'places-1'] as const
 
-async function show(request: DeskPageRequest, meeting: Meeting): Promise<PageResponse> {
-  const { worded } = seatIn(request, meeting)
-  const keys = await meetingKeys(request, meeting)
-  if (keys.administrator === undefined) return { goTo: linkIn(meeting, 'meeting') }
+async function show(visit: MeetingVisit): Promise<PageResponse> {
+  const {
+    seat: { worded },
+    query: { kind },
+    keys,
+    uuid,
+  } = visit
+  if (keys.administrator === undefined) return goToPage('meeting', uuid)
 
-  const { kind } = request.query
   const empty = {
     question: '',
     answers: [],
     quorum: worded?.quorum,
     seats: kind === 'persons' ? 1 : undefined,
   }
-  return drawWording(request, meeting, kind === 'again' ? (worded ?? empty) : empty)
+  return drawWording(visit, kind === 'again' ? (worded ?? empty) : empty)
 }
 
 async function drawWording(
-  { texts }: DeskPageRequest,
-  meeting: Meeting,
+  { texts, meeting, uuid }: MeetingVisit,
   wording: MotionWording,
   errors: FieldErrors = {},
   typedSeats = `${wording.seats}`,
@@ -101,9 +104,9 @@ async function drawWording(
 
   return {
     title: (await loadResults(texts.tag)).hall.motion({ number }),
-    back: [linkIn(meeting, 'meeting'), texts.back],
+    back: [linkTo('meeting', uuid), texts.back],
     errors,
-    body: electionForm('motion', rosterIdOf(meeting), [
+    body: electionForm('motion', uuid, [
       await showPart(texts, viewReplaced(meeting)),
       hidden('number', `${number}`),
       field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, errors),
@@ -154,35 +157,31 @@ function findMistakes(wording: MotionWording, texts: Texts, { roster }: Meeting)
   }
 }
 
-async function submit(
-  request: DeskPageRequest,
-  meeting: Meeting,
-  form: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts } = request
-  const wording = wordingFrom(form, request)
+async function submit(visit: MeetingVisit, form: SubmittedForm): Promise<PageResponse> {
+  const { texts, meeting, seat } = visit
+  const wording = wordingFrom(form, visit)
   const errors = findMistakes(wording, texts, meeting)
-  if (hasErrors(errors)) return drawWording(request, meeting, wording, errors, form.text(SEATS))
+  if (hasErrors(errors)) return drawWording(visit, wording, errors, form.text(SEATS))
 
   try {
     buildMotionDraft(meeting, wording)
   } catch (error) {
-    const screen = await drawWording(request, meeting, wording)
+    const screen = await drawWording(visit, wording)
     return withContentAbove(screen, largePanel(errorHtml(texts, error)))
   }
 
-  seatIn(request, meeting).worded = wording
+  seat.worded = wording
   // The clerk has typed the wording, and has seen only which number it gets.
   const reason = texts.meeting.reasons.reworded
   const shown = hashOfPlan(planWording(meeting, wording, reason, Number(form.text('number'))))
-  return signMeetingAct(request, meeting, 'administrator', {
+  return signMeetingAct(visit, 'administrator', {
     shown,
     plan: (fresh) => ({
       ...planWording(fresh, wording, reason),
       acts: planReplacements(fresh, reason).flatMap(({ acts = [] }) => acts),
     }),
     act: WORDING,
-    onSigned: (motion, plan, session) => signAsRegistrar(request, motion, plan, session),
+    onSigned: (motion, plan, session) => signAsRegistrar(visit, motion, plan, session),
     path: 'motion',
     form,
   })
@@ -196,16 +195,16 @@ function planReplacements(meeting: Meeting, reason: string): MotionPlan[] {
 
 /** A chair who is also a registrar signs the drafted motion, and signs the cancellation of the earlier one. */
 async function signAsRegistrar(
-  request: DeskPageRequest,
+  visit: MeetingVisit,
   motion: MeetingMotion,
   plan: ApprovedPlan<WordingPlan>,
   session: SigningSession,
 ): Promise<void> {
   const { content } = plan
   const meeting = meetingOf(plan.meeting)
-  const { registrar: key } = await meetingKeys(request, meeting)
+  const key = visit.keys.registrar
   if (key === undefined) return
-  const roll = await loadMotionRoll(request, meeting, motion)
+  const roll = await loadMotionRoll(visit, meeting, motion)
   const acts = planReplacements(meeting, content.reason)
   if (roll !== undefined) acts.push(planMotion(meeting, motion, 'sign', content.reason, roll))
   // These acts follow from the approved wording alone.

@@ -24,7 +24,7 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { orFail } from '../../base/error.ts'
+import { orFail, toError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { readDraft } from '../../importing/drafts/draft-file.ts'
 import { checkQuorum } from '../../importing/drafts/eligible.ts'
@@ -45,7 +45,8 @@ const FILE = z.strictObject({
 /** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
 export function planMeeting(json: unknown, around: PlanContext): PublicationPlan {
   const parsed = FILE.safeParse(json)
-  if (!parsed.success) throw new Refusal('draft-invalid', describeIssue(parsed.error), 'meeting-fields')
+  if (!parsed.success)
+    throw toError({ code: 'draft-invalid', detail: describeIssue(parsed.error) }).withRemedy('meeting-fields')
 
   const { motions, leastVoters, ...fields } = parsed.data
   const { name, countEveryBallot } = fields as typeof fields & { readonly countEveryBallot?: unknown }

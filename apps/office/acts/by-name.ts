@@ -44,7 +44,6 @@ import {
   groupForActs,
   hasPapers,
   readGroupForActs,
-  selectedRecords,
   type WithdrawableCandidate,
 } from './requests/subjects.ts'
 import {
@@ -133,7 +132,7 @@ export async function planNamedDeclaration(
   { reason, lot = [], leaveTie: leavesTies, acceptDifference: acceptsDifference }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
   const group = await readJoint(client, await fetchModel(client, id))
-  requireCurrent(selectedRecords(group))
+  requireCurrent(group.selected)
   const plan = planDeclaration(group, key, {
     lots: lotsFrom(group, lot),
     lotNames: lot,
@@ -252,9 +251,9 @@ export async function planNamedSuccession(
   const { client, genesis, key } = session
   const decisions = await readDecisions(session)
 
-  const records = currentRecords(await readGroupForActs(client, id))
-  requireCurrentFor('succeed', records)
-  const seats = vacanciesOf(records, decisions).map((vacancy) => ({
+  const { members } = await readGroupForActs(client, id)
+  requireCurrentFor('succeed', members)
+  const seats = vacanciesOf(members, decisions).map((vacancy) => ({
     ...vacancy,
     name: nameOf(genesis, vacancy.office, vacancy.leaving),
     publicKey: vacancy.leaving,
@@ -265,7 +264,7 @@ export async function planNamedSuccession(
   if (successors.length === 0) throw noSuccessorRefusal(seat, genesis)
 
   const joining = chooseParty(successors, options.joining, 'joining').publicKey
-  return planSuccession(records, { office, leaving, joining }, decisions, key, options)
+  return planSuccession(members, { office, leaving, joining }, decisions, key, options)
 }
 
 /** Returns the only party that fits a name or the beginning of a key. */

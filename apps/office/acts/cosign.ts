@@ -4,11 +4,11 @@ import { type GroupModel, modelOf } from '../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
 import { canResultBeVoided, hasUncertainBallots } from '../../../core/ledger/paper/uncertain.ts'
 import { isDeclarationAcceptingDifference } from '../../../core/ledger/record/requests-ssz.ts'
-import type { ElectionRecord, WholeAct } from '../../../core/ledger/types.ts'
+import type { WholeAct } from '../../../core/ledger/types.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { withReadTotals } from '../network/queries/hidden-totals.ts'
-import { recordsIn } from '../network/queries/records.ts'
+import { recordsIn, toRecord } from '../network/queries/records.ts'
 import { isChange } from '../network/queries/request-status.ts'
 import type { SigningKey } from '../network/session.ts'
 import { contestsOf, type DeclaredContest } from './declaration/contests.ts'
@@ -22,7 +22,6 @@ import {
   type ReleasePlan,
   withReleaseChecks,
 } from './release/release.ts'
-import { asMember } from './requests/faults.ts'
 import {
   type AnyPlan,
   changePlan,
@@ -71,7 +70,7 @@ export function planSignature(
       signer.publicKey,
       act.totals,
       now,
-      options.group ? recordsIn(options.group.map(asMember)) : current,
+      options.group ? options.group.map(toRecord) : current,
     )
     const action = say.totals.sign({ ballots: act.totals.ballots })
     const view = {
@@ -90,9 +89,11 @@ export function planSignature(
   ])
   const { addsUp } = modelOf(group)
   // The declaration itself accepts the ballots of revoked codes.
-  const needsAcceptance = (record: ElectionRecord): boolean => addsUp || hasUncertainBallots(record)
-  const accepted = parts.flatMap(({ record, request }) =>
-    isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
+  const accepted = recordsIn(
+    parts.filter(
+      ({ record, request }) =>
+        isDeclarationAcceptingDifference(request.change) || !(addsUp || hasUncertainBallots(record)),
+    ),
   )
 
   const declared = addsUp ? group : narrowGroup(group, recordsIn(parts))

@@ -1,6 +1,6 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
 
-import { type Member, memberFor } from '../../../client/group/member.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import type { GroupModel } from '../../../client/group/model.ts'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { groupBy } from '../../../core/base/collections.ts'
@@ -20,16 +20,15 @@ import {
 } from '../../../core/ledger/state/offices.ts'
 import type { ElectionOffice, ElectionRecord, Party, SuccessionAct } from '../../../core/ledger/types.ts'
 import { say, textOf } from '../base/diagnostics/message.ts'
-import type { Problem } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { PROMPT_REQUEST_MS } from '../base/limits.ts'
 import { includesBytes } from '../base/lists.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { nameOf } from '../network/party-names.ts'
-import { draftNames, recordsIn } from '../network/queries/records.ts'
+import { draftNames, type MemberOrRecord, recordsIn, toRecord } from '../network/queries/records.ts'
 import { requireCurrentFor, versionIn } from '../network/require-version.ts'
 import type { Asker, Scope } from './offer.ts'
-import { asMember, type Fault, rejectionError, requireSeat } from './requests/faults.ts'
+import { type Fault, rejectionError, requireSeat } from './requests/faults.ts'
 import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
 import { checkedReason, newRequest, planRequests, type RequestSigner } from './requests/requests.ts'
 import { isOfMeeting } from './requests/subjects.ts'
@@ -74,10 +73,10 @@ export async function readDecisions({
 
 /** Lists the vacant seats of these elections. */
 export function vacanciesOf(
-  vote: readonly (ElectionRecord | Member)[],
+  vote: readonly MemberOrRecord[],
   decisions: ValidatorDecisions,
 ): readonly VacantSeat[] {
-  const elections = recordsIn(vote.map(asMember))
+  const elections = vote.map(toRecord)
   const seats = elections.flatMap((record) =>
     OFFICES.filter((office) => needsOfficer(record, office, elections, decisions)).flatMap((office) =>
       listOfficeSeatHolders(record, office)
@@ -109,7 +108,7 @@ export function checkSuccession(
   { members }: GroupModel,
   { administrator, registrar, decisions, genesis }: Asker,
 ): SuccessionScope {
-  requireCurrentFor('succeed', recordsIn(members))
+  requireCurrentFor('succeed', members)
   const vacant = decisions ? vacanciesOf(members, decisions) : []
   if (vacant.length === 0) throw new Refusal('change-invalid', say.changeError.noneVacant)
 
@@ -181,14 +180,14 @@ function findFault(
  * administrator signs for those in which no registrar remains, and registrars sign for the others.
  */
 export function planSuccession(
-  vote: readonly (ElectionRecord | Member)[],
+  vote: readonly MemberOrRecord[],
   { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
   decisions: ValidatorDecisions,
   signer: RequestSigner,
   { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): SuccessionPlan {
   const change = { kind: 'succeed', office, leaving, joining } as const
-  const elections = recordsIn(vote.map(asMember))
+  const elections = vote.map(toRecord)
   const seated = elections.filter((record) => includesBytes(listOfficeSeatHolders(record, office), leaving))
   const records = seated.filter((record) => needsOfficer(record, office, elections, decisions))
   if (records.length === 0) throw rejectionError(elections[0]!, { code: 'noVacancy', values: { office } })
@@ -209,22 +208,20 @@ export function planSuccession(
     ? newRequest(wishes, reason === undefined ? '' : checkedReason(reason), now + PROMPT_REQUEST_MS)
     : planRequests(wishes, reason, signer, now)
   const why = isAdministrator ? 'its own registrars must sign' : textOf(say.fault.noRegistrar)
-  const plan: SuccessionPlan = {
-    ...changePlan(
-      requests.map((request) => ({ ...request, vacant: findVacantSeats(request.record, decisions) })),
-    ),
-    office: isAdministrator ? 'administrator' : 'registrar',
-    view: viewSuccession,
-    leftOut: without(records, signed).map((record) => ({ record, why })),
-  }
-
   const dropsRoll = (record: ElectionRecord): boolean =>
     office === 'registrar' &&
     isDraft(record) &&
     isNamedCodeMaker(record, leaving) &&
     record.roll === undefined
-  const makerLeaves: Problem = { code: 'maker-leaves', message: say.maker.leaves }
-  return signed.some(dropsRoll) ? { ...plan, problems: [...plan.problems, makerLeaves] } : plan
+  return {
+    ...changePlan(
+      requests.map((request) => ({ ...request, vacant: findVacantSeats(request.record, decisions) })),
+    ),
+    office: isAdministrator ? 'administrator' : 'registrar',
+    problems: signed.some(dropsRoll) ? [{ code: 'maker-leaves', message: say.maker.leaves }] : [],
+    view: viewSuccession,
+    leftOut: without(records, signed).map((record) => ({ record, why })),
+  }
 }
 
 export function viewSuccession({ genesis }: Viewer, { office, requests, leftOut }: AnyPlan): Partial<View> {

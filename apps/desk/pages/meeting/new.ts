@@ -27,7 +27,6 @@ import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { loadAcceptedList, offerList } from '../../model/voters/list.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
 import { loadFormFiles } from '../../store/draft-files.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { heldKey } from '../../store/keys.ts'
 import { copyLetters } from '../../store/letters.ts'
 import { loadOwnOrganiser, organiserFile } from '../../store/profile.ts'
@@ -77,20 +76,13 @@ export const newMeetingPage: DeskPage = {
   submit,
 }
 
-const NUMBERS = [
-  { name: 'motions', min: 1, max: MAX_SERIES },
-  { name: 'leastVoters', min: MIN_EARLY_VOTERS, max: MAX_VOTERS },
-  { name: 'spares', min: 0, max: MAX_SPARES },
-  { name: 'weightScale', min: 1, max: MAX_WEIGHT_SCALE },
-] as const
-
-/** The values of empty fields. */
-const USUAL = {
-  motions: USUAL_MOTIONS,
-  leastVoters: MIN_EARLY_VOTERS,
-  spares: DEFAULT_TERMS.spares,
-  weightScale: 1,
-}
+/** The form's numbers. `usual` is the value of an empty field. */
+const NUMBERS = {
+  motions: { min: 1, max: MAX_SERIES, usual: USUAL_MOTIONS },
+  leastVoters: { min: MIN_EARLY_VOTERS, max: MAX_VOTERS, usual: MIN_EARLY_VOTERS },
+  spares: { min: 0, max: MAX_SPARES, usual: DEFAULT_TERMS.spares },
+  weightScale: { min: 1, max: MAX_WEIGHT_SCALE, usual: 1 },
+} as const
 
 /** The fields that neither the draft nor the review keeps. */
 const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_FIELD]
@@ -98,9 +90,6 @@ const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_F
 function typedIn(form: SubmittedForm): Record<string, string> {
   return pickFields(form, without(form.names, UNKEPT))
 }
-
-const draftFolder = ({ folder }: DeskPageRequest, form: SubmittedForm): ElectionFolder =>
-  new ElectionFolder(folder, form.text('election'))
 
 /** Returns a published meeting as the fields of the form, without its times; undefined if it is unknown. */
 async function fetchMeetingFields(
@@ -116,7 +105,7 @@ async function fetchMeetingFields(
     name: series.name,
     motions: `${series.motions}`,
     leastVoters: `${provisions.closing?.leastVoters ?? MIN_EARLY_VOTERS}`,
-    spares: provisions.spares === USUAL.spares ? '' : `${provisions.spares ?? 0}`,
+    spares: provisions.spares === NUMBERS.spares.usual ? '' : `${provisions.spares ?? 0}`,
     weightScale: `${rules?.weightScale ?? ''}`,
     oneBallot: provisions.oneBallot ? 'yes' : '',
   }
@@ -141,7 +130,7 @@ async function drawMeetingForm(
   const files = await loadFormFiles({ organiser }, request.folder.path)
   const uuid = form.text('election')
   const from = form.text('from')
-  const { voters } = isUuid(uuid) ? await draftFolder(request, form).progress.read() : {}
+  const { voters } = isUuid(uuid) ? await folderOf(request, uuid).progress.read() : {}
   const spares = { name: 'spares', label: texts.provisions.spares.label, hint: t.sparesHint, ...COUNT }
   const scale = form.text('weightScale')
 
@@ -155,7 +144,7 @@ async function drawMeetingForm(
     ),
     remark(texts.draft.ownClocks({ zone: formatOf(texts).zone(machineTimeZone()) })),
     (['motions', 'leastVoters'] as const).map((name) =>
-      field({ name, ...labels[name], value: form.text(name) || `${USUAL[name]}`, ...COUNT }, errors),
+      field({ name, ...labels[name], value: form.text(name) || `${NUMBERS[name].usual}`, ...COUNT }, errors),
     ),
     checkbox('oneBallot', texts.provisions.options.oneBallot, form.isYes('oneBallot')),
     heading(texts.voters.title),
@@ -176,7 +165,7 @@ async function drawMeetingForm(
 }
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
-  const folder = draftFolder(request, form)
+  const folder = folderOf(request, form.text('election'))
   const election = { folder, progress: await folder.progress.read() }
   const offered = await storeUploadedList(request, election, 'voters', form)
   if (offered) await offerList(election, offered)
@@ -191,7 +180,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 /** Shows the form's mistakes, or else the list that waits for the clerk, or else the review. */
 async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
-  const folder = draftFolder(request, form)
+  const folder = folderOf(request, form.text('election'))
   const progress = await folder.progress.read()
   const { voters = [] } = (await loadAcceptedList(folder, progress)) ?? {}
 
@@ -210,8 +199,8 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
   // As in an election, this desk's registrar makes the codes.
   const registrars = await loadPrinters(request, draft)
   if (registrars.options.length > 1 && registrars.chosen !== '') file.maker = registrars.chosen
-  for (const { name, min, max } of NUMBERS) {
-    const number = wholeIn(form.text(name) || USUAL[name]) ?? -1
+  for (const [name, { min, max, usual }] of Object.entries(NUMBERS)) {
+    const number = wholeIn(form.text(name) || usual) ?? -1
     if (number < min || number > max) errors[name] = texts.numberRange({ min, max })
     else file[name] = number
   }
@@ -273,7 +262,7 @@ async function finishDraft(request: DeskPageRequest, form: SubmittedForm, roster
   const from = form.text('from')
   if (isUuid(from)) await copyLetters([folderOf(request, from)], published)
 
-  const folder = draftFolder(request, form)
+  const folder = folderOf(request, form.text('election'))
   if ((await folder.draft.read()).meeting === undefined) return
   await copyVoters(folder, published)
   await deleteDraft(request.folder, folder, [])

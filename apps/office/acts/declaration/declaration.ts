@@ -209,27 +209,24 @@ export function declarationProblems(
   contests: readonly DeclaredContest[],
   { castMail, now = Date.now() }: DeclarationInput,
 ): readonly Problem[] {
-  const problems = contests.flatMap(({ election, records, decision, ties, isUncertain }) => {
-    const name = oneLine(records[0]!.draft.name)
-    const facts = {
-      withheld: decision.questions.some(({ verdict }) => verdict.status === 'withheld'),
-      difference: isUncertain && decision.uncertain?.isAccepted,
-      tie: ties.length > 0,
-      totals: waitingActs(records, now).some(({ request }) => request.change.kind === 'totals'),
-    }
-
-    return (['withheld', 'difference', 'tie', 'totals'] as const)
-      .filter((fact) => facts[fact])
-      .map(
-        (fact): Problem => ({
-          code: `declares-${fact}`,
-          field: [election],
-          message: (t) => t.ending[fact]({ names: quotedList(t, [name]) }),
-          shared: { name, message: (names) => say.ending[fact]({ names }) },
-        }),
-      )
+  const problems = contests.flatMap(({ election, members, decision, ties, isUncertain }) => {
+    const name = oneLine(members[0]!.title)
+    const facts = compact([
+      decision.questions.some(({ verdict }) => verdict.status === 'withheld') && 'withheld',
+      isUncertain && decision.uncertain?.isAccepted && 'difference',
+      ties.length > 0 && 'tie',
+      waitingActs(members, now).some(({ request }) => request.change.kind === 'totals') && 'totals',
+    ] as const)
+    return facts.map(
+      (fact): Problem => ({
+        code: `declares-${fact}`,
+        field: [election],
+        message: (t) => t.ending[fact]({ names: quotedList(t, [name]) }),
+        shared: { name, message: (names) => say.ending[fact]({ names }) },
+      }),
+    )
   })
-  return castMail ? [...problems, castMail] : problems
+  return compact([...problems, castMail])
 }
 
 /** Whether these sealed ballots are opened already, so that only the paper totals must be signed again. */

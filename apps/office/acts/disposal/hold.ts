@@ -12,11 +12,10 @@ import type { ElectionRecord, HolderOffice } from '../../../../core/ledger/types
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { fetchWholeModel } from '../../network/queries/members.ts'
-import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { type MemberOrRecord, toRecord, uuidsOf } from '../../network/queries/records.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { ActPlan } from '../plan.ts'
-import { asMember } from '../requests/faults.ts'
 import { checkedReason, type RequestSigner } from '../requests/requests.ts'
 import type { Act } from '../view.ts'
 import { englishLines } from '../view-lines.ts'
@@ -52,12 +51,12 @@ export interface HoldReport {
 
 /** The signer needs its office in only one election of the vote. */
 export function planHold(
-  vote: readonly (ElectionRecord | Member)[],
+  vote: readonly MemberOrRecord[],
   { publicKey }: RequestSigner,
   { office, isLifting, reason }: HoldInput,
 ): HoldPlan {
   const t = say.disposal.refused
-  const kept = recordsIn(vote.map(asMember)).filter((record) => !isDisposed(record))
+  const kept = vote.map(toRecord).filter((record) => !isDisposed(record))
   if (kept.length === 0) throw new Refusal('disposed', t.disposed)
   const own = kept.filter((record) => mayHold(memberFor(record), office, publicKey))
   if (own.length === 0) throw new Refusal(`unknown-${office}`, t.notYours)

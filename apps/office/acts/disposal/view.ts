@@ -1,6 +1,6 @@
 /** Shows what a disposal deletes and keeps, and how a vote's disposal and holds stand. */
 
-import { type Member, memberFor } from '../../../../client/group/member.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import type { CertifiedGenesis } from '../../../../client/types.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, sumOf } from '../../../../core/base/collections.ts'
@@ -17,13 +17,12 @@ import type {
 import { say } from '../../base/diagnostics/message.ts'
 import { fieldTime } from '../../base/format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'
-import { draftNames, recordsIn } from '../../network/queries/records.ts'
+import { draftNames, type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import type { AnyRequested } from '../../network/queries/request-status.ts'
 import { timeWriter } from '../draft/terms.ts'
-import { asMember } from '../requests/faults.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer, zoneOfElection } from '../view.ts'
 
-type Vote = readonly (ElectionRecord | Member)[]
+type Vote = readonly MemberOrRecord[]
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 
 const DAY_MS = 86_400_000
@@ -95,12 +94,12 @@ export function viewSignatures(signatures: readonly DisposalSignature[], genesis
 
 /** Returns the holds that stand in any of these elections, each holder's once. */
 export function listHolds(vote: Vote): readonly DisposalHold[] {
-  return oncePerKey(recordsIn(vote.map(asMember)).flatMap(standingHoldsOf), ({ holder }) => holder)
+  return oncePerKey(vote.map(toRecord).flatMap(standingHoldsOf), ({ holder }) => holder)
 }
 
 /** Returns the disposal that is scheduled or done, with the signers of all these elections. */
 function findSchedule(vote: Vote) {
-  const records = recordsIn(vote.map(asMember))
+  const records = vote.map(toRecord)
   const { scheduled, doneAt } = records.find(({ disposal }) => disposal?.scheduled)?.disposal ?? {}
   const signatures = records.flatMap(({ disposal }) => disposal?.scheduled?.signatures ?? [])
   return (
@@ -114,7 +113,7 @@ export function viewDisposalState(vote: Vote, genesis: Names & Pick<CertifiedGen
   const sayTime =
     (ms: number): Exclude<Text, string> =>
     (_, locale) =>
-      timeWriter(asMember(vote[0]!).record, locale)(ms)
+      timeWriter(toRecord(vote[0]!), locale)(ms)
   const holds = listHolds(vote).map(
     ({ office, holder, time, reason }): Part =>
       (texts, locale) =>

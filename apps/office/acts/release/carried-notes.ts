@@ -19,12 +19,11 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { loadLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
-import { recordsIn } from '../../network/queries/records.ts'
+import { type MemberOrRecord, recordsIn, toRecord } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { hasAdditions } from '../../register/codes/changes/added.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
-import { asMember } from '../requests/faults.ts'
 import { fetchRollExchanges } from '../strike/strike-keys.ts'
 
 interface Carried {
@@ -118,11 +117,11 @@ export function mayHaveRejoined(copy: ElectionRecord): boolean {
 /** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */
 export async function fetchUncarried<V extends Carried>(
   client: Client,
-  election: ElectionRecord | Member,
+  election: MemberOrRecord,
   voters: readonly V[],
 ): Promise<readonly V[]> {
   if (voters.length === 0) return []
-  const copy = asMember(election).record
+  const copy = toRecord(election)
 
   const kind = (await fetchRollExchanges(client, copy)).length > 0 ? 'tickets' : 'credentials'
   const settled = [await struckKeys(client, copy.draft.uuid), await takenBackKeys(client, copy)]

@@ -23,7 +23,7 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { type MemberOrRecord, recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { hasSigned, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
 import { hasSealedBallots } from '../../network/queries/sealed-totals.ts'
 import { requireCurrent } from '../../network/require-version.ts'
@@ -69,7 +69,7 @@ export interface Registers<Voter = unknown> {
 /** What the checks need beside the released elections. {@link loadReleaseFacts} returns it. */
 export interface ReleaseFacts<Voter = unknown> {
   /** All elections of the poll, series or meeting. */
-  readonly group: readonly (ElectionRecord | Member)[]
+  readonly group: readonly MemberOrRecord[]
   readonly originals: readonly Member[]
   /** For each copy that was compared with its original by person, the voters who lack their strike. */
   readonly uncarried: ReadonlyMap<string, readonly Voter[]>
@@ -190,7 +190,7 @@ function checkReleases(
  * requests if all counts are released or have begun. Fails if none can be released.
  */
 export function planRelease(
-  elections: readonly (ElectionRecord | Member)[],
+  elections: readonly MemberOrRecord[],
   signer: RequestSigner,
   options: ReleaseOptions = {},
 ): ReleasePlan {

@@ -9,7 +9,7 @@ import { latestCountStartOf, provisionsOf } from '../../../../core/ledger/record
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine, pairs } from '../../base/format/text.ts'
-import { recordsIn } from '../../network/queries/records.ts'
+import { type MemberOrRecord, recordsIn, toRecord } from '../../network/queries/records.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
 import { asMember } from '../requests/faults.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
@@ -46,10 +46,10 @@ export function viewOpening(): Partial<View> {
 
 /** Draws the figures of the `released` papers. The others keep their rows. Paper totals show once they are agreed. */
 export function listChecks(
-  elections: readonly (ElectionRecord | Member)[],
-  group: readonly (ElectionRecord | Member)[] = [],
+  elections: readonly MemberOrRecord[],
+  group: readonly MemberOrRecord[] = [],
 ): Part {
-  const released = recordsIn(elections.map(asMember))
+  const released = elections.map(toRecord)
   const all = (group.length > 0 ? group : elections).map(asMember)
   return (t, anyZone) => {
     const locale = inZoneOf(all[0]!, anyZone)

@@ -19,11 +19,10 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import type { MadeChange } from '../../../../core/ledger/types/changes.ts'
 import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { quotedList, say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { canHaveResult, recordsIn } from '../../network/queries/records.ts'
+import { canHaveResult, type MemberOrRecord, recordsIn } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { type Asker, offerOf, type Scope } from '../offer.ts'
 import {
@@ -100,7 +99,7 @@ export function checkChange(act: ChangeAct, group: GroupModel, asker: Asker): Ch
   const kind = CHANGE_KINDS[act]
   const affected = affectedBy(kind, group, asker.now)
   const { record, isVotedOn } = affected[0]!
-  requireCurrent(recordsIn(affected))
+  requireCurrent(affected)
   if (!isVotedOn && (act === 'close' || act === 'correct')) throw rejectionError(record, { code: 'byMotion' })
   if (act === 'correct') {
     if (group.addsUp) throw rejectionError(record, { code: 'sharedBallot' })
@@ -258,13 +257,13 @@ function checkWishes(
  * cannot take it. The plan has no requests if the change is made already.
  */
 export function planChange(
-  elections: readonly (ElectionRecord | Member)[],
+  elections: readonly MemberOrRecord[],
   intent: ChangeIntent,
   reason: string | undefined,
   signer: RequestSigner,
 ): ChangePlan {
   const members = elections.map(asMember)
-  requireCurrent(recordsIn(members))
+  requireCurrent(members)
 
   const wishes = wishesOf(members, intent)
   const wanted = wishes.filter((wish) => findFulfilment(wish) === undefined)
@@ -291,7 +290,7 @@ function findFulfilment({ record, change }: ProposedChange): MadeChange | undefi
 
 /** Plans the administrator's withdrawal of those drafts that have not ended. */
 export function planDraftWithdrawal(
-  drafts: readonly (ElectionRecord | Member)[],
+  drafts: readonly MemberOrRecord[],
   reason: string,
   { publicKey }: RequestSigner,
 ): ChangePlan {
@@ -328,10 +327,7 @@ export function reopenableAmong(members: readonly Member[], now: number): readon
 }
 
 /** Says which reopenings the first agreed paper totals of a group would rule out. */
-export function reopeningProblems(
-  elections: readonly (ElectionRecord | Member)[],
-  now: number,
-): readonly Problem[] {
+export function reopeningProblems(elections: readonly MemberOrRecord[], now: number): readonly Problem[] {
   const names = reopenableAmong(elections.map(asMember), now).map(({ title }) => oneLine(title))
   if (names.length === 0) return []
   return [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ names: quotedList(t, names) }) }]

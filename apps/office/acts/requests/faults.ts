@@ -9,6 +9,7 @@ import { say, type TranslatableMessage, textOf } from '../../base/diagnostics/me
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Remedy } from '../../base/diagnostics/remedy.ts'
 import { oneLine } from '../../base/format/text.ts'
+import type { MemberOrRecord } from '../../network/queries/records.ts'
 
 /** A reason as data. Each `ActFault` of the ledger is one, so the compiler finds any that lacks its message. */
 export interface Fault {
@@ -75,12 +76,12 @@ export function requireSeat(
 }
 
 /** Names an election. The uuid comes first, so no name can pose as it. */
-export function electionName(election: ElectionRecord | Member): string {
+export function electionName(election: MemberOrRecord): string {
   const { uuid, title } = asMember(election)
   return `${uuid} "${oneLine(title)}"`
 }
 
 /** Lets a rule serve screens, which hold members, and plans, which hold records. */
-export function asMember(election: ElectionRecord | Member): Member {
+export function asMember(election: MemberOrRecord): Member {
   return 'record' in election ? election : memberFor(election)
 }

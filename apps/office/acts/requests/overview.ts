@@ -18,18 +18,17 @@ import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
 import { type OverviewPaper, overviewRows } from '../../../../client/verdict/overview.ts'
 import type { WholeAct } from '../../../../core/ledger/types/requests.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
+import { type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import { type AnyStatus, outcomeOf } from '../../network/queries/request-status.ts'
 import type { ViewLocale } from '../view.ts'
-import { asMember } from './faults.ts'
 
 /** Describes an election in any status. Pass `figures` if a recount may have found a fault in them. */
 export function overviewPaper(
-  election: ElectionRecord | Member,
+  election: MemberOrRecord,
   changes: ChangeLocale,
   figures?: ElectionFigures,
 ): OverviewPaper {
-  const { record } = asMember(election)
+  const record = toRecord(election)
   const decision = hasTurnout(record) ? decide(figures ?? recordFigures(record)) : undefined
   return { name: record.draft.name, state: stateText(record, changes), decision }
 }

@@ -7,7 +7,7 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { includesBytes } from '../../base/lists.ts'
-import { uuidsOf } from '../../network/queries/records.ts'
+import { type MemberOrRecord, uuidsOf } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
@@ -30,7 +30,7 @@ export function signedRollOf(member: Member, { publicKey }: RequestSigner): Uint
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
 export function planRollRetraction(
-  elections: readonly (ElectionRecord | Member)[],
+  elections: readonly MemberOrRecord[],
   signer: RequestSigner,
 ): RollRetractionPlan {
   const candidates = elections.map(asMember)

@@ -15,9 +15,9 @@ import { seriesIdIn } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, hasResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, PlanChange, Withdrawal } from '../../../../core/ledger/types.ts'
 import { namesOn } from '../../importing/drafts/labels.ts'
-import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { type MemberOrRecord, recordsIn, toRecord, uuidsOf } from '../../network/queries/records.ts'
 import { isVerdictUncertain } from '../../network/queries/uncertain-verdict.ts'
-import { asMember, rejectionError } from './faults.ts'
+import { rejectionError } from './faults.ts'
 import type { ProposedChange } from './requests.ts'
 
 /** Returns a group as acts see it. A selected election without a place, such as a copy without a roll, is alone. */
@@ -56,8 +56,8 @@ export function withoutRoster<M extends Member>(members: readonly M[]): readonly
 }
 
 /** Whether an election has no result yet, and registrars can still cancel it. */
-export function isChangeable(election: ElectionRecord | Member, now: number): boolean {
-  const { record } = asMember(election)
+export function isChangeable(election: MemberOrRecord, now: number): boolean {
+  const record = toRecord(election)
   return !hasResult(record) && findChangeFault(record, { kind: 'cancel' }, now) === undefined
 }
 

@@ -511,7 +511,7 @@ describe('a seat whose key the validators have replaced', () => {
       assert.deepEqual(await duePages(browser, election), ['successor'])
       const seat = ['registrar', ...['registrar 1', 'registrar 3'].map((name) => toHex(keyOf(name)))].join()
       const preview = await browser.send('successor', { election, seat })
-      assertShows(preview, texts.successor.standIn)
+      assertShows(preview, officeTexts.successor.standIn)
       await browser.sign(preview)
       assert.deepEqual(registrarsOf(recordOf(chain, election)), [keyOf('registrar 3')])
     }))

@@ -349,7 +349,7 @@ describe('a meeting at the desk', () => {
       for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
       await takeSeat(scene)
       replaceCode()
-      assertLacks(await sees(texts.errors['motion-outdated']), 'value="open"')
+      assertLacks(await sees(officeTexts.motionError.outdated()), 'value="open"')
       const fields = {
         election: roster,
         number: '2',

@@ -73,7 +73,7 @@ describe('the architecture', () => {
   })
 
   it('lets at most 25 files of the apps ask for the kind of a group', () => {
-    const planted = ["if (group.kind === 'poll') return", 'const papers = members.filter(isRoster)']
+    const planted = ["const isOne = group.kind === 'poll'", 'const papers = members.filter(isRoster)']
     assert.equal(findKindAskers(planted.map((text) => aSourceFile('apps/a.ts', text))).length, planted.length)
     const asking = findKindAskers(PRODUCT)
     assert.ok(asking.length <= 25, `read a rule of the model in place of the kind:\n${asking.join('\n')}`)

@@ -1,6 +1,7 @@
 /** Draws the graphs of a node's history with uPlot. Each has a caption that says the same in words. */
 import uPlot from 'uplot'
-import { element } from '../parts/element.ts'
+import { indexesWhere } from '../../../core/base/lists.ts'
+import { element, h2, styled } from '../parts/element.ts'
 import { GRAPHS, type Graph } from './series.ts'
 import { HOUR_MS, type NodeSnapshot } from './snapshot.ts'
 import { timeText } from './verdict.ts'
@@ -17,14 +18,19 @@ export interface Graphs {
 }
 
 export function createGraphs(): Graphs {
-  const heading = element('h2')
+  const heading = h2()
   const figures = GRAPHS.map(createFigure)
-  const grid = element(
-    'div',
-    { class: 'graphs' },
-    figures.map(({ figure }) => figure),
+
+  const section = element(
+    'section',
+    { hidden: true },
+    heading,
+    styled(
+      'div',
+      'graphs',
+      figures.map(({ figure }) => figure),
+    ),
   )
-  const section = element('section', { hidden: true }, heading, grid)
 
   const draw: Graphs['draw'] = (snapshot, isCurrent) => {
     if (snapshot === undefined) return
@@ -42,8 +48,8 @@ export function createGraphs(): Graphs {
 }
 
 function createFigure(graph: Graph): { readonly figure: HTMLElement; draw(snapshot: NodeSnapshot): void } {
-  const caption = element('span', { class: 'quiet' })
-  const pointed = element('span', { class: 'pointed' })
+  const caption = styled('span', 'quiet')
+  const pointed = styled('span', 'pointed')
   const area = element('div', { class: 'plot', 'aria-hidden': 'true' }, pointed)
   const figure = element(
     'figure',
@@ -119,5 +125,5 @@ function buildPlotOptions({ lines, format, minTop }: Graph, pointed: HTMLElement
 /** Returns the indexes of values without a neighbour. They make no line, as with the rare blocks of a rest. */
 function findLonePoints({ data }: uPlot, series: number): number[] {
   const values = Array.from(data[series] ?? [], (value) => typeof value === 'number')
-  return values.flatMap((isThere, i) => (isThere && !values[i - 1] && !values[i + 1] ? [i] : []))
+  return indexesWhere(values, (isThere, i) => isThere && !values[i - 1] && !values[i + 1])
 }

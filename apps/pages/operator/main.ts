@@ -2,9 +2,9 @@
  * The operator's dashboard. It asks its node for `/status` and `/history` again and again, and changes nothing.
  * Without a recent answer it shows no status, and presents the graphs as the past.
  */
-import { element, inOrder, paragraph } from '../parts/element.ts'
+import { div, type ElementChild, element, inOrder, paragraph, present, styled } from '../parts/element.ts'
 import { createGraphs } from './graphs.ts'
-import { fetchSnapshot, type NodeSnapshot } from './snapshot.ts'
+import { fetchSnapshot, type NodeSnapshot, type NodeStatus } from './snapshot.ts'
 import { drawFacts, drawMembers, drawTasks } from './status.ts'
 import { ASKING, drawVerdict, judgeNoAnswer, type Verdict, verdictOf } from './verdict.ts'
 
@@ -14,25 +14,25 @@ const POLL_MS = 2000
 const CURRENT_MS = 3 * POLL_MS
 
 const subject = paragraph('psephos')
-const summary = element('div')
-const members = element('div')
+const summary = div()
+const members = div()
 const graphs = createGraphs()
 /** Screen readers announce a new verdict, but not each new figure. */
 const announcement = element('p', { class: 'heard', role: 'status' })
 
-/** Shows a verdict, and with a current snapshot also the node's status. */
-function show(verdict: Verdict, current?: NodeSnapshot): void {
-  const status = current?.status
+/** Shows a verdict, and the node's status if that is current. */
+function show(verdict: Verdict, status?: NodeStatus): void {
   if (status !== undefined)
     subject.textContent = inOrder(`${status.name}, ${status.role} in ${status.network}`)
   document.title = `${verdict.title} ${subject.textContent}`
   update(announcement, [new Text(verdict.title)])
-  update(summary, [drawVerdict(verdict), ...(status ? [drawFacts(status), ...drawTasks(status)] : [])])
-  update(members, status ? drawMembers(status) : [])
+  update(summary, [drawVerdict(verdict), status && [drawFacts(status), drawTasks(status)]])
+  update(members, status && drawMembers(status))
 }
 
 /** Changes only the nodes that differ, so that the focus and a selected command outlast an update. */
-function update(parent: Node, children: readonly Node[]): void {
+function update(parent: Node, content: ElementChild): void {
+  const children = present([content]) as Node[]
   const before = [...parent.childNodes]
   for (const [i, child] of children.entries()) {
     const old = before[i]
@@ -63,7 +63,7 @@ async function watch(): Promise<never> {
     try {
       last = await fetchSnapshot(last)
       isAnswering = true
-      show(verdictOf(last.status), last)
+      show(verdictOf(last.status), last.status)
     } catch (error) {
       isAnswering = false
       show(judgeNoAnswer(error, last?.receivedAt))
@@ -75,6 +75,6 @@ async function watch(): Promise<never> {
 
 document.body.append(
   element('header', {}, subject),
-  element('main', {}, summary, announcement, element('div', { class: 'columns' }, members, graphs.section)),
+  element('main', {}, summary, announcement, styled('div', 'columns', members, graphs.section)),
 )
 void watch()

@@ -14,6 +14,7 @@ import {
   quietLine,
   quietSpan,
   span,
+  styled,
   userText,
 } from '../parts/element.ts'
 import { table } from '../parts/table.ts'
@@ -51,36 +52,35 @@ export function drawFacts(status: NodeStatus): HTMLElement {
 
   const drawFact = ([name, value, note]: string[]): HTMLElement =>
     definition(name, element('b', {}, value), ' ', quietSpan(note))
-  return element('dl', { class: 'figures' }, facts.map(drawFact))
+  return styled('dl', 'figures', facts.map(drawFact))
 }
 
 /** Draws the tasks with their commands, the urgent ones first. */
-export function drawTasks({ tasks }: NodeStatus): readonly HTMLElement[] {
-  return (['now', 'soon'] as const).flatMap((urgency) => {
+export function drawTasks({ tasks }: NodeStatus): ElementChild {
+  return (['now', 'soon'] as const).map((urgency) => {
     const items = tasks
       .filter((task) => task.urgency === urgency)
       .map(({ text, command }) => li(inOrder(text), element('code', {}, command)))
-    if (items.length === 0) return []
-    return [h2(`To do ${urgency}`), element('ul', { class: 'rows tasks' }, items)]
+    return items.length > 0 && [h2(`To do ${urgency}`), styled('ul', 'rows tasks', items)]
   })
 }
 
 /** Draws the validators, those that are up last, and then the connected nodes that are no validators. */
-export function drawMembers(status: NodeStatus): readonly HTMLElement[] {
+export function drawMembers(status: NodeStatus): ElementChild {
   const validators = Object.keys(SIGNS)
     .flatMap((state) => status.validators.filter((validator) => validator.state === state))
     .map((validator) => drawValidatorCells(validator, status))
   const others = status.peers
     .filter(({ validator }) => validator === undefined)
     .map(({ id, addresses: [address], height, release }) => [
-      element('span', { class: 'exact' }, address ?? id),
-      height === undefined ? '' : countText(height),
+      styled('span', 'exact', address ?? id),
+      height !== undefined && countText(height),
       release,
     ])
 
   return [
     drawTable('Validators', ['Name', 'State', 'Last heard', 'Block', 'Release'], validators),
-    ...(others.length === 0 ? [] : [drawTable('Other peers', ['Address', 'Block', 'Release'], others)]),
+    others.length > 0 && drawTable('Other peers', ['Address', 'Block', 'Release'], others),
   ]
 }
 
@@ -94,18 +94,18 @@ function drawValidatorCells(
   const block = isSelf ? height : standsAt
 
   const details = span(
-    element('span', { class: 'state' }, drawSign(SIGNS[state]), state.replace('-', ' ')),
-    (validator.dialFailures ?? []).map(({ address, reason }) =>
-      quietLine(element('span', { class: 'exact' }, address), element('br'), reason),
+    styled('span', 'state', drawSign(SIGNS[state]), state.replace('-', ' ')),
+    validator.dialFailures?.map(({ address, reason }) =>
+      quietLine(styled('span', 'exact', address), element('br'), reason),
     ),
     contradiction && mistakeLine(`contradicted itself at block ${contradiction.height}`),
   )
 
   return [
-    element('span', { class: 'name' }, userText(name)),
+    styled('span', 'name', userText(name)),
     details,
-    element('span', { class: 'name' }, isSelf ? 'this node' : heard),
-    block === undefined ? '' : countText(block),
+    styled('span', 'name', isSelf ? 'this node' : heard),
+    block !== undefined && countText(block),
     release,
   ]
 }

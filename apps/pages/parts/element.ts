@@ -42,9 +42,18 @@ export function present(children: readonly ElementChild[]): (Node | string)[] {
   return flat.filter((child) => child !== undefined && child !== false) as (Node | string)[]
 }
 
-/** Returns a function that creates elements with this tag and these attributes. */
-function preset(tag: keyof HTMLElementTagNameMap, attributes?: ElementAttributes) {
-  return (...children: ElementChild[]): HTMLElement => element(tag, attributes, children)
+/** Creates an element whose only attribute is its class. */
+export function styled<K extends keyof HTMLElementTagNameMap>(
+  tag: K,
+  className: string | false | undefined,
+  ...children: readonly ElementChild[]
+): HTMLElementTagNameMap[K] {
+  return element(tag, { class: className }, children)
+}
+
+/** Returns a function that creates elements with this tag and class. */
+function preset(tag: keyof HTMLElementTagNameMap, className?: string) {
+  return (...children: ElementChild[]): HTMLElement => styled(tag, className, children)
 }
 
 export const div = preset('div')
@@ -54,19 +63,22 @@ export const h2 = preset('h2')
 export const h3 = preset('h3')
 export const legend = preset('legend')
 export const ul = preset('ul')
+export const factList = preset('dl', 'facts')
 export const li = preset('li')
 export const bold = preset('strong')
 export const paragraph = preset('p')
-export const lead = preset('p', { class: 'lead' })
-export const panel = preset('p', { class: 'panel' })
-export const quietSpan = preset('span', { class: 'quiet' })
-export const quietLine = preset('p', { class: 'quiet' })
-export const actionsLine = preset('p', { class: 'actions' })
-export const mistakeLine = preset('p', { class: 'mistake' })
-export const waitingLine = preset('p', { class: 'waiting' })
-export const waitingLead = preset('p', { class: 'waiting lead' })
+export const lead = preset('p', 'lead')
+export const panel = preset('p', 'panel')
+export const quietSpan = preset('span', 'quiet')
+export const quietLine = preset('p', 'quiet')
+export const actionsLine = preset('p', 'actions')
+export const mistakeLine = preset('p', 'mistake')
+export const waitingLine = preset('p', 'waiting')
+export const waitingLead = preset('p', 'waiting lead')
 /** Creates a paragraph for a code or an address, which people copy character by character. */
-export const exactLine = preset('p', { class: 'exact', dir: 'ltr', translate: 'no' })
+export function exactLine(text: string): HTMLElement {
+  return element('p', EXACT, text)
+}
 
 /** Creates a paragraph for each line. */
 export function paragraphs(lines: readonly string[]): HTMLElement[] {
@@ -88,8 +100,12 @@ export function definition(name: ElementChild, ...value: ElementChild[]): HTMLEl
 }
 
 /** Creates a section that is folded at first. */
-export function disclosure(summary: string, content: ElementChild): HTMLElement {
-  return element('details', {}, element('summary', {}, summary), content)
+export function disclosure(
+  summary: string,
+  content: ElementChild,
+  attributes?: ElementAttributes,
+): HTMLElement {
+  return element('details', attributes, element('summary', {}, summary), content)
 }
 
 /** The attributes of a button that looks like a link, and of one beside the main button. */
@@ -98,6 +114,9 @@ export const SECONDARY = { class: 'secondary' } as const
 
 /** The attributes of a text that keeps its own direction, and that the browser must not translate. */
 export const AS_WRITTEN = { dir: 'auto', translate: 'no' } as const
+
+/** The attributes of a text that people copy character by character. */
+export const EXACT = { class: 'exact', dir: 'ltr', translate: 'no' } as const
 
 interface UserTextOptions {
   /** Makes the content of the original and of its translation. */
@@ -116,7 +135,7 @@ export function userText(
   text: string,
   { draw = (plain) => [plain], tag = 'span', translations }: UserTextOptions = {},
 ): HTMLElement {
-  const original = element(tag, { dir: 'auto', translate: 'no' }, draw(inOrder(text)))
+  const original = element(tag, AS_WRITTEN, draw(inOrder(text)))
   const translation = translationOf(text, translations)
   if (translation === undefined) return original
 
@@ -163,7 +182,7 @@ export function form(act: () => unknown, ...children: readonly ElementChild[]): 
 
 function oneAtATime(act: () => unknown): () => void {
   let isBusy = false
-  const run = async (): Promise<void> => {
+  return async () => {
     if (isBusy) return
     isBusy = true
     try {
@@ -172,5 +191,4 @@ function oneAtATime(act: () => unknown): () => void {
       isBusy = false
     }
   }
-  return () => void run()
 }

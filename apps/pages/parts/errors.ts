@@ -7,7 +7,7 @@ import { joinSentences } from '../../../client/format/format.ts'
 import type { PsephosErrorCode } from '../../../client/pages.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
-import { disclosure, element, li, ul } from './element.ts'
+import { disclosure, EXACT, element, li, ul } from './element.ts'
 import { commonTexts } from './translation.ts'
 
 /** An error that the page itself throws. The error code selects the text that the voter sees. */
@@ -74,7 +74,7 @@ export function errorDetails(error: unknown): HTMLElement {
 
 /** Shows a message that is always in English. */
 export function englishLine(text: string): HTMLElement {
-  return element('p', { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' }, text)
+  return element('p', { lang: 'en', ...EXACT }, text)
 }
 
 /** An error message in a form, and the id of the field that the user must correct. */

@@ -6,6 +6,7 @@
  */
 import type { Election } from '../../../client/pages.ts'
 import type { SiteSettings } from '../../../client/site.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { LANGUAGES, type Language } from '../../locales/languages.ts'
 import {
   AS_WRITTEN,
@@ -16,6 +17,7 @@ import {
   paragraph,
   present,
   span,
+  styled,
   userText,
 } from './element.ts'
 import { arrangeNotices } from './notices.ts'
@@ -78,15 +80,9 @@ export function createFrame(
   const main = element('main', { id: 'main' })
   const status = element('p', { role: 'status', id: 'status', class: 'heard' })
   const footer = element('footer')
-  const practice = element('p', { class: 'practice' })
+  const practice = styled('p', 'practice')
   let isPractice = false
   let current: DrawScreen = () => ({ title: '', body: [] })
-
-  const choose = async (event: Event): Promise<void> => {
-    const list = event.target as HTMLSelectElement
-    await onLanguage(list.value as Language).catch(() => undefined)
-    redraw()
-  }
 
   let letterhead: PageLetterhead | undefined
   let election: Election | undefined
@@ -105,14 +101,12 @@ export function createFrame(
     document.documentElement.lang = tag
     document.documentElement.dir = LANGUAGES[tag].direction
 
-    const texts = commonTexts()
-    practice.textContent = texts.practice
+    practice.textContent = commonTexts().practice
     header.replaceChildren(
       ...present([
         letterhead?.logo,
         element('p', AS_WRITTEN, letterhead ? userText(letterhead.name) : site.office?.name),
-        Object.keys(LANGUAGES).length > 1 &&
-          drawLanguageList(texts.language, tag, (event) => void choose(event)),
+        drawLanguageList(tag, (next) => onLanguage(next).catch(ignoreError).then(redraw)),
       ]),
     )
     footer.replaceChildren(...present([drawHelp(site.office, election)]))
@@ -177,11 +171,12 @@ function focusOn(target: HTMLElement | null): void {
   target?.focus({ preventScroll: true })
 }
 
-function drawLanguageList(label: string, chosen: Language, onchange: (event: Event) => void): HTMLElement {
+function drawLanguageList(chosen: Language, choose: (language: Language) => unknown): HTMLElement {
   const options = Object.entries(LANGUAGES).map(([tag, { name }]) =>
     element('option', { value: tag, lang: tag, selected: tag === chosen }, name),
   )
-  return element('label', {}, span(label), element('select', { id: 'language', onchange }, options))
+  const list = element('select', { id: 'language', onchange: () => choose(list.value as Language) }, options)
+  return element('label', {}, span(commonTexts().language), list)
 }
 
 /** Says whom to call. Check numbers guard against a cheating page, so they need the number in the letter. */

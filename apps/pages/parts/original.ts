@@ -36,14 +36,9 @@ export function translationOf(
 ): { readonly language: string; readonly text: string } | undefined {
   const texts = Object.hasOwn(among, language) ? among[language] : undefined
   const translated = texts !== undefined && Object.hasOwn(texts, text) ? texts[text] : undefined
-  const isShown = translated !== undefined && translated !== text && translated.length <= maxLengthFor(text)
+  // A longer translation could push the original out of sight.
+  const maxLength = () =>
+    80 + 8 * text.replace(/[\s\p{C}\p{Default_Ignorable_Code_Point}\u2800]/gu, '').length
+  const isShown = translated !== undefined && translated !== text && translated.length <= maxLength()
   return isShown ? { language, text: translated } : undefined
-}
-
-/**
- * Returns the maximum length of a translation of `original`. A longer translation could push the original out
- * of sight.
- */
-function maxLengthFor(original: string): number {
-  return 80 + 8 * original.replace(/[\s\p{C}\p{Default_Ignorable_Code_Point}\u2800]/gu, '').length
 }

@@ -2,6 +2,8 @@
  * Shows a certified picture on a canvas. An `img` would need a content security policy that allows `blob:`
  * addresses, or a copy of the picture as text.
  */
+
+import { ignoreError } from '../../../core/base/unknown.ts'
 import type { Picture } from '../../../core/election/files/types.ts'
 import { element } from './element.ts'
 
@@ -12,7 +14,7 @@ export function createCanvas(kind: 'logo' | 'portrait'): HTMLCanvasElement {
 
 /** Paints a picture. The place stays empty if the browser cannot decode it. */
 export async function paint(canvas: HTMLCanvasElement, { type, bytes }: Picture): Promise<void> {
-  const bitmap = await createImageBitmap(new Blob([bytes.slice()], { type })).catch(() => undefined)
+  const bitmap = await createImageBitmap(new Blob([bytes.slice()], { type })).catch(ignoreError)
   const pen = canvas.getContext('2d')
   if (bitmap === undefined || pen === null) return
 

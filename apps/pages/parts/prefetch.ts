@@ -8,6 +8,7 @@
  */
 
 import { OWN_HOST, type SiteSettings } from '../../../client/site.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../../network/http/requests.ts'
 import { buildProtocolPathFromTag } from '../../../network/protocol-path.ts'
 
@@ -18,7 +19,6 @@ const CURRENT_ELECTIONS = Uint8Array.of(0, 0, 0, 0, 2, 0, 0, 0)
 
 /** A request that was sent early, with its answer and the controller that aborts it. */
 interface EarlyRequest {
-  readonly question: Uint8Array
   readonly answer: Promise<Response>
   readonly asking: AbortController
 }
@@ -48,14 +48,14 @@ export function prefetchElection(
       credentials: 'same-origin',
       signal: asking.signal,
     })
-    answer.catch(() => undefined)
-    earlyRequests.set(url, { question, answer, asking })
+    answer.catch(ignoreError)
+    earlyRequests.set(url, { answer, asking })
   }
 
   return async (url, request) => {
     const early = earlyRequests.get(url)
     // `String` turns bytes into comma-separated numbers, which is enough to compare them.
-    if (early === undefined || String(request.body) !== String(buildPostOptions(early.question).body))
+    if (early === undefined || String(request.body) !== String(buildPostOptions(question).body))
       return send(url, request)
 
     // Use each early response only once, because its body cannot be read twice.

@@ -4,6 +4,7 @@
  * no browser storage.
  */
 
+import { ignoreError } from '../../../core/base/unknown.ts'
 import {
   type Texts as CommonTexts,
   TEXTS as ENGLISH,
@@ -68,11 +69,9 @@ export async function openTranslation<T>(english: T, load: Load<T>): Promise<Pag
     setLanguage(next)
   }
 
-  const named = new URLSearchParams(location.search).get('lang')
+  const named = new URLSearchParams(location.search).get('lang') ?? ''
   // If loading fails, the page still works in English.
-  await change(bestLanguage([...(named === null ? [] : [named]), ...navigator.languages])).catch(
-    () => undefined,
-  )
+  await change(bestLanguage([named, ...navigator.languages])).catch(ignoreError)
 
   return {
     language: () => language,
@@ -86,7 +85,7 @@ export async function openTranslation<T>(english: T, load: Load<T>): Promise<Pag
     add: async (more, loadMore) => {
       const table = createTable(more, loadMore)
       tables.push(table)
-      await table.load(language).catch(() => undefined)
+      await table.load(language).catch(ignoreError)
       return () => table.in(language)
     },
   }

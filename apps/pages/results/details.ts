@@ -12,10 +12,10 @@ import type { ElectionFigures } from '../../../client/result/figures.ts'
 import { costText } from '../../../client/rules/money.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
+import { without } from '../../../core/base/lists.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/question-types.ts'
+import { isLists, isNumbers } from '../../../core/election/question-types.ts'
 import { shownAnswers, shownQuestion } from '../../../core/election/rules/budget-question.ts'
-import type { QuestionRule } from '../../../core/election/rules/types.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { standingHoldsOf } from '../../../core/ledger/record/disposal.ts'
 import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
@@ -30,12 +30,14 @@ import {
   div,
   type ElementChild,
   element,
+  factList,
   h3,
   inOrder,
   li,
   paragraph,
   paragraphs,
   quietSpan,
+  styled,
   ul,
   userText,
 } from '../parts/element.ts'
@@ -66,15 +68,10 @@ function drawDates({ texts, format }: ObserverLocale, member: Member): ElementCh
 
   const from = format.timeWithZone(member.opensAt)
   const to = format.timeWithZone(member.closesAt)
-  if (member.isExchange) return section(texts.dates, drawTimes(definition(texts.exchange, `${from} – ${to}`)))
-  return section(
-    texts.dates,
-    drawTimes(!member.awaitsOpening && definition(texts.begins, from), definition(texts.ends, to)),
-  )
-}
-
-function drawTimes(...rows: ElementChild[]): HTMLElement {
-  return element('dl', { class: 'facts' }, rows)
+  const times = member.isExchange
+    ? definition(texts.exchange, `${from} – ${to}`)
+    : [!member.awaitsOpening && definition(texts.begins, from), definition(texts.ends, to)]
+  return section(texts.dates, factList(times))
 }
 
 /** Lists the questions with their rules and answers. Used for an election that has no result. */
@@ -82,28 +79,27 @@ export function drawQuestions(
   locale: ObserverLocale,
   { questions, rules }: ElectionFigures,
 ): readonly ElementChild[] {
-  const { texts } = locale
-  const drawChoiceRule = (question: AnyQuestion, rule?: QuestionRule): ElementChild => {
-    if ((rule && 'ballot' in rule) || isNumbers(question) || isLists(question)) return undefined
-    const { min, max, blank } = question
-    return paragraph(texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
-  }
-
-  return questions.flatMap((question, i) => [
-    h3(userText(question.question)),
-    drawChoiceRule(question, rules?.questions[i]),
-    (isNumbers(question) || rules !== undefined) &&
-      drawLater(locale, (drawer) => drawer.rule(shownQuestion(question, rules?.questions[i]), rules, i)),
-    ul(
-      shownAnswers(question, rules?.questions[i])
-        .flat()
-        .map((answer, index) => {
-          // A project of a budget has a cost.
-          const cost = costText(index, rules?.questions[i], locale)
-          return li(userText(answer), cost && ` (${cost})`)
-        }),
-    ),
-  ])
+  return questions.map((question, i) => {
+    const rule = rules?.questions[i]
+    const isChoice = !(rule && 'ballot' in rule) && !isNumbers(question) && !isLists(question)
+    const items = shownAnswers(question, rule)
+      .flat()
+      .map((answer, index) => {
+        // A project of a budget has a cost.
+        const cost = costText(index, rule, locale)
+        return li(userText(answer), cost && ` (${cost})`)
+      })
+    return [
+      h3(userText(question.question)),
+      isChoice &&
+        paragraph(
+          locale.texts.rule({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank }),
+        ),
+      (isNumbers(question) || rules) &&
+        drawLater(locale, (drawer) => drawer.rule(shownQuestion(question, rule), rules, i)),
+      ul(items),
+    ]
+  })
 }
 
 function drawKeyHolders(
@@ -124,10 +120,9 @@ function drawKeyHolders(
 
   const { facts } = custodyLines(holders, custody)
   const isVote = !read.isExchange
-  const shown = facts.filter((line) => isVote || line !== custody.texts.revealed)
   return [
     isVote && paragraph(read.record.draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
-    paragraphs(shown),
+    paragraphs(isVote ? facts : without(facts, [custody.texts.revealed])),
     table([texts.trustee, texts.part], rows),
   ]
 }
@@ -183,7 +178,7 @@ export function drawTranslations({ texts }: ObserverLocale, record: ElectionReco
 }
 
 function drawPairs(pairs: Readonly<Record<string, string>>): HTMLElement {
-  const items = Object.entries(pairs).flatMap(([original, translation]) => [
+  const items = Object.entries(pairs).map(([original, translation]) => [
     element('dt', AS_WRITTEN, inOrder(original)),
     element('dd', AS_WRITTEN, inOrder(translation)),
   ])
@@ -216,17 +211,15 @@ function drawChanges(
   const { texts, plans, format } = locale
   const holds = standingHoldsOf(record).map((hold) => describeHold(locale, hold, genesis))
   const { headings } = plans.changes
-  const history = agreedActs(record, genesis, plans).map(({ text, signers }) => {
-    const names = signers.map(plans.name)
-    const signed = texts.signedBy({ names: format.all(names) })
-    return li(text, names.length > 0 && quietSpan(signed))
-  })
+  const history = agreedActs(record, genesis, plans).map(({ text, signers }) =>
+    li(text, signers.length > 0 && quietSpan(texts.signedBy({ names: format.all(signers.map(plans.name)) }))),
+  )
 
   return [
     section(headings.provisions, bullets(provisionLines(record, plans))),
     section(
       agreedHeading(record, history.length, plans),
-      history.length > 0 && element('ol', { class: 'rows' }, history),
+      history.length > 0 && styled('ol', 'rows', history),
     ),
     section(plans.changes.kinds.dispose, bullets(holds)),
     section(headings.outages, bullets(outageLines(record, plans))),

@@ -16,6 +16,7 @@ import {
   h3,
   li,
   paragraphs,
+  styled,
   ul,
   userText,
 } from '../parts/element.ts'
@@ -65,9 +66,9 @@ export function drawGroup(
     overview,
     drawDisposal(locale, group.members[0]!.record, genesis),
     isOpen ? drawButton(votingAddress(votingId), locale.texts.toVoting) : drawRecount(view),
-    element(
+    styled(
       'div',
-      { class: 'notes' },
+      'notes',
       paragraphs([
         ...explainPollSum(view),
         ...listNotes(locale, group, (read) => listAwaitedSteps(locale, read, genesis)),
@@ -78,7 +79,7 @@ export function drawGroup(
     addsUp && section(locale.texts.electoratesHeading, drawMembers(view)),
     drawFiguresFold(view),
     drawHistoryFold(view, genesis),
-    element('div', { class: 'notes' }, paragraphs(listDangers(locale, group, genesis))),
+    styled('div', 'notes', paragraphs(listDangers(locale, group, genesis))),
     drawLinks(view),
     drawCertificate(view),
     ways(locale, votingId, isOpen),
@@ -98,7 +99,7 @@ function drawMainFigure(view: GroupView): ElementChild {
 }
 
 function drawButton(href: string, text: string): HTMLElement {
-  return element('p', { class: 'actions next' }, element('a', { class: 'button', href }, text))
+  return styled('p', 'actions next', element('a', { class: 'button', href }, text))
 }
 
 /** Draws the button for a recount. Each member is recounted by itself, so a group's button unfolds a choice. */

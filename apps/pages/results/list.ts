@@ -9,9 +9,9 @@ import {
   listEntries,
 } from '../../../client/records/listed-votes.ts'
 import { closingOf } from '../../../core/ledger/record/course.ts'
-import { div, element, fieldLabel, h2, li, paragraph, quietSpan, userText } from '../parts/element.ts'
+import { div, element, fieldLabel, li, paragraph, quietSpan, styled, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
-import { linkTo, type ObserverLocale } from './parts.ts'
+import { linkTo, type ObserverLocale, section } from './parts.ts'
 
 /** Minimum number of entries that the list must have before it shows a search field. */
 const SEARCHED_FROM = 12
@@ -26,10 +26,8 @@ export function drawList(locale: ObserverLocale, listed: Listed, more?: string):
   const entries = listEntries(listed)
   const headings = { ...texts.groups, ...locale.plans.changes.states }
   const lists = LIST_PARTS.flatMap((group) => {
-    const groupEntries = entries.filter((entry) => entry.group === group)
-    if (groupEntries.length === 0) return []
-    const items = groupEntries.map((entry) => drawEntry(locale, entry))
-    return element('section', {}, h2(headings[group]), element('ul', { class: 'rows' }, items))
+    const items = entries.filter((entry) => entry.group === group).map((entry) => drawEntry(locale, entry))
+    return section(headings[group], items.length > 0 && styled('ul', 'rows', items)) ?? []
   })
 
   const recountLink = paragraph(linkTo('recount', texts.recount.fileHeading))
@@ -46,19 +44,11 @@ function describeTime(
   { group, leading }: ListedVote,
 ): string | undefined {
   const time = format.timeWithZone(closingOf(leading))
-  switch (group) {
-    case 'coming':
-      if (leading.course?.awaitsOpening) return plans.changes.provisions.opensByHand
-      return texts.votingFrom({ time: format.timeWithZone(leading.opensAt) })
-    case 'open':
-      return texts.votingUntil({ time })
-    case 'closed':
-    case 'counting':
-    case 'tallied':
-      return texts.votingEnded({ time })
-    default:
-      return undefined
-  }
+  if (group === 'open') return texts.votingUntil({ time })
+  if (group !== 'coming')
+    return ['closed', 'counting', 'tallied'].includes(group) ? texts.votingEnded({ time }) : undefined
+  if (leading.course?.awaitsOpening) return plans.changes.provisions.opensByHand
+  return texts.votingFrom({ time: format.timeWithZone(leading.opensAt) })
 }
 
 function drawEntry(locale: ObserverLocale, entry: ListedVote): HTMLElement {
@@ -91,6 +81,7 @@ let searched = ''
 function drawSearch({ texts }: ObserverLocale, lists: readonly HTMLElement[]): HTMLElement {
   const none = element('p', { role: 'status' })
   const search = (): void => {
+    searched = field.value
     const wanted = searched.trim().toLocaleLowerCase()
     for (const list of lists) {
       const items = [...list.querySelectorAll('li')]
@@ -101,15 +92,7 @@ function drawSearch({ texts }: ObserverLocale, lists: readonly HTMLElement[]): H
     none.textContent = lists.every((list) => list.hidden) ? texts.noMatch : ''
   }
 
-  const oninput = (event: Event): void => {
-    searched = (event.target as HTMLInputElement).value
-    search()
-  }
-
+  const field = element('input', { type: 'search', id: 'search', value: searched, oninput: search })
   search()
-  return div(
-    fieldLabel('search', texts.search),
-    element('input', { type: 'search', id: 'search', value: searched, oninput }),
-    none,
-  )
+  return div(fieldLabel('search', texts.search), field, none)
 }

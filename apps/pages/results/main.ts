@@ -98,14 +98,7 @@ async function show(): Promise<void> {
   try {
     if (id === 'keepers') {
       const [{ showKeepers }, opened] = await Promise.all([loadPart(import('./keepers/page.ts')), network()])
-      return await showKeepers({
-        words,
-        translation,
-        frame,
-        network: opened,
-        place,
-        isShown,
-      })
+      return await showKeepers({ words, translation, frame, network: opened, place, isShown })
     }
 
     if (place === 'recount') return await showRecount(isShown, id)
@@ -115,16 +108,16 @@ async function show(): Promise<void> {
     }
 
     const { observe, observeRecords, fetchShownId } = await loadPart(import('./observing.ts'))
-    const shownId = place === undefined ? await fetchShownId(await network(), id) : id
-    const read = async (): ReturnType<typeof observe> =>
-      (place === 'records' ? observeRecords : observe)(await network(), shownId, words, place)
+    const opened = await network()
+    const shownId = place === undefined ? await fetchShownId(opened, id) : id
+    const read = (): ReturnType<typeof observe> =>
+      (place === 'records' ? observeRecords : observe)(opened, shownId, words, place)
     let observed = await read()
     await setOrganiser(isShown, observed.record)
-    const { watch: startWatch } = await network()
     if (!isShown()) return
 
     frame.show(() => observed.draw())
-    const watch = startWatch(observed.live?.height ?? 0)
+    const watch = opened.watch(observed.live?.height ?? 0)
     leave = watch.release
     while (observed.live !== undefined) {
       const { subjects, height } = observed.live

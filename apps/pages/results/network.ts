@@ -7,10 +7,9 @@ import { type Client, wrapReader } from '../../../client/connection/client.ts'
 import { type ClientConnection, connect } from '../../../client/connection/connect.ts'
 import { orThrow, PsephosError } from '../../../client/error.ts'
 import { parseAndVerifyCheckpoint } from '../../../client/light/checkpoint-file.ts'
-import type { ElectionGroup } from '../../../client/queries/group.ts'
 import { ElectionWatch } from '../../../client/queries/watch.ts'
 import type { SiteSettings } from '../../../client/site.ts'
-import type { TrustRoot } from '../../../client/types.ts'
+import type { CertifiedElection, TrustRoot } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
@@ -60,18 +59,13 @@ export async function openNetwork(site: SiteSettings): Promise<ObserverNetwork> 
   const { reader } = await open(() => openSharedIndexedDatabase(store)).catch(() => open())
 
   const client = wrapReader(reader)
-  const election: Client['election'] = async (uuid) => {
-    const read = await client.election(uuid)
-    await translate(read.record)
-    return read
-  }
-  const translateGroup = async (group: ElectionGroup): Promise<ElectionGroup> => {
-    await translate(group.members[0]!.read.record)
-    return group
-  }
 
   return {
-    client: { ...client, election, group: (id) => client.group(id).then(translateGroup) },
+    client: {
+      ...client,
+      election: (uuid) => client.election(uuid).then((read) => translate(read, read)),
+      group: (id) => client.group(id).then((group) => translate(group, group.members[0]!.read)),
+    },
     trust,
     watch: (since) => new ElectionWatch(reader, 'record', since),
   }
@@ -83,6 +77,8 @@ export function createElectionLetterhead(client: Client, record: ElectionRecord)
   return organiser && createLetterhead(organiser, () => client.logo(record))
 }
 
-async function translate(record: ElectionRecord): Promise<void> {
+/** Makes the page use the translations of an election, and passes an answer on. */
+async function translate<T>(answer: T, { record }: CertifiedElection): Promise<T> {
   await loadTranslations(record.draft.description, companionOf(record).translations)
+  return answer
 }

@@ -13,13 +13,14 @@ import {
   listEntries,
 } from '../../../client/records/listed-votes.ts'
 import { minOf } from '../../../core/base/collections.ts'
+import { sortDescending } from '../../../core/base/lists.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { checkedExchangesAmong } from '../../../core/election/exchange/find-exchanges.ts'
 import type { ElectionSeries } from '../../../core/election/rules/provisions.ts'
 import { NEWEST_MAX } from '../../../core/ledger/proofs/selection.ts'
 import { closingOf } from '../../../core/ledger/record/course.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { element, h2, paragraph, userText } from '../parts/element.ts'
+import { h2, paragraph, styled, userText } from '../parts/element.ts'
 import type { DrawScreen, PageScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { drawGroup, type GroupScreen } from './group.ts'
@@ -67,9 +68,8 @@ export async function observe(
     })
     await fetchNewSeries(client, listed.elections, knownSeries)
 
-    const latestId = place
-      ? undefined
-      : findLatest(listEntries({ ...listed, exchanges, series: knownSeries }), listed.time)
+    const all = { ...listed, exchanges, series: knownSeries }
+    const latestId = place ? undefined : findLatest(listEntries(all), listed.time)
     // The list must not depend on one result. That vote's own page says why it cannot be read.
     const latest = latestId && (await observe(network, latestId, locale).catch(ignoreError))
 
@@ -77,11 +77,7 @@ export async function observe(
     const draw: DrawScreen = () => {
       // The translations of the election that was read last must not apply to other names.
       setTranslations({})
-      const screen = drawList(
-        locale(),
-        { ...listed, exchanges, series: knownSeries },
-        listed.omitted > 0 && newest <= NEWEST_MAX ? more : undefined,
-      )
+      const screen = drawList(locale(), all, listed.omitted > 0 && newest <= NEWEST_MAX ? more : undefined)
       const headed = latest ? withLatest(screen, latestId, latest.draw(), locale()) : screen
       return withLoneWarning(headed, locale(), genesis)
     }
@@ -128,9 +124,10 @@ const LATEST_MS: number = 7 * 86_400_000
 
 /** Returns the id of the counted vote that closed last, if that was shortly before `now`. */
 function findLatest(entries: readonly ListedVote[], now: number): string | undefined {
-  return entries
-    .filter(({ group, leading }) => group === 'tallied' && now - closingOf(leading) < LATEST_MS)
-    .sort((one, other) => closingOf(other.leading) - closingOf(one.leading))[0]?.id
+  const recent = entries.filter(
+    ({ group, leading }) => group === 'tallied' && now - closingOf(leading) < LATEST_MS,
+  )
+  return sortDescending(recent, ({ leading }) => closingOf(leading))[0]?.id
 }
 
 /** Adds the table of the screen `vote`, whose address is `id`. */
@@ -139,6 +136,6 @@ function withLatest(list: PageScreen, id: string, vote: GroupScreen, { texts }: 
   if (overview === undefined) return list
 
   const more = paragraph(linkTo(id, texts.folds.figures))
-  const latest = element('section', { class: 'latest' }, h2(userText(title)), overview, more)
+  const latest = styled('section', 'latest', h2(userText(title)), overview, more)
   return { ...list, overview, body: [latest, list.body] }
 }

@@ -6,10 +6,11 @@ import { pollFigures, recordFigures } from '../../../client/queries/record-figur
 import { gapOf } from '../../../client/queries/results.ts'
 import type { Translations } from '../../../client/queries/translations.ts'
 import type { ElectionFigures } from '../../../client/result/figures.ts'
+import { sortBy } from '../../../core/base/lists.ts'
 import { companionOf } from '../../../core/ledger/record/companion.ts'
 import { hasResult, statusOf, takesBallots } from '../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../core/ledger/types.ts'
-import { type ElementChild, element, li, paragraphs, quietSpan, userText } from '../parts/element.ts'
+import { type ElementChild, li, paragraphs, quietSpan, styled, userText } from '../parts/element.ts'
 import { blockLink } from './keepers/link.ts'
 import { linkTo, type ObserverLocale, screenAddress } from './parts.ts'
 import { describeDates, describeShortages, listStates } from './standing.ts'
@@ -63,11 +64,10 @@ export function createView(locale: ObserverLocale, counted: GroupResult): GroupV
 export function drawStanding({ locale, group, states, isOpen }: GroupView): readonly ElementChild[] {
   const shortages = describeShortages(locale, group)
   return [
-    element('p', { class: 'strap' }, states.join(' · ')),
-    describeDates(locale, group).map((line) => element('p', { class: 'when' }, line)),
+    styled('p', 'strap', states.join(' · ')),
+    describeDates(locale, group).map((line) => styled('p', 'when', line)),
     // Every vote begins with too few ballots, so they are a warning only after the closing.
-    shortages.length > 0 &&
-      element('div', { class: isOpen ? 'shortage' : 'panel shortage' }, paragraphs(shortages)),
+    shortages.length > 0 && styled('div', isOpen ? 'shortage' : 'panel shortage', paragraphs(shortages)),
   ]
 }
 
@@ -76,7 +76,7 @@ export function drawProgress(view: GroupView): ElementChild {
   const { locale, group, contests } = view
   if (group.series !== undefined) return contests.length > 0 && drawMembers(view)
   const bar = drawTurnoutBar(locale, group.members)
-  return bar.length > 0 && element('p', { class: 'turnout' }, bar)
+  return bar.length > 0 && styled('p', 'turnout', bar)
 }
 
 /** Returns the rows of the table of results. A ballot paper that is not published has a row, too. */
@@ -119,25 +119,23 @@ export function drawMembers({ locale, group, states }: GroupView): HTMLElement {
     )
   })
   const missing = group.missing.map((name) => li(userText(name), quietSpan(locale.texts.series.missing)))
-  return element('ul', { class: 'turnouts' }, items, missing)
+  return styled('ul', 'turnouts', items, missing)
 }
 
 /** Says why the electorates of a poll have no sum, or why their sum may mislead. */
 export function explainPollSum({ locale: { texts, format }, group }: GroupView): readonly string[] {
   const { otherQuestions, otherDescriptions } = group
-  if (otherQuestions !== undefined) return [texts.otherQuestions({ names: format.all(otherQuestions) })]
-  return otherDescriptions === undefined
-    ? []
-    : [texts.otherDescriptions({ names: format.all(otherDescriptions) })]
+  const names = otherQuestions ?? otherDescriptions
+  return names
+    ? [(otherQuestions ? texts.otherQuestions : texts.otherDescriptions)({ names: format.all(names) })]
+    : []
 }
 
 /** Names the oldest of the blocks at which the members were read. */
 export function drawCertificate({ locale: { texts, format }, group }: GroupView): HTMLElement {
-  const { height, time } = group.members.reduce((oldest, read) =>
-    read.height < oldest.height ? read : oldest,
-  )
+  const { height, time } = sortBy(group.members, (member) => member.height)[0]!
   const [before, after] = texts.certified({ height: '\0', time: format.timeWithZone(time) }).split('\0')
-  return element('p', { class: 'notes quiet' }, before, blockLink(height, format.number(height)), after)
+  return styled('p', 'notes quiet', before, blockLink(height, format.number(height)), after)
 }
 
 /** Whether a later block can change what a page shows of this group. */

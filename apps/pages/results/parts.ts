@@ -5,7 +5,7 @@ import type { ActLocale } from '../../../client/records/phrases.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
 import { type Language, localeOf } from '../../locales/languages.ts'
 import { custodyLocale } from '../parts/custody-locale.ts'
-import { type ElementChild, element, h2, inOrder, li, link, present, ul } from '../parts/element.ts'
+import { type ElementChild, element, h2, inOrder, li, link, present, styled, ul } from '../parts/element.ts'
 import { tableBody } from '../parts/table.ts'
 
 /** The texts and formats of one language. */
@@ -71,7 +71,7 @@ export function pairs(
   rows: readonly (readonly [name: string, value: ElementChild])[],
 ): HTMLElement | undefined {
   const known = rows.filter(([, value]) => value !== undefined && value !== false)
-  return known.length === 0 ? undefined : element('table', { class: 'pairs' }, tableBody(known))
+  return known.length === 0 ? undefined : styled('table', 'pairs', tableBody(known))
 }
 
 /**

@@ -8,7 +8,17 @@ import { holderText } from '../../../client/custody/lines.ts'
 import { condenseActs } from '../../../client/records/condense.ts'
 import { actSentence } from '../../../client/records/phrases.ts'
 import type { ElectionRecords, RecordedAct } from '../../../client/records/types.ts'
-import { disclosure, element, li, panel, paragraph, quietSpan, span, userText } from '../parts/element.ts'
+import {
+  disclosure,
+  element,
+  li,
+  panel,
+  paragraph,
+  quietSpan,
+  span,
+  styled,
+  userText,
+} from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import { table } from '../parts/table.ts'
 import { blockLink } from './keepers/link.ts'
@@ -27,7 +37,11 @@ export function drawRecords(
   // If several actions happened in the same minute, show the time only for the first.
   let lastTime = ''
   const items = condenseActs(acts).map((act) => {
-    const time = describeTime(locale, act, format.timeWithZone(times.get(act.height) ?? 0))
+    // For some actions, only the earliest or the latest possible time is known.
+    const describe = { exact: records.at, latest: records.atLatest, earliest: records.atEarliest }[
+      act.bound ?? 'exact'
+    ]
+    const time = describe({ time: format.timeWithZone(times.get(act.height) ?? 0) })
     const isNew = time !== lastTime
     lastTime = time
     return li(isNew && quietSpan(time), drawAct(locale, act))
@@ -53,7 +67,7 @@ export function drawRecords(
           ' ',
           format.all(outside.map((holder) => holderText(holder, locale.custody))),
         ),
-      element('ol', { class: 'rows' }, items),
+      styled('ol', 'rows', items),
       days.length > 0 &&
         section(
           records.days,
@@ -70,16 +84,8 @@ export function drawRecords(
   }
 }
 
-/** Says when an action happened. For some actions, only the earliest or the latest possible time is known. */
-function describeTime({ texts: { records } }: ObserverLocale, { bound }: RecordedAct, time: string): string {
-  if (bound === undefined) return records.at({ time })
-  return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })
-}
-
 function drawAct({ texts, plans }: ObserverLocale, act: RecordedAct): HTMLElement {
   const text = texts.records.sentence({ act: actSentence(act, plans) })
   const { by } = act
-  if (by === undefined) return span(text)
-  const office = ` (${texts.records.offices[by.office]}) `
-  return span(element('b', {}, userText(by.name)), office, text)
+  return span(by && [element('b', {}, userText(by.name)), ` (${texts.records.offices[by.office]}) `], text)
 }

@@ -13,7 +13,7 @@ import { lacksPaperVotes, recordFigures } from '../../../client/queries/record-f
 import { findShortMembers, shortageOf } from '../../../client/queries/short-members.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../client/types.ts'
 import { appendTo, maxOf } from '../../../core/base/collections.ts'
-import { collect, unique, without } from '../../../core/base/lists.ts'
+import { collect, compact, unique, without } from '../../../core/base/lists.ts'
 import { awaitedPlaces } from '../../../core/ledger/dkg/ceremony.ts'
 import { awaitsValidators } from '../../../core/ledger/mixing/review.ts'
 import { lacksRequiredPaperTotals } from '../../../core/ledger/paper/paper-totals.ts'
@@ -186,18 +186,30 @@ export function listAwaitedSteps(
   const names = (indexes: readonly number[]): string =>
     format.all(indexes.map((index) => holderText(keyHolder(allTrustees(draft)[index]!, genesis), custody)))
 
-  const lines: string[] = []
+  const nameAwaited = (
+    {
+      mandatory,
+      members,
+      needed,
+    }: Pick<ReturnType<typeof missingDecryptions>, 'mandatory' | 'members' | 'needed'>,
+    all: typeof texts.needsAll,
+    some: typeof texts.needsSome,
+  ): (string | false)[] => [
+    mandatory.length > 0 && all({ names: names(mandatory) }),
+    members.length > 0 && some({ needed: format.number(needed), names: names(members) }),
+  ]
+  const threshold = format.number(draft.registrarThreshold)
+  const lines: (string | false)[] = []
+
   if (isDraft(record)) {
     const indexes = awaitedPlaces(ceremony)
     const isTimed = indexes.some((index) => index >= ceremony.mandatory.length)
-    const until = isTimed ? ceremony.deadline : draft.opensAt
-    if (indexes.length > 0)
-      lines.push(texts.awaitsKey({ names: names(indexes), until: format.timeWithZone(until) }))
+    const until = format.timeWithZone(isTimed ? ceremony.deadline : draft.opensAt)
     const registrars = registrarsOf(record).map((key) => genesis.nameOf('registrar', key) ?? '')
-    if (roll === undefined)
-      lines.push(
-        texts.awaitsRoll({ needed: format.number(draft.registrarThreshold), names: format.all(registrars) }),
-      )
+    lines.push(
+      indexes.length > 0 && texts.awaitsKey({ names: names(indexes), until }),
+      !roll && texts.awaitsRoll({ needed: threshold, names: format.all(registrars) }),
+    )
   }
 
   const { turn = 0, deadline = 0 } = record.mixing ?? {}
@@ -205,23 +217,19 @@ export function listAwaitedSteps(
   else if (turn !== 0) {
     const name = names([placeOfOwner(draft, ceremony, turn)])
     lines.push(texts.awaitsShuffle({ name, until: format.timeWithZone(deadline) }))
-  } else if (statusOf(record) === 'decrypting') {
-    const { mandatory, members, needed } = missingDecryptions(record, ceremony)
-    if (mandatory.length > 0) lines.push(texts.awaitsMandatory({ names: names(mandatory) }))
-    if (members.length > 0)
-      lines.push(texts.awaitsMembers({ needed: format.number(needed), names: names(members) }))
-  }
+  } else if (statusOf(record) === 'decrypting')
+    lines.push(
+      ...nameAwaited(missingDecryptions(record, ceremony), texts.awaitsMandatory, texts.awaitsMembers),
+    )
 
-  for (const { step, mandatory, members, needed } of ticketSteps(read)) {
-    const line = joinSentences([
-      texts.awaitsTickets[step],
-      mandatory.length > 0 && texts.needsAll({ names: names(mandatory) }),
-      members.length > 0 && texts.needsSome({ needed: format.number(needed), names: names(members) }),
-    ])
-    if (!lines.includes(line)) lines.push(line)
-  }
-
+  for (const awaited of ticketSteps(read))
+    lines.push(
+      joinSentences([
+        texts.awaitsTickets[awaited.step],
+        ...nameAwaited(awaited, texts.needsAll, texts.needsSome),
+      ]),
+    )
   if (isDecryptingOrTallied(record) && lacksRequiredPaperTotals(record))
-    lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
-  return lines
+    lines.push(texts.awaitsPaper({ needed: threshold }))
+  return unique(compact(lines))
 }

@@ -29,7 +29,7 @@ export function drawTurnoutBar(
   if (!live.some(hasTurnout)) return [bold(texts.mayVote({ count: all }))]
   return [
     bold(texts.hall.voted({ voted: format.number(voted), all: format.number(all) })),
-    element('progress', { max: `${all}`, value: `${voted}`, 'aria-hidden': 'true' }),
+    element('progress', { max: all, value: voted, 'aria-hidden': 'true' }),
   ]
 }
 

@@ -3,14 +3,7 @@
  * the desk. It encrypts nothing, so a trial never produces a ballot that could be cast.
  */
 
-import type {
-  CastOptions,
-  Choice,
-  Election,
-  PreparedBallot,
-  QuestionDigits,
-  Standing,
-} from '../../../client/pages.ts'
+import type { CastOptions, Choice, Election, PreparedBallot, QuestionDigits } from '../../../client/pages.ts'
 import { unwrap } from '../../../core/base/result.ts'
 import { decodeBooklet } from '../../../core/election/files/booklet.ts'
 import { decodePicture } from '../../../core/election/files/picture.ts'
@@ -30,6 +23,9 @@ const STEP_MS = 900
 /** The block height that the stand-in reports in all its answers. */
 const HEAD = { height: 1 } as const
 const OPEN = { phase: 'open', status: 'open' } as const
+
+/** Returns the fields that all answers about an open election share. */
+const openNow = () => ({ ...HEAD, ...OPEN, time: Date.now() })
 /** The number of characters in a ballot's tracker or commitment. */
 const TRACKER_LENGTH = 43
 
@@ -38,16 +34,23 @@ export function createTrialVoter(file: () => TrialFile, ownBallots: OwnBallots):
   const election = async (uuid: string): Promise<Election> => {
     const draft = file().elections.find((draft) => draft.uuid === uuid)
     if (draft === undefined) throw new PageError('unknown-election', 'this desk has no such draft')
-    const counts = { voters: 0, voted: 0, ballots: 0, struckOff: 0 }
-    return { ...draft, ...counts, ...HEAD, time: Date.now(), ...OPEN }
+    return { ...draft, ...openNow(), voters: 0, voted: 0, ballots: 0, struckOff: 0 }
   }
 
-  const find: VotersClient['find'] = async (ballot) => findStanding(ownBallots, ballot)
+  const find: VotersClient['find'] = async ({ election: uuid, tracker }) => {
+    const isOwn = ownBallots.of(uuid)?.arrived?.tracker === tracker
+    return { ...openNow(), election: uuid, tracker, isStruckOff: false, isOnBoard: isOwn, counts: isOwn }
+  }
   const ballotOf: VotersClient['ballotOf'] = async ({ election: uuid, credential }) => {
     const tracker = ownBallots.of(uuid)?.arrived?.tracker
     const isOnRoll = normaliseCode(credential) === normaliseCode(file().code)
-    const about = { election: uuid, ...OPEN, isStruckOff: false, isOnRoll } as const
-    return { ...about, ...HEAD, time: Date.now(), ...(tracker !== undefined && { tracker }) }
+    return {
+      ...openNow(),
+      election: uuid,
+      isStruckOff: false,
+      isOnRoll,
+      ...(tracker !== undefined && { tracker }),
+    }
   }
 
   return {
@@ -81,22 +84,14 @@ function normaliseCode(code: string): string {
   return code.replaceAll('O', 'o').replace(/[^1-9A-Za-z]/g, '')
 }
 
-function findStanding(
-  ownBallots: OwnBallots,
-  { election, tracker }: { readonly election: string; readonly tracker: string },
-): Standing {
-  const isOwn = ownBallots.of(election)?.arrived?.tracker === tracker
-  const about = { election, tracker, ...OPEN, isStruckOff: false } as const
-  return { ...about, ...HEAD, time: Date.now(), isOnBoard: isOwn, counts: isOwn }
-}
-
 /** Returns as many numbers as a voter with these answers sees. The sample letter has 0000 in every line. */
 function createSampleDigits(election: Election, answers: Choice['answers']): readonly QuestionDigits[] {
   const { questions } = election
   const shown = linesOf(questions).filter((line) => isShown(line, questions, answers))
-  return questions.map((_, question) => {
-    return { question, digits: shown.filter((line) => line.question === question).map(() => '0000') }
-  })
+  return questions.map((_, question) => ({
+    question,
+    digits: shown.filter((line) => line.question === question).map(() => '0000'),
+  }))
 }
 
 function prepareBallot(election: string, opening: string): PreparedBallot {

@@ -6,10 +6,18 @@
 import { joinSentences } from '../../../client/format/format.ts'
 import type { Standing, VoterStatus } from '../../../client/pages.ts'
 import { hasEndedWithoutResult, hasResult, takesBallots } from '../../../core/ledger/record/status.ts'
-import { definition, type ElementChild, element, paragraph, userText } from '../parts/element.ts'
+import {
+  definition,
+  type ElementChild,
+  EXACT,
+  element,
+  factList,
+  paragraph,
+  userText,
+} from '../parts/element.ts'
 import { PageError } from '../parts/errors.ts'
 import type { ArrivedBallot } from './receipts.ts'
-import { drawFacts, strong } from './screens/parts.ts'
+import { strong } from './screens/parts.ts'
 import type { BallotAnswer, BallotState, VoterSession, VotersClient } from './session.ts'
 
 /** Returns the state of a voting code. `own` is the tracker of the ballot that the voter cast here before. */
@@ -106,9 +114,8 @@ export function drawSubject(session: VoterSession, { election, tracker }: Ballot
   const texts = session.texts()
   const { name, series, translations } = election
   const named = (text: string): HTMLElement => userText(text, { translations })
-  return drawFacts(
+  return factList(
     definition(texts.election, series && [named(series.name), ' · '], named(name)),
-    tracker !== undefined &&
-      definition(texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)),
+    tracker !== undefined && definition(texts.tracker, element('span', EXACT, tracker)),
   )
 }

@@ -10,6 +10,7 @@ import type {
   PsephosError,
   PsephosErrorCode,
 } from '../../../client/pages.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { codeOf } from '../parts/errors.ts'
 import { fetchAnswer } from './answer.ts'
 import { encodeChoice, NO_CHOICE } from './choices.ts'
@@ -245,7 +246,7 @@ async function explainFailure(session: VoterSession, caster: Caster, error: unkn
     keepSent(session, caster, undefined)
   }
 
-  const instead = code === 'not-open' ? await fetchInstead(session, caster).catch(() => undefined) : undefined
+  const instead = code === 'not-open' ? await fetchInstead(session, caster).catch(ignoreError) : undefined
   // The next screen tells the voter about this ballot, and does not go on by itself.
   if (code === 'other-ballot')
     Object.assign(memory, { standing: 'voted', replaces: (error as PsephosError).tracker })

@@ -32,14 +32,11 @@ export async function loadCount(session: VoterSession): Promise<NonNullable<Vote
   return (election) => {
     const { status, finality } = election
     const words = getWords()
-
-    if (status === 'abandoned')
-      return drawReason(session, storedCauseText(storedCause(recordBehind(election)!), words))
+    const record = recordBehind(election)!
+    if (status === 'abandoned') return drawReason(session, storedCauseText(storedCause(record), words))
     if (finality !== undefined) return strong(words.changes.states[finality])
     const lines =
-      status === 'failed'
-        ? failureLines(recordBehind(election)!, words)
-        : awaitedLines(reconciliationOf(recordBehind(election)!), words)
+      status === 'failed' ? failureLines(record, words) : awaitedLines(reconciliationOf(record), words)
     return lines.length === 0 ? undefined : paragraph(joinSentences(lines))
   }
 }

@@ -1,6 +1,7 @@
 /** The entry point of the voters' page. It draws the first screen at once, while the client loads. */
 
 import { readLink } from '../../../client/links.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import type { Fetch } from '../../../network/http/requests.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { element } from '../parts/element.ts'
@@ -50,7 +51,7 @@ const loadingSite = loadSite()
  * The `fetch` function that the client will use. Some requests are sent before the client has loaded, and
  * this function reuses their responses.
  */
-const asking = loadingSite.then((loaded) => prefetchElection(loaded, named)).catch(() => undefined)
+const asking = loadingSite.then((loaded) => prefetchElection(loaded, named)).catch(ignoreError)
 
 /** Tells a waiting voter why the page waits. */
 function tellReason({ frame }: VoterSession, reason: string): void {
@@ -94,7 +95,7 @@ async function openClient(session: VoterSession, site: LoadedSite | undefined): 
 
 async function openVisit(): Promise<VoterSession> {
   const [site, translation] = await Promise.all([
-    loadingSite.catch(() => undefined),
+    loadingSite.catch(ignoreError),
     openTranslation(TEXTS, loadTexts),
   ])
   const { language, texts } = translation

@@ -7,7 +7,7 @@ import { joinSentences } from '../../../client/format/format.ts'
 import type { Election } from '../../../client/pages.ts'
 import { hasEndedWithoutResult, isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
-import { div, type ElementChild, element, lead, paragraph, userText } from '../parts/element.ts'
+import { div, type ElementChild, lead, paragraph, span, styled, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
 import { drawReason, strong } from './screens/parts.ts'
@@ -76,9 +76,9 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
       for (const { answer } of withdrawnFrom(index)) {
         const row = root.querySelector(`#answer-${answer + 1}`)?.closest('.graded, .points, .choice')
         const name = row?.querySelector('.translated, [translate=no]')
-        const marked = element('span')
+        const marked = span()
         name?.replaceWith(marked)
-        marked.append(name ?? '', ' ', element('span', { class: 'cost' }, wordsAt(index).mark))
+        marked.append(name ?? '', ' ', styled('span', 'cost', wordsAt(index).mark))
       }
     },
   }

@@ -5,7 +5,7 @@ import { meaningLines, type QuestionAnswers, quorumLines, ruleLines } from '../.
 import { localeForRules, type RuleLocale } from '../../../client/rules/texts.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
-import { type ElementChild, element, isolated, paragraph } from '../parts/element.ts'
+import { type ElementChild, isolated, paragraph, styled } from '../parts/element.ts'
 import { folded } from './screens/parts.ts'
 import { electionOf, type ShownRules, type VoterSession } from './session.ts'
 
@@ -29,11 +29,9 @@ export async function openRules(
 
   const drawRuleLines = (lines: readonly string[]): ElementChild =>
     lines.length > 0 &&
-    element('p', { class: 'rules' }, joinSentences([...lines, electionOf(session).poll && texts().wholePoll]))
-  const drawSides = (rules: RuleLocale['rules'], index: number): ElementChild =>
-    meaningLines({ answers: groupAnswers(questionAt(index)) }, ruleAt(index), { ...words(), rules }).map(
-      (line) => paragraph(line),
-    )[0]
+    styled('p', 'rules', joinSentences([...lines, electionOf(session).poll && texts().wholePoll]))
+  const findSides = (rules: RuleLocale['rules'], index: number): string | undefined =>
+    meaningLines(groupAnswers(questionAt(index)), ruleAt(index), { ...words(), rules })[0]
 
   return {
     quorum: () => drawRuleLines(quorumLines(electionOf(session).rules, words())),
@@ -46,10 +44,13 @@ export async function openRules(
       return count > 1 ? rules().seats({ count }) : undefined
     },
     // Answers that are plain in English need no sentence in any language.
-    sides: (index) => drawSides(RULES, index) && drawSides(rules(), index),
+    sides: (index) => {
+      const line = findSides(RULES, index) && findSides(rules(), index)
+      return line && paragraph(line)
+    },
     counting: (index) => {
       const lines = ruleLines(
-        { answers: groupAnswers(questionAt(index)) },
+        groupAnswers(questionAt(index)),
         ruleAt(index),
         localeForRules(electionOf(session).rules, words()),
       )
@@ -59,7 +60,7 @@ export async function openRules(
 }
 
 /** Returns a question's answers, with a row for each list if it has lists. */
-function groupAnswers({ answers, lists }: Question): QuestionAnswers['answers'] {
+function groupAnswers({ answers, lists }: Question): QuestionAnswers {
   const rest = [...answers]
-  return lists?.map((size) => rest.splice(0, size)) ?? answers
+  return { answers: lists?.map((size) => rest.splice(0, size)) ?? answers }
 }

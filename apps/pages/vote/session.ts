@@ -12,12 +12,13 @@ import type {
   Voter,
   VoterStatus,
 } from '../../../client/pages.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/languages.ts'
 import type { ElementChild } from '../parts/element.ts'
 import type { PageFrame, PageLetterhead, PageScreen } from '../parts/frame.ts'
 import type { PageTranslation } from '../parts/translation.ts'
-import type { VoterChoice } from './choices.ts'
+import { NO_CHOICE, type VoterChoice } from './choices.ts'
 import type { EnrolmentLoader, EnrolmentModule, EnrolmentView } from './enrolment/part.ts'
 import type { MethodOf, QuestionRenderer, QuestionRenderers } from './kinds/kind.ts'
 import type { ArrivedBallot, OwnBallot, OwnBallots } from './receipts.ts'
@@ -367,6 +368,11 @@ export function electionOf({ election }: VoterSession): Election {
   return election
 }
 
+/** Returns the voter's choice for a question of the current election. */
+export function choiceAt({ memory }: VoterSession, index: number): VoterChoice {
+  return memory.choices[index] ?? NO_CHOICE
+}
+
 /** Returns the kind of a question of the current election; undefined for an ordinary question. */
 export function kindAt(session: VoterSession, index: number): QuestionRenderer | undefined {
   return session.budgets?.of(index) ?? session.kinds?.of(electionOf(session).questions[index]!)
@@ -388,9 +394,7 @@ export function askIfPossible<T>(
   { voter }: VoterSession,
   ask: (voter: VotersClient) => Promise<T>,
 ): Promise<T | undefined> {
-  return voter()
-    .then(ask)
-    .catch(() => undefined)
+  return voter().then(ask).catch(ignoreError)
 }
 
 /** Forgets the current voter, and asks for a voting code. */

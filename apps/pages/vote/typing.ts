@@ -3,6 +3,8 @@
  * errors in the voter's language. `parseCredential` in `core/election/` defines what a valid code is, and a
  * test checks that this file agrees with that function.
  */
+
+import { countWhere } from '../../../core/base/lists.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 
 /**
@@ -39,12 +41,9 @@ export function findTypo(text: string): CodeTypo | undefined {
 
   const index = typed.findIndex((character) => !POSSIBLE.test(character))
   const character = typed[index]
-  if (character !== undefined) return { kind: 'character', character, group: groupOf(index) }
+  if (character !== undefined)
+    return { kind: 'character', character, group: countWhere(GROUP_STARTS, (start) => start <= index) }
   return typed.length === CODE_LENGTH ? undefined : { kind: 'length', typed: typed.length }
-}
-
-function groupOf(index: number): number {
-  return GROUP_STARTS.filter((start) => start <= index).length
 }
 
 /** Says what is wrong with a typed code, and how to correct it. */

@@ -5,7 +5,7 @@ import type { CertifiedGenesis } from '../../../client/types.ts'
 import type { VerdictLocale } from '../../../client/verdict/texts.ts'
 import { hasResult } from '../../../core/ledger/record/status.ts'
 import type { Language } from '../../locales/languages.ts'
-import { div, type ElementChild, element, panel, paragraph, paragraphs } from '../parts/element.ts'
+import { div, type ElementChild, panel, paragraph, paragraphs, styled } from '../parts/element.ts'
 import { setLanguage, setTranslations } from '../parts/original.ts'
 import { loneWarning } from '../results/lone.ts'
 import {
@@ -68,12 +68,12 @@ function drawGroup(
   const figure = view.isCounted ? drawPapers(listPapers(view), locale.verdict, texts) : drawProgress(view)
   return [
     warnings.map((text) => text && panel(text)),
-    element('p', { class: 'name' }, drawName(group)),
+    styled('p', 'name', drawName(group)),
     drawStanding(view),
     !view.isExchange && figure,
-    element(
+    styled(
       'div',
-      { class: 'notes' },
+      'notes',
       paragraphs([...explainPollSum(view), ...listNotes(locale, group)]),
       hasPaper && paragraph(texts.paperUnchecked),
       members.some((member) => hasResult(member) && !member.isCounted) && paragraph(texts.widget.large),
@@ -84,6 +84,6 @@ function drawGroup(
       ),
     ),
     drawCertificate(view),
-    element('p', { class: 'notes' }, linkTo(group.id, texts.widget.more)),
+    styled('p', 'notes', linkTo(group.id, texts.widget.more)),
   ]
 }

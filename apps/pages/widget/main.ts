@@ -41,8 +41,15 @@ export function defineElement(loaders: TextLoaders): void {
       }
       void show({})
       const read = (name: string): string | undefined => this.getAttribute(name)?.trim()
-      const [network = '', election = ''] = [read('network'), read('election')]
-      void follow({ network, election, organiser: read('organiser') ?? null }, signal, show)
+      void follow(
+        {
+          network: read('network') ?? '',
+          election: read('election') ?? '',
+          organiser: read('organiser') ?? null,
+        },
+        signal,
+        show,
+      )
     }
 
     disconnectedCallback(): void {

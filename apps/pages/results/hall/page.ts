@@ -30,6 +30,7 @@ import {
   paragraph,
   paragraphs,
   span,
+  styled,
   userText,
 } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
@@ -155,17 +156,16 @@ function drawHall(locale: ObserverLocale, meeting: MeetingProceedings, isStale: 
   setTranslations(companionOf(motion?.record ?? record).translations ?? {})
 
   const isOver = hasEndedWithoutResult(record)
-  const hall = element(
+  const hall = styled(
     'div',
-    { class: 'hall' },
+    'hall',
     isStale &&
       element('p', { class: 'panel', role: 'alert' }, t.stale({ time: locale.format.timeWithZone(time) })),
-    element(
+    styled(
       'p',
-      { class: 'hall-top' },
+      'hall-top',
       linkTo(meeting.id, userText(record.draft.name)),
-      isOver && motion && span(t.over),
-      motion && span(t.motion({ number: motion.number })),
+      motion && [isOver && span(t.over), span(t.motion({ number: motion.number }))],
     ),
     motion ? drawMotion(locale, motion) : h1(isOver ? t.over : t.none),
   )
@@ -191,8 +191,7 @@ function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): r
   const staged = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
   const stageText = statusOf(record) === 'closed' ? locale.plans.changes.states.closed : staged
   const standing = element('p', { class: `hall-stage is-${stage}` }, stageText)
-  const lines = [...failureLines(record, locale.plans), ...waitLines(record, locale.plans).slice(1)]
-  const why = paragraphs(lines)
+  const why = paragraphs([...failureLines(record, locale.plans), ...waitLines(record, locale.plans).slice(1)])
 
   if (statusOf(record) === 'failed') return [wording, standing, why]
   if (hasEndedWithoutResult(record))
@@ -201,15 +200,15 @@ function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): r
   const { roll = 0, voters } = turnoutOf(figures)
   const voted = texts.hall.voted({ voted: format.number(voters.sum), all: format.number(roll) })
   const turnout = [
-    element('p', { class: 'hall-turnout' }, voted),
-    element('progress', { max: `${roll}`, value: `${voters.sum}`, 'aria-label': texts.turnout }),
+    styled('p', 'hall-turnout', voted),
+    element('progress', { max: roll, value: voters.sum, 'aria-label': texts.turnout }),
   ]
   return [
     wording,
     prose(readDescription(record.draft.description).text),
-    element(
+    styled(
       'ul',
-      { class: 'hall-answers' },
+      'hall-answers',
       shownAnswers(question, figures.rules?.questions[0])
         .flat()
         .map((answer) => li(userText(answer))),

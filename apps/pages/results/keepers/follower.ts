@@ -9,6 +9,7 @@ import { seriesAmong } from '../../../../client/queries/listed-groups.ts'
 import { certifiedGenesis } from '../../../../client/queries/offices.ts'
 import { nameSigners } from '../../../../client/records/block-signers.ts'
 import type { CertifiedGenesis, CertifiedGovernance } from '../../../../client/types.ts'
+import { batchesOf } from '../../../../core/base/collections.ts'
 import { collect, countWhere, mapAsync, tabulate, unique, without } from '../../../../core/base/lists.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
 import { hasEnded, statusOf } from '../../../../core/ledger/record/status.ts'
@@ -131,11 +132,8 @@ export class NetworkFollower {
   async #readHeaders(heights: readonly number[], offices: CertifiedGenesis): Promise<void> {
     for (const height of this.#blocks.keys()) if (!heights.includes(height)) this.#blocks.delete(height)
 
-    const missing = without(heights, this.#blocks)
-    while (missing.length > 0) {
-      const batch = missing.splice(0, MAX_READS_AT_ONCE)
-      await mapAsync(batch, (height) => unlessUnanswered(this.#readHeader(height, offices)))
-    }
+    for (const batch of batchesOf(without(heights, this.#blocks), MAX_READS_AT_ONCE))
+      await mapAsync(batch, (height) => this.#readHeader(height, offices).catch(ignoreSilence))
   }
 
   /** Reads the transactions of these blocks, as far as the allowance goes. */
@@ -148,7 +146,7 @@ export class NetworkFollower {
   async #readTransactions(height: number): Promise<void> {
     const block = this.#blocks.get(height)
     if (block === undefined || block.isEmpty || block.counts !== undefined) return
-    const body = await unlessUnanswered(this.#client.block(height))
+    const body = await this.#client.block(height).catch(ignoreSilence)
     if (body === undefined) return
 
     for (const { length } of body.transactions) this.#allowance -= length
@@ -177,12 +175,7 @@ export class NetworkFollower {
   }
 }
 
-/** Resolves to undefined if no server has answered, for example because none has an old block. A lie throws. */
-async function unlessUnanswered<T>(reading: Promise<T>): Promise<T | undefined> {
-  try {
-    return await reading
-  } catch (error) {
-    if (codeOf(error) === 'no-peer') return undefined
-    throw error
-  }
+/** Drops the error if no server has answered, for example because none has an old block. A lie throws. */
+function ignoreSilence(error: unknown): undefined {
+  if (codeOf(error) !== 'no-peer') throw error
 }

@@ -5,7 +5,7 @@
 
 import { memoize } from '../../../../core/base/memoize.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/keepers.ts'
-import { button, type ElementChild, element, h2, paragraph, quietLine } from '../../parts/element.ts'
+import { button, type ElementChild, h2, paragraph, quietLine, styled } from '../../parts/element.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageFrame } from '../../parts/frame.ts'
 import { sleep } from '../../parts/sleep.ts'
@@ -73,6 +73,17 @@ export async function showKeepers(options: KeepersOptions): Promise<void> {
     const drawn = document.querySelector('.keepers')?.textContent
     if (isShown() && !shown.isPaused && draw().textContent !== drawn) frame.redraw()
   }
+  const refresh = async (): Promise<void> => {
+    try {
+      const view = await follower.read(height)
+      if (!shown.isPaused) Object.assign(shown, { view, readAt: Date.now(), error: undefined })
+    } catch (error) {
+      // After a fork, the blocks that were verified before prove nothing either.
+      if (codeOf(error) === 'fork') throw error
+      shown.error = error
+    }
+  }
+
   frame.show(() => ({ title: words().texts.keepers, body: [draw(), ways(words())] }))
 
   // The timer also takes an old condition off the screen while a read hangs.
@@ -81,23 +92,12 @@ export async function showKeepers(options: KeepersOptions): Promise<void> {
     for (await sleep(REFRESH_MS); isShown(); await sleep(REFRESH_MS)) {
       if (shown.isPaused || document.hidden) continue
       const before = shown.view.condition
-      await refresh(shown, follower, height)
+      await refresh()
       update()
       if (isShown() && shown.view.condition !== before) frame.say(describeCondition(locale(), shown.view))
     }
   } finally {
     clearInterval(timer)
-  }
-}
-
-async function refresh(shown: Shown, follower: NetworkFollower, height: number | undefined): Promise<void> {
-  try {
-    const view = await follower.read(height)
-    if (!shown.isPaused) Object.assign(shown, { view, readAt: Date.now(), error: undefined })
-  } catch (error) {
-    // After a fork, the blocks that were verified before prove nothing either.
-    if (codeOf(error) === 'fork') throw error
-    shown.error = error
   }
 }
 
@@ -112,12 +112,11 @@ function drawContent(
   const { lone } = view.offices
   const isAlone = lone !== undefined && lone.endHeight === undefined
 
-  return element(
+  return styled(
     'div',
-    { class: 'keepers' },
+    'keepers',
     drawStatus(locale, shown),
-    height !== undefined && drawLinked(locale, view, height),
-    height !== undefined && h2(keepers.institutions),
+    height !== undefined && [drawLinked(locale, view, height), h2(keepers.institutions)],
     isAlone
       ? paragraph(custody.texts.loneNetwork({ name: custody.name(lone.name) }))
       : drawMembers(locale, view.offices),

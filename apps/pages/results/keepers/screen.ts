@@ -18,6 +18,7 @@ import {
   paragraphs,
   quietSpan,
   span,
+  styled,
   userText,
 } from '../../parts/element.ts'
 import { table } from '../../parts/table.ts'
@@ -84,12 +85,11 @@ export function drawPanel(
 export function drawMembers({ keepers, format }: KeepersLocale, offices: CertifiedGenesis): HTMLElement {
   const names = offices.next.validators.map(({ name }) => isolated(name))
   const needed = quorum(names.length)
-  const counts = { all: names.length, needed, spare: names.length - needed }
+  const all = names.length
+  const spare = all - needed
   const sentences = [
-    names.length > MAX_NAMED_INSTITUTIONS
-      ? keepers.many({ all: counts.all })
-      : keepers.named({ all: counts.all, names: format.all(names) }),
-    counts.spare === 0 ? keepers.noneMayFail : keepers.mayFail({ needed, spare: counts.spare }),
+    all > MAX_NAMED_INSTITUTIONS ? keepers.many({ all }) : keepers.named({ all, names: format.all(names) }),
+    spare === 0 ? keepers.noneMayFail : keepers.mayFail({ needed, spare }),
   ]
   return div(paragraphs(sentences))
 }
@@ -112,7 +112,7 @@ export function drawLinked(
     definition(keepers.content, describeContent(locale, linked)),
     definition(keepers.fingerprint, element('code', { dir: 'ltr' }, linked.id)),
   ]
-  return section(heading, element('dl', { class: 'facts linked' }, facts))
+  return section(heading, styled('dl', 'facts linked', facts))
 }
 
 /**
@@ -121,7 +121,7 @@ export function drawLinked(
  */
 export function drawGrid({ keepers, format }: KeepersLocale, { blocks, offices }: NetworkView): ElementChild {
   const current = offices.next.validators.map(({ name }) => name)
-  const oldestFirst = [...blocks].reverse()
+  const oldestFirst = blocks.toReversed()
   const rows = unique([...current, ...blocks.flatMap(({ members }) => members)]).map((name) => {
     const marks = oldestFirst.map((block) =>
       element('i', {
@@ -134,7 +134,7 @@ export function drawGrid({ keepers, format }: KeepersLocale, { blocks, offices }
     const seen =
       last === undefined ? keepers.notSeen : keepers.lastSeen({ height: format.number(last.height) })
     return li(
-      element('span', { class: 'keeper' }, userText(name), !current.includes(name) && ` ${keepers.former}`),
+      styled('span', 'keeper', userText(name), !current.includes(name) && ` ${keepers.former}`),
       quietSpan(seen),
       element('span', { class: 'marks', 'aria-hidden': 'true' }, marks),
     )
@@ -143,13 +143,13 @@ export function drawGrid({ keepers, format }: KeepersLocale, { blocks, offices }
   const range = { from: format.number(oldestFirst[0]?.height ?? 0), to: format.number(offices.height) }
   const hasGaps = blocks.some(({ members, signers }) => signers.length < members.length)
   const legend = (['signed', 'proposed', 'unsigned'] as const).map((mark) =>
-    span(element('i', { class: mark }), keepers[mark]),
+    span(styled('i', mark), keepers[mark]),
   )
   return section(
     keepers.grid,
     paragraph(joinSentences([keepers.range(range), hasGaps && keepers.noFault])),
     element('p', { class: 'legend', 'aria-hidden': 'true' }, legend),
-    element('ul', { class: 'signatures' }, rows),
+    styled('ul', 'signatures', rows),
   )
 }
 
@@ -195,7 +195,7 @@ export function drawChanges(locale: KeepersLocale, { amendments, offices }: Netw
   const omitted = changes.length - items.length
   return section(
     keepers.changes,
-    element('ul', { class: 'rows' }, items.reverse()),
+    styled('ul', 'rows', items.reverse()),
     omitted > 0 && paragraph(keepers.earlierChanges({ count: omitted })),
   )
 }

@@ -18,15 +18,14 @@ type OpenedFile = FileKind | readonly (ExtraFiles & { readonly archive: Blob; re
 
 /** Returns the archive, or those of a dossier; or else the kind of the file. */
 export async function openFile(file: Blob, beside: ExtraFiles): Promise<OpenedFile> {
-  const read = async (bytes: number): Promise<Uint8Array> =>
-    new Uint8Array(await file.slice(0, bytes).arrayBuffer())
-  const kindOf = async (bytes: number): Promise<FileKind> => kindOfFile(sourceOf(await read(bytes)))
+  const kindOf = async (bytes: number): Promise<FileKind> =>
+    kindOfFile(sourceOf(await readStart(file, bytes)))
   const kind = await kindOf(16)
   if (kind === 'archive') return [{ ...beside, archive: file }]
   if (kind === 'report') return kindOf(DECLARATION_BYTES_MAX)
   if (kind !== 'dossier') return kind
 
-  const dossier = await readDossier(sourceOf(await read(DOSSIER_BYTES_MAX)))
+  const dossier = await readDossier(sourceOf(await readStart(file, DOSSIER_BYTES_MAX)))
   if (!dossier.ok || dossier.value.archives.length === 0) return kind
   const blobOf = (bytes: Uint8Array): Blob => new Blob([bytes as BlobPart])
   return dossier.value.archives.map(({ name, content, proofs, companion }) => ({
@@ -35,6 +34,11 @@ export async function openFile(file: Blob, beside: ExtraFiles): Promise<OpenedFi
     proofs: proofs && blobOf(proofs),
     companion: companion && blobOf(companion),
   }))
+}
+
+/** Reads a file up to this number of bytes. */
+export async function readStart(file: Blob, bytes: number): Promise<Uint8Array> {
+  return new Uint8Array(await file.slice(0, bytes).arrayBuffer())
 }
 
 /** Returns the name that an archive's first file, the election, claims. */

@@ -15,7 +15,6 @@ import {
 } from '../../../../core/election/audit/report.ts'
 import { provedLimitsOf } from '../../../../core/ledger/record/ballot-limits.ts'
 import { isOpenOrAwaitingCount, statusOf } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import {
   actionsLine,
   bold,
@@ -25,9 +24,11 @@ import {
   type ElementChild,
   element,
   h2,
+  link,
   paragraph,
   paragraphs,
   SECONDARY,
+  styled,
 } from '../../parts/element.ts'
 import { englishLine } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -64,11 +65,10 @@ export function drawOutcome(locale: ObserverLocale, outcome: RecountOutcome, aga
   const { texts, format } = locale
   const { recount } = texts
   const { report, seconds, record, download } = outcome
-  const { name, ballots, counted, election } = report
+  const { name, ballots, counted, election, unproven, irregular } = report
 
   // An archive without a result can still have the ballots of voters who are struck off.
   const isOver = report.result !== undefined
-
   const drawSaveLink = (ending: keyof DownloadLinks, text: string): ElementChild =>
     download?.[ending] !== undefined &&
     paragraph(element('a', { href: download[ending], download: `${election}.${ending}` }, text))
@@ -77,9 +77,16 @@ export function drawOutcome(locale: ObserverLocale, outcome: RecountOutcome, aga
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
       drawVerdict(locale, outcome),
-      record && statusOf(record) === 'cancelled' && paragraph(recount.cancelled),
-      record && paragraphs(failureLines(record, locale.plans)),
-      drawLimits(locale, report),
+      record && [
+        statusOf(record) === 'cancelled' && paragraph(recount.cancelled),
+        paragraphs(failureLines(record, locale.plans)),
+      ],
+      // A successful recount can still leave decryptions unproven.
+      report.ok &&
+        unproven && [
+          paragraph(recount.unproven),
+          irregular !== undefined && paragraph(recount.irregular({ count: format.number(irregular) })),
+        ],
       !lacksFile(outcome) && drawRecountedVotes(locale, outcome, isCertified(outcome)),
       ballots > 0 &&
         pairs([
@@ -94,7 +101,7 @@ export function drawOutcome(locale: ObserverLocale, outcome: RecountOutcome, aga
       drawSaveLink('proofs', recount.saveProofs),
       drawSaveLink('companion', recount.saveCompanion),
       drawSaveLink('status', recount.saveStatus),
-      paragraph(element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
+      paragraph(link('https://www.belenios.org/', recount.tool)),
       actionsLine(button(recount.again, again, SECONDARY)),
       record !== undefined && paragraph(linkTo(record.draft.uuid, recount.back)),
       ways(locale, record?.draft.uuid),
@@ -121,8 +128,9 @@ function drawLeftOut(
 /** Whether the archive is sound, and is exactly the one that the network has certified. */
 function isCertified(outcome: RecountOutcome): boolean {
   const { report, record, head } = outcome
-  if (!report.ok || lacksFile(outcome)) return false
-  return record !== undefined && differenceOf(record, report) === undefined && isLast(record, head)
+  if (!report.ok || lacksFile(outcome) || !record?.board) return false
+  const isLast = head?.height === record.board.height && head.hash === toHex(record.board.hash)
+  return isLast && differenceOf(record, report) === undefined
 }
 
 /** Whether the election is known to have limits, and only a missing file kept the recount from checking them. */
@@ -134,18 +142,13 @@ function lacksFile({ report, record }: RecountOutcome): boolean {
 function drawVerdict({ texts: { recount } }: ObserverLocale, outcome: RecountOutcome): HTMLElement {
   const { report, record } = outcome
   const drawPanel = (isGood: boolean, title: string, ...more: readonly ElementChild[]): HTMLElement =>
-    element('section', { class: isGood ? 'panel' : 'mistakes' }, h2(title), more)
+    styled('section', isGood ? 'panel' : 'mistakes', h2(title), more)
   const isOver = report.result !== undefined
 
   if (report.outcomes.length === 0 && !report.ok)
     return drawPanel(false, recount.notARecord, paragraph(recount.notARecordAdvice), drawFailures(report))
   if (lacksFile(outcome))
-    return drawPanel(
-      false,
-      recount.incomplete,
-      paragraph(recount.limitsUnchecked),
-      paragraph(recount.proofsStory),
-    )
+    return drawPanel(false, recount.incomplete, paragraphs([recount.limitsUnchecked, recount.proofsStory]))
   if (!report.ok)
     return drawPanel(false, recount.unsound, drawFailures(report), paragraph(recount.unsoundAdvice))
 
@@ -169,23 +172,6 @@ function drawVerdict({ texts: { recount } }: ObserverLocale, outcome: RecountOut
     difference !== undefined && englishLine(difference),
     isOpen && paragraph(recount.earlier),
   )
-}
-
-/** Explains what a successful recount still leaves unproven. */
-function drawLimits(
-  { texts: { recount }, format }: ObserverLocale,
-  { ok, unproven, irregular }: AuditReport,
-): readonly ElementChild[] {
-  if (!ok || unproven === undefined) return []
-  return [
-    paragraph(recount.unproven),
-    irregular !== undefined && paragraph(recount.irregular({ count: format.number(irregular) })),
-  ]
-}
-
-/** Whether the archive's last entry is the last entry of the certified bulletin board. */
-function isLast({ board }: ElectionRecord, head: RecountResult['head']): boolean {
-  return board !== undefined && head?.height === board.height && head.hash === toHex(board.hash)
 }
 
 function drawFailures({ checks }: AuditReport): HTMLElement {

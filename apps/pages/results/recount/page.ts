@@ -14,12 +14,12 @@ import { sleep } from '../../parts/sleep.ts'
 import type { ObserverNetwork } from '../network.ts'
 import type { ObserverLocale } from '../parts.ts'
 import { checkMissing, type DownloadedArchive, loadArchive } from './load.ts'
-import { drawOpened, openFile } from './open-file.ts'
+import { drawOpened, openFile, readStart } from './open-file.ts'
 import { type DownloadLinks, drawOutcome, type RecountOutcome } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
 import { drawStart, titleOf } from './start.ts'
-import type { ExtraFiles, RecountResult } from './worker-messages.ts'
+import type { ExtraFiles } from './worker-messages.ts'
 
 /** The parts of the page that a recount uses. */
 export interface RecountPage {
@@ -46,6 +46,7 @@ const LEFT = 'left'
  */
 export function openRecount(page: RecountPage): () => void {
   const { words: locale, frame, network, problem, record } = page
+  const uuid = record?.draft.uuid ?? ''
   let stopping = new AbortController()
   let download: DownloadLinks | undefined
   const warnOfLone = createLoneWarning(page)
@@ -60,9 +61,7 @@ export function openRecount(page: RecountPage): () => void {
   const start = (isStopped = false): void => {
     leave()
     warnOfLone(record?.draft.uuid)
-    const uuid = record?.draft.uuid ?? ''
-    const ways = { recountHere: () => recountHere(uuid), recountFile, save: () => save(uuid) }
-    frame.show(() => drawStart(locale(), { record, isStopped, ...ways }))
+    frame.show(() => drawStart(locale(), { record, isStopped, recountHere, recountFile, save }))
   }
 
   /** Runs a long task and shows a progress screen with a button that stops the task. */
@@ -87,7 +86,7 @@ export function openRecount(page: RecountPage): () => void {
     }
   }
 
-  const save = (uuid: string): Promise<void> =>
+  const save = (): Promise<void> =>
     runWithProgress(async (onProgress, signal) => {
       const loaded = await loadArchive((await network()).client, uuid, onProgress, signal)
       start()
@@ -96,13 +95,13 @@ export function openRecount(page: RecountPage): () => void {
         element('a', { href, download: `${uuid}.${ending}` }).click()
     })
 
-  const recountHere = (uuid: string): Promise<void> =>
+  const recountHere = (): Promise<void> =>
     runWithProgress(async (onProgress, signal) => {
       const { client } = await network()
       const loaded = await loadArchive(client, uuid, onProgress, signal)
       const { archive, proofs, certified } = loaded
       const companion = new Blob([certified.record.companion ?? ''])
-      const recounted = await timed(recount(archive, { onProgress, signal, proofs, companion }))
+      const recounted = await recount(archive, { onProgress, signal, proofs, companion })
       const isWhole = await checkMissing(client, archive, certified)
       signal.throwIfAborted()
       download = createDownloadLinks(loaded)
@@ -115,10 +114,12 @@ export function openRecount(page: RecountPage): () => void {
       if (typeof opened === 'string' || opened.length > 1)
         return frame.show(() => drawOpened(locale(), opened, recountFile, () => start()))
 
-      const { archive, companion, name: _, ...extraFiles } = opened[0]!
+      const { archive, ...extraFiles } = opened[0]!
+      const { companion } = extraFiles
       const recounted = {
-        ...(await timed(recount(archive, { onProgress, signal, companion, ...extraFiles }))),
-        companion: companion && (await readCompanion(companion)),
+        ...(await recount(archive, { onProgress, signal, ...extraFiles })),
+        // A file that is too large is cut off, and then fails the check of its hash.
+        companion: companion && (await readStart(companion, MAX_COMPANION_BYTES + 1)),
       }
 
       const { election } = recounted.report
@@ -191,18 +192,4 @@ function createDownloadLinks({ archive, proofs, certified }: DownloadedArchive):
     ...(companion !== undefined && { companion: addressOf(companion) }),
     ...(status && { status: addressOf(status) }),
   }
-}
-
-/** Reads a companion's file. A file that is too large is cut off, and then fails the check of its hash. */
-async function readCompanion(file: Blob): Promise<Uint8Array> {
-  return new Uint8Array(await file.slice(0, MAX_COMPANION_BYTES + 1).arrayBuffer())
-}
-
-/** Awaits a recount, and adds its duration in seconds to the result. */
-async function timed(
-  recounting: Promise<RecountResult>,
-): Promise<RecountResult & { readonly seconds: number }> {
-  const began = performance.now()
-  const recounted = await recounting
-  return { ...recounted, seconds: (performance.now() - began) / 1000 }
 }

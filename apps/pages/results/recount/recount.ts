@@ -6,7 +6,8 @@
  * archive is a `Blob`, so every worker can read it without making a copy.
  */
 
-import { sumOf } from '../../../../core/base/collections.ts'
+import { clamp, sumOf } from '../../../../core/base/collections.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
 import { WORKER } from './worker.ts'
 import type {
   ExtraFiles,
@@ -61,13 +62,15 @@ const policy = trustedTypes?.createPolicy('recount', {
   },
 })
 
+type TimedRecount = RecountResult & { readonly seconds: number }
+
 /** Recounts an archive. Rejects if a worker fails, for example because the device has too little memory. */
-export function recount(archive: Blob, options: RecountOptions): Promise<RecountResult> {
+export function recount(archive: Blob, options: RecountOptions): Promise<TimedRecount> {
+  const began = performance.now()
   const { onProgress, signal, hints, proofs, companion } = options
   const piece = hints === undefined ? PIECE_BALLOTS : PIECE_WITH_HINTS
-  const count = Math.min(navigator.hardwareConcurrency, WORKERS_MAX)
-  const workers = Array.from({ length: Math.max(1, count) }, startWorker)
-  const [first] = workers as [Worker, ...Worker[]]
+  const workers = tabulate(clamp(navigator.hardwareConcurrency, 1, WORKERS_MAX), startWorker)
+  const [first, ...helpers] = workers as [Worker, ...Worker[]]
   const send = (worker: Worker, request: RecountRequest): void => worker.postMessage(request)
 
   let ballots = Number.POSITIVE_INFINITY
@@ -84,7 +87,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
   const begin = (work: RecountInput, count: number): void => {
     ballots = count
     onProgress({ stage: 'ballots', done, ballots })
-    for (const worker of workers) if (worker !== first) send(worker, { kind: 'help', archive, hints, work })
+    for (const worker of helpers) send(worker, { kind: 'help', archive, hints, work })
   }
   const end = (): void => {
     // Ask for the report only once. A slow worker can still send `ready` after all ballots have been
@@ -95,12 +98,13 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     send(first, { kind: 'report' })
   }
 
-  return new Promise<RecountResult>((resolve, reject) => {
+  return new Promise<TimedRecount>((resolve, reject) => {
     signal.throwIfAborted()
     signal.addEventListener('abort', () => reject(signal.reason), { once: true })
     const onMessage = (worker: Worker, message: WorkerMessage): void => {
       if (message.kind === 'work') begin(message.work, message.ballots)
-      else if (message.kind === 'report') resolve(message.recounted)
+      else if (message.kind === 'report')
+        resolve({ ...message.recounted, seconds: (performance.now() - began) / 1000 })
       else if (message.kind === 'failed') reject(new Error(message.reason))
       else {
         if (message.kind === 'seen') {

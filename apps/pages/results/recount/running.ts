@@ -3,8 +3,7 @@
  * not move.
  */
 
-import type { Texts } from '../../../locales/compiled/results.ts'
-import { actionsLine, button, element, h2, li, ul } from '../../parts/element.ts'
+import { actionsLine, button, div, element, h2, li, paragraph, ul } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import type { ObserverLocale } from '../parts.ts'
 import type { DownloadProgress } from './load.ts'
@@ -41,8 +40,8 @@ export function createRunningView(
     const { texts } = locale()
     const heading = element('p', { class: 'lead', id: 'stage' })
     const bar = element('progress', { 'aria-labelledby': 'stage' })
-    const count = element('p')
-    const checks = element('div')
+    const count = paragraph()
+    const checks = div()
 
     let stage: string | undefined
     show = () => {
@@ -54,7 +53,11 @@ export function createRunningView(
       const next = 'stage' in state ? state.stage : undefined
       if (next === stage) return
       stage = next
-      checks.replaceChildren(...(next === undefined ? [] : drawChecks(locale(), next)))
+      if (next === undefined) return checks.replaceChildren()
+      checks.replaceChildren(
+        h2(texts.recount.checksNow),
+        ul(CHECKS[next].map((id) => li(checkText(texts.recount, id)))),
+      )
     }
     show()
 
@@ -109,16 +112,10 @@ function describeProgress(
   }
 }
 
-function drawChecks(
-  { texts: { recount } }: ObserverLocale,
-  stage: RecountProgress['stage'],
-): readonly HTMLElement[] {
-  const items = CHECKS[stage].map((id) => li(checkText(recount, id)))
-  return [h2(recount.checksNow), ul(items)]
-}
-
 /** Explains a check in the language of the page. */
-export function checkText({ words: locale }: Texts['recount'], id: string): string {
-  const explanations: Readonly<Record<string, string>> = locale
-  return explanations[id] ?? id
+export function checkText(
+  { words }: { readonly words: Readonly<Record<string, string>> },
+  id: string,
+): string {
+  return words[id] ?? id
 }

@@ -76,7 +76,7 @@ export function drawStart(
       record &&
         !hasBoard &&
         panel(isDisposed(record) ? disposalText(record, locale.plans) : texts.standing.sorting),
-      hasBoard &&
+      hasBoard && [
         paragraph(
           recount.size({
             ballots: format.number(ballotsOnBoard(record)),
@@ -84,7 +84,8 @@ export function drawStart(
             size: format.size(estimateArchiveBytes(record)),
           }),
         ),
-      hasBoard && actionsLine(button(recount.here, recountHere), button(recount.save, save, SECONDARY)),
+        actionsLine(button(recount.here, recountHere), button(recount.save, save, SECONDARY)),
+      ],
       section(recount.fileHeading, paragraph(joinSentences([recount.fileStory, recount.proofsStory])), file),
       ways(locale, record?.draft.uuid),
     ],

@@ -4,6 +4,7 @@ import { checkCompanion } from '../../../../client/archive/companion.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { shownCounts } from '../../../../client/result/projects.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import type { AuditReport } from '../../../../core/election/audit/report.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/question-types.ts'
@@ -75,11 +76,11 @@ function drawComparisons(
   return questions.map((question, i) => {
     const inFile = fromArchive.questions[i]
     const isSame = inFile !== undefined && encodeLabels(inFile) === encodeLabels(question)
-    const recounted = isSame ? inArchive?.[i] : undefined
-    const columns = [
-      ...(recounted === undefined ? [] : [{ heading: recount.recounted, votes: recounted }]),
+    const recounted = isSame && inArchive?.[i]
+    const columns = compact([
+      recounted && { heading: recount.recounted, votes: recounted },
       { heading: recount.certified, votes: inRecord[i] ?? [] },
-    ]
+    ])
     const shown = shownQuestion(question, rules?.questions[i])
     return !isNumbers(shown) && drawLater(locale, (drawer) => drawer.comparison(shown, columns, rules))
   })

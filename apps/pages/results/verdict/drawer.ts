@@ -19,7 +19,7 @@ import { collect } from '../../../../core/base/lists.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/question-types.ts'
 import type { ElectionRules } from '../../../../core/election/rules/types.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { element, h3, isolated, present, userText } from '../../parts/element.ts'
+import { h3, isolated, present, styled, userText } from '../../parts/element.ts'
 import { createNodes, type DomNodes } from '../../parts/nodes.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { ObserverLocale } from '../parts.ts'
@@ -78,7 +78,7 @@ export async function loadDrawer({
       const questions = view.questions.flatMap((question) =>
         drawWithHeading(question.question, drawQuestion(question)),
       )
-      const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
+      const finality = view.finality.map((line) => styled('p', 'finality', line))
       return [...questions, ...finality]
     },
     turnout: (figures) => createNodes(paragraphs(resultView(decide(figures), locale).turnout)),
@@ -126,9 +126,9 @@ export function drawPapers(
   // If the remarks differ, only the papers' own sections can say which is theirs.
   const [remark, ...others] = setOf(finalities, (finality) => finalityLines({ finality }, locale)[1])
   return present([
-    turnout && element('p', { class: 'when' }, turnout),
+    turnout && styled('p', 'when', turnout),
     ...createNodes(table),
-    others.length === 0 && remark !== undefined && element('p', { class: 'small-print' }, remark),
+    others.length === 0 && remark !== undefined && styled('p', 'small-print', remark),
   ])
 }
 

@@ -5,7 +5,7 @@
 import { shownOrder } from '../../../../client/drawing/order.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/vote-appearance.ts'
-import { element } from '../../parts/element.ts'
+import { styled } from '../../parts/element.ts'
 import { createLetterhead } from '../../parts/letterhead.ts'
 import { electionOf, type ShownAppearance, type VoterSession, type VotersClient } from '../session.ts'
 import { AwaitedBooklet } from './booklet.ts'
@@ -63,8 +63,7 @@ export async function loadAppearance(session: VoterSession, voter: VotersClient)
       const hasLists = election.questions[index]!.kind === 'lists'
       return [
         document && drawDocumentOffer(document, () => voter.document(election, index), texts()),
-        randomOrder &&
-          element('p', { class: 'aside' }, hasLists ? texts().randomLists : textsAt(index).randomOrder),
+        randomOrder && styled('p', 'aside', hasLists ? texts().randomLists : textsAt(index).randomOrder),
       ]
     },
     progress: (index) => {

@@ -2,6 +2,8 @@
  * Loads all statements and pictures of an election as one file. Only the clock causes another attempt, so no
  * request shows what interests a voter.
  */
+
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import type { Booklet } from '../../../../core/election/files/types.ts'
 
 /** How long the page waits before each further attempt. */
@@ -27,7 +29,7 @@ export class AwaitedBooklet {
     load: () => Promise<Booklet | undefined>,
     [pause, ...later]: readonly number[],
   ): Promise<void> {
-    this.content = await load().catch(() => undefined)
+    this.content = await load().catch(ignoreError)
     this.state = this.content === undefined ? 'failed' : 'loaded'
     for (const update of this.#watchers) update()
     if (this.state === 'failed' && pause !== undefined) setTimeout(() => this.#attempt(load, later), pause)

@@ -1,7 +1,7 @@
 /** Offers a question's document. The page only saves it, so that nothing in it runs with the page's rights. */
 import type { QuestionAppearance } from '../../../../core/election/rules/appearance.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
-import { button, element, userText } from '../../parts/element.ts'
+import { button, styled, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import { createStateLine } from './state-line.ts'
 
@@ -25,5 +25,5 @@ export function drawDocumentOffer(
     class: 'plain',
   })
   saveButton.prepend(userText(name), ' ')
-  return element('div', { class: 'document' }, saveButton, line)
+  return styled('div', 'document', saveButton, line)
 }

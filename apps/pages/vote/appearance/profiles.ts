@@ -4,7 +4,7 @@
  */
 import type { QuestionAppearance } from '../../../../core/election/rules/appearance.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
-import { element, isolated, paragraph } from '../../parts/element.ts'
+import { div, element, isolated, paragraph, styled } from '../../parts/element.ts'
 import { createCanvas, paint } from '../../parts/picture.ts'
 import { prose } from '../../parts/prose.ts'
 import { spoken } from '../kinds/controls.ts'
@@ -39,7 +39,7 @@ export function drawBookletLine({ booklet, place, texts }: ProfiledQuestion): HT
  */
 export function withProfile(question: ProfiledQuestion, answer: number, row: HTMLElement): HTMLElement {
   const label = row.querySelector('legend, label') ?? row
-  const profile = element('div', { class: 'profile' }, row)
+  const profile = styled('div', 'profile', row)
   if (question.pictures?.includes(answer)) label.lastElementChild?.before(drawPortrait(question, answer))
   const above = label.matches('legend') ? label : row
   if (question.statements?.includes(answer)) above.after(drawStatement(question, answer))
@@ -80,7 +80,7 @@ function drawStatement(
   { booklet, place: index, answers, texts }: ProfiledQuestion,
   answer: number,
 ): HTMLElement {
-  const body = element('div')
+  const body = div()
   const label = `${texts.statement}: ${isolated(spoken(answers[answer]!))}`
   const summary = element('summary', { 'aria-label': label }, texts.statement)
   const details = element('details', {}, summary, body)
@@ -97,12 +97,12 @@ function drawStatement(
     const { content, state } = booklet
     if (content === undefined)
       return body.replaceChildren(paragraph(texts.booklet[state === 'failed' ? state : 'loading']))
-    if (content.profiles[index]?.[answer]?.isStatementRemoved)
-      return body.replaceChildren(paragraph(texts.statementRemoved))
+    const { statement = '', isStatementRemoved } = content.profiles[index]?.[answer] ?? {}
+    if (isStatementRemoved) return body.replaceChildren(paragraph(texts.statementRemoved))
     // The booklet's translations apply only here. Otherwise they could rename an answer.
-    body.replaceChildren(prose(content.profiles[index]?.[answer]?.statement ?? '', content.translations))
+    body.replaceChildren(prose(statement, content.translations))
     for (const link of body.querySelectorAll('a')) connectOnlyOnClick(link)
-    if (body.querySelector('a') !== null) body.append(element('p', { class: 'aside' }, texts.linkSeen))
+    if (body.querySelector('a') !== null) body.append(styled('p', 'aside', texts.linkSeen))
   })
   return details
 }

@@ -11,6 +11,7 @@ import {
   present,
   quietLine,
   span,
+  styled,
   userText,
 } from '../../parts/element.ts'
 import { NO_CHOICE, type VoterChoice } from '../choices.ts'
@@ -27,12 +28,8 @@ export function drawChosen(
   project: number,
 ): ElementChild {
   const count = choice.grades?.[project]
-  const points = count !== undefined && [' ', element('b', { class: 'given' }, words.texts.points({ count }))]
-  return [
-    element('span', { class: 'title' }, userText(budget.question.answers[project]!)),
-    words.cost(project),
-    points,
-  ]
+  const points = count !== undefined && [' ', styled('b', 'given', words.texts.points({ count }))]
+  return [styled('span', 'title', userText(budget.question.answers[project]!)), words.cost(project), points]
 }
 
 export function drawBasket(view: BudgetView): LivePart<HTMLElement> {
@@ -133,8 +130,8 @@ function drawList(view: BudgetView, choice: VoterChoice): readonly ElementChild[
 
     const isRanked = budget.kind === 'ranks'
     return li(
-      isRanked && element('span', { class: 'rank' }, String(place + 1)),
-      element('span', { class: 'name' }, drawChosen(budget, words, choice, project)),
+      isRanked && styled('span', 'rank', String(place + 1)),
+      styled('span', 'name', drawChosen(budget, words, choice, project)),
       span(
         isRanked && action('↑', 'up', () => move(place - 1), place === 0),
         isRanked && action('↓', 'down', () => move(place + 1), place === answers.length - 1),

@@ -6,7 +6,7 @@ import type { Question } from '../../../../client/pages.ts'
 import { hasPublicBallots } from '../../../../core/election/rules/budget-question.ts'
 import type { BudgetRule, QuestionRule } from '../../../../core/election/rules/types.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/vote-budget.ts'
-import { bold, button, element, li, PLAIN, panel, paragraph, ul } from '../../parts/element.ts'
+import { bold, button, element, li, PLAIN, panel, paragraph, styled, ul } from '../../parts/element.ts'
 import { encodeChoice } from '../choices.ts'
 import type { QuestionRenderer } from '../kinds/kind.ts'
 import { actions, folded } from '../screens/parts.ts'
@@ -97,9 +97,9 @@ function createRenderer(
     words: (_, choice) => {
       const items = choice.answers.map((project) => li(drawChosen(budget, words, choice, project)))
       const sum = words.sum(choice) ?? words.balance(choice).text
-      return element(
+      return styled(
         'div',
-        { class: 'picked' },
+        'picked',
         element(budget.kind === 'ranks' ? 'ol' : 'ul', {}, items),
         paragraph(sum),
       )

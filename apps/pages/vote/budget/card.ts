@@ -1,5 +1,7 @@
 /** One project: its picture, name, cost and categories, the control that chooses it, and why it cannot be chosen. */
-import { button, element, userText } from '../../parts/element.ts'
+
+import { categoriesOf } from '../../../../client/rules/budget.ts'
+import { button, element, span, styled, userText } from '../../parts/element.ts'
 import { isSingle, type VoterChoice } from '../choices.ts'
 import { idOf, preserveScroll, spoken } from '../kinds/controls.ts'
 import { findExcess, withMark } from './choice.ts'
@@ -38,9 +40,10 @@ export function drawCard(view: BudgetView, project: number): LivePart<HTMLElemen
   }
 
   const why = element('span', { id: whyId, class: 'why' })
-  const tags = budget.rule.categories
-    ?.filter(({ projects }) => projects.includes(project))
-    .map((category) => [' ', element('span', { class: 'tag' }, userText(category.name))])
+  const tags = categoriesOf(project, budget.rule).map((category) => [
+    ' ',
+    styled('span', 'tag', userText(category)),
+  ])
   const rivals = words.rivals(project)
   const label = element(
     'span',
@@ -48,14 +51,12 @@ export function drawCard(view: BudgetView, project: number): LivePart<HTMLElemen
     element('b', {}, userText(name)),
     words.cost(project),
     tags,
-    rivals !== undefined && element('span', { class: 'rivals' }, ' ', rivals),
+    rivals !== undefined && styled('span', 'rivals', ' ', rivals),
   )
   const named = { id, 'aria-labelledby': labelId, 'aria-describedby': whyId }
-  const wrap = (row: HTMLElement): HTMLElement =>
-    element('div', { class: 'project' }, context.withProfile(project, row))
 
   const control = budget.kind === 'points' ? drawStepper() : drawTick()
-  const card = wrap(control.content)
+  const card = styled('div', 'project', context.withProfile(project, control.content))
   return {
     content: card,
     show: (choice) => {
@@ -77,15 +78,9 @@ export function drawCard(view: BudgetView, project: number): LivePart<HTMLElemen
       value: project,
       onclick: (event) => mark(Number(input.checked)) || event.preventDefault(),
     })
-    const rank = budget.kind === 'ranks' && element('span', { class: 'rank' })
+    const rank = budget.kind === 'ranks' && styled('span', 'rank')
     return {
-      content: element(
-        'label',
-        { class: rank ? 'choice ranked' : 'choice' },
-        input,
-        rank,
-        element('span', {}, label, why),
-      ),
+      content: styled('label', rank ? 'choice ranked' : 'choice', input, rank, span(label, why)),
       show: ({ answers }) => {
         // A control that is really disabled could not be reached, so its reason would not be read out.
         input.setAttribute('aria-disabled', String(why.textContent !== ''))
@@ -118,9 +113,9 @@ export function drawCard(view: BudgetView, project: number): LivePart<HTMLElemen
         'aria-label': `${text}: ${spoken(name)}`,
       })
     const { fewer, more } = words.texts
-    const stepper = element('span', { class: 'stepper' }, step('−', fewer, -1), input, step('+', more, 1))
+    const stepper = styled('span', 'stepper', step('−', fewer, -1), input, step('+', more, 1))
     return {
-      content: element('div', { class: 'choice' }, element('span', {}, label, stepper, why)),
+      content: styled('div', 'choice', span(label, stepper, why)),
       show: (choice) => {
         if (Number(input.value) !== pointsIn(choice)) input.value = String(pointsIn(choice) || '')
       },

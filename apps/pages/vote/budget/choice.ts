@@ -88,5 +88,5 @@ export function findSpendingLimit({ rule }: ShownBudget): ProjectLimit | undefin
 
 /** Returns how much of a limit a choice uses. */
 export function sumUsed({ weights }: ProjectLimit, { answers }: VoterChoice): bigint {
-  return sumBigInts(answers.map((project) => weights[project]!))
+  return sumBigInts(answers, (project) => weights[project]!)
 }

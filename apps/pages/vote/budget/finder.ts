@@ -1,6 +1,8 @@
 /** Searches, filters and sorts the projects. All of it happens on the device, so no server learns a voter's interests. */
+
+import { categoriesOf } from '../../../../client/rules/budget.ts'
 import { getOrInsert } from '../../../../core/base/collections.ts'
-import { button, type ElementChild, element, PLAIN } from '../../parts/element.ts'
+import { button, type ElementChild, element, PLAIN, styled } from '../../parts/element.ts'
 import { spoken } from '../kinds/controls.ts'
 import type { VoteStep } from '../session.ts'
 import type { BudgetView } from './view.ts'
@@ -33,19 +35,16 @@ function foldText(text: string): string {
 export function drawFinder(view: BudgetView, cards: readonly HTMLElement[]): readonly ElementChild[] {
   const { session, context, budget, words } = view
   const { texts } = words
-  const list = element('div', { class: 'projects' })
+  const list = styled('div', 'projects')
   const arrange = (order: readonly number[]): void => list.append(...order.map((project) => cards[project]!))
   arrange(context.order)
   if (cards.length <= UNSEARCHED_MAX) return [list]
 
   const { costs, categories = [] } = budget.rule
   const query = getOrInsert(queries, session.step, () => ({ search: '', category: '', order: '' }))
-  const keys = budget.question.answers.map((name, project) => {
-    const tags = categories
-      .filter(({ projects }) => projects.includes(project))
-      .map((category) => category.name)
-    return foldText([name, ...tags].map(spoken).join(' '))
-  })
+  const keys = budget.question.answers.map((name, project) =>
+    foldText([name, ...categoriesOf(project, budget.rule)].map(spoken).join(' ')),
+  )
 
   const filter = (): void => {
     const wanted = foldText(query.search).split(/\s+/)
@@ -120,7 +119,7 @@ export function drawFinder(view: BudgetView, cards: readonly HTMLElement[]): rea
     for (const field of [category, search]) change(Object.assign(field, { value: '' }))
     count.focus({ preventScroll: true })
   }
-  const top = element('div', { class: 'finder' })
+  const top = styled('div', 'finder')
   const count = element('span', { id: 'found', tabindex: -1 })
   const reset = button(texts.showAll, showAll, PLAIN)
   const skip = button(texts.toBasket, () => document.getElementById('basket')?.focus(), {
@@ -132,8 +131,8 @@ export function drawFinder(view: BudgetView, cards: readonly HTMLElement[]): rea
   return [
     top,
     element('div', { class: 'search', role: 'search' }, element('label', {}, search)),
-    element('div', { class: 'filters' }, categories.length > 0 && category, order),
-    element('p', { class: 'found' }, count, reset, skip),
+    styled('div', 'filters', categories.length > 0 && category, order),
+    styled('p', 'found', count, reset, skip),
     list,
   ]
 }

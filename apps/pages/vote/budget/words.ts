@@ -5,7 +5,7 @@ import { listProjectLimits, type ProjectLimit } from '../../../../core/election/
 import type { MarksFault } from '../../../../core/election/budgets/marks.ts'
 import { costOf } from '../../../../core/election/rules/money.ts'
 import type { Texts } from '../../../locales/compiled/vote-budget.ts'
-import { type ElementChild, element, isolated } from '../../parts/element.ts'
+import { type ElementChild, element, isolated, styled } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 import { spoken } from '../kinds/controls.ts'
 import { canExceed, countMarks, findSpendingLimit, type ShownBudget, sumUsed } from './choice.ts'
@@ -39,8 +39,10 @@ export function createBudgetWords(budget: ShownBudget, texts: Texts, language: s
   const write = (amount: number): string => amountText(amount, rule, { format }).replace(' ', '\u00a0')
   const money = (amount: number): string => isolated(write(amount))
   const cents = (amount: bigint): string => money(Number(amount) / 100)
-  const categoryOf = ({ category }: ProjectLimit): string | undefined =>
-    category === undefined ? undefined : isolated(spoken(rule.categories![category]!.name))
+  const inCategory = ({ category }: ProjectLimit, text: string): string =>
+    category === undefined
+      ? text
+      : texts.inCategory({ category: isolated(spoken(rule.categories![category]!.name)), text })
 
   const limitText = (limit: ProjectLimit, hasMax = canExceed(limit)): string => {
     const range = rangeOf(limit.min, limit.max, hasMax)
@@ -48,8 +50,7 @@ export function createBudgetWords(budget: ShownBudget, texts: Texts, language: s
       limit.kind === 'spending'
         ? texts.spend({ range, min: cents(limit.min), max: cents(limit.max) })
         : texts.choose({ range, min: Number(limit.min), max: Number(limit.max) })
-    const category = categoryOf(limit)
-    return category === undefined ? text : texts.inCategory({ category, text })
+    return inCategory(limit, text)
   }
   const limits = listProjectLimits(rule).filter((limit) => limit.min > 0n || canExceed(limit))
   const spending = findSpendingLimit(budget)
@@ -72,7 +73,7 @@ export function createBudgetWords(budget: ShownBudget, texts: Texts, language: s
       limits.filter(({ category }) => category !== undefined).map((limit) => limitText(limit)),
     cost: (project) =>
       !rule.cannotWin?.includes(project) &&
-      element('span', { class: 'cost' }, ' ', element('bdi', {}, write(rule.costs[project]!))),
+      styled('span', 'cost', ' ', element('bdi', {}, write(rule.costs[project]!))),
     rivals: (project) => {
       const groups = rule.exclusive?.filter((group) => group.includes(project)).flat() ?? []
       const names = question.answers.filter((_, other) => other !== project && groups.includes(other))
@@ -98,8 +99,7 @@ export function createBudgetWords(budget: ShownBudget, texts: Texts, language: s
           const { limit, reached } = fault
           const text =
             limit.kind === 'spending' ? texts.tooCostly({ amount: cents(reached - limit.max) }) : texts.full
-          const category = categoryOf(limit)
-          return category === undefined ? text : texts.inCategory({ category, text })
+          return inCategory(limit, text)
         }
       }
     },

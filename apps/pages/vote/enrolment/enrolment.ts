@@ -16,7 +16,7 @@ import { hasEndedWithoutResult, isDraft, isUpcoming } from '../../../../core/led
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import { sleep } from '../../parts/sleep.ts'
 import type { VoterSession } from '../session.ts'
-import { openKeys, type VoterKey, type VoterKeyStore } from './keys.ts'
+import { openKeys, type VoterKey } from './keys.ts'
 import { fetchKeyStatus, refreshLetters } from './letters.ts'
 import { handIn, listSentKeys, queryServers, readArrival } from './log-in.ts'
 import type { EnrolmentModule, EnrolmentView } from './part.ts'
@@ -61,15 +61,12 @@ export async function openEnrolment(
   election: Election,
   context: EnrolmentContext,
 ): Promise<EnrolmentModule> {
-  const keys: VoterKeyStore = openKeys()
-  const texts = await session.addTexts(TEXTS, loadTexts)
-
   const state: EnrolmentState = {
     ...context,
     session,
     election,
-    keys,
-    texts,
+    keys: openKeys(),
+    texts: await session.addTexts(TEXTS, loadTexts),
     pause: sleep,
     desks: { kind: 'none' },
     arrival,

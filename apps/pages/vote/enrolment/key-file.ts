@@ -1,6 +1,7 @@
 /** Writes and reads the file in which a voter keeps a copy of the key. */
 
 import { writeLink } from '../../../../client/links.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import { pageAddress } from '../screens/parts.ts'
 import type { VoterKey } from './keys.ts'
@@ -23,10 +24,7 @@ export function saveKey({ election, texts }: EnrolmentState, key: VoterKey): voi
 
 /** Returns a file's key for an election. Returns undefined if the file has none, or cannot be read. */
 export async function findKeyInFile(file: Blob | undefined, election: string): Promise<string | undefined> {
-  const text = await file
-    ?.slice(0, FILE_BYTES_MAX)
-    .text()
-    .catch(() => undefined)
+  const text = await file?.slice(0, FILE_BYTES_MAX).text().catch(ignoreError)
   // Take the last link, because the election's name comes first and can be any text.
   return text
     ?.split(writeLink({ page: 'vote', id: election, code: '' }))

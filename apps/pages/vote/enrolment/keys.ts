@@ -4,6 +4,7 @@
  * where the key is stored and offers to remove it.
  */
 import type { DeskReceipt } from '../../../../client/pages.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { KEYS_NAME } from './needed.ts'
 
 /** A letter that the voter has exchanged for a key. */
@@ -135,7 +136,7 @@ export function openKeys(storage: () => Storage = () => localStorage): VoterKeyS
 
 /** Asks the browser not to delete the keys by itself. The answer is ignored, because voters keep a copy. */
 export function requestPersistence(): void {
-  globalThis.navigator?.storage?.persist?.().catch(() => undefined)
+  globalThis.navigator?.storage?.persist?.().catch(ignoreError)
 }
 
 function isKey(value: unknown): value is VoterKey {

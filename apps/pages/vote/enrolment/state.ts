@@ -11,6 +11,7 @@ import type { Texts } from '../../../locales/compiled/vote-enrolment.ts'
 import type { NetworkClient } from '../network.ts'
 import { shownId, type VoterSession } from '../session.ts'
 import type { VoterKey, VoterKeyStore } from './keys.ts'
+import type { EnrolmentView } from './part.ts'
 
 /**
  * What the page knows about the enrolment servers. `away` means that a server has not answered, and that this
@@ -138,6 +139,11 @@ export function isEnrolled(key: VoterKey | undefined): key is VoterKey {
 /** Returns the client, typed with the methods that enrolment needs. */
 export async function loadClient(session: VoterSession): Promise<NetworkClient> {
   return (await session.voter()) as NetworkClient
+}
+
+/** Returns a function that goes to a screen of the enrolment module. */
+export function goTo({ session }: Pick<EnrolmentState, 'session'>, view: EnrolmentView): () => void {
+  return () => session.go({ name: 'enrolment', view })
 }
 
 /** Redraws the election's start screen if the voter is still on it. */

@@ -1,7 +1,8 @@
 /** The question type for grades. Each answer has a radio button for every grade, the best grade first. */
 import type { Question } from '../../../../client/pages.ts'
+import { indexesWhere } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { bold, element, legend, li, mistakeLine, ul, userText } from '../../parts/element.ts'
+import { bold, element, legend, li, mistakeLine, styled, ul, userText } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 import { background } from '../screens/parts.ts'
 import { idOf } from './controls.ts'
@@ -65,9 +66,9 @@ export function drawGrades(
     )
 
   return drawRows(context, (answer, index) =>
-    element(
+    styled(
       'fieldset',
-      { class: 'graded' },
+      'graded',
       legend(userText(answer)),
       context.isRefused &&
         missing !== undefined &&
@@ -80,10 +81,8 @@ export function drawGrades(
 
 /** Gives an answer a grade or points. */
 export function giveGrade(context: QuestionContext, index: number, value: number): void {
-  const grades = encodeGrades(context.question, context.choice()).map((grade, i) =>
-    i === index ? value : grade,
-  )
-  const answers = grades.flatMap((grade, i) => (grade > 0 ? [i] : []))
+  const grades = encodeGrades(context.question, context.choice()).with(index, value)
+  const answers = indexesWhere(grades, (grade) => grade > 0)
   context.choose({ answers, grades, isBlank: false }, '')
 }
 

@@ -5,7 +5,7 @@
 
 import type { Question } from '../../../../client/pages.ts'
 import type { QuestionMethod } from '../../../../client/queries/counting-method.ts'
-import type { ElementChild } from '../../parts/element.ts'
+import { type ElementChild, element } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 
 /** One kind of question. The first control of each answer has the id from `idOf`. */
@@ -60,6 +60,23 @@ export function drawRows(
   draw: (answer: string, index: number) => HTMLElement,
 ): readonly HTMLElement[] {
   return order.map((index) => withProfile(index, draw(question.answers[index]!, index)))
+}
+
+/** Creates the checkbox or radio button of an answer. The question's screen keeps its state up to date. */
+export function drawAnswerInput(
+  index: number,
+  type: 'radio' | 'checkbox',
+  choose: (isChosen: boolean) => void,
+  id = `answer-${index + 1}`,
+): HTMLInputElement {
+  const input = element('input', {
+    id,
+    type,
+    name: 'answer',
+    value: index,
+    onchange: () => choose(input.checked),
+  })
+  return input
 }
 
 /** Returns the counting method of a question; undefined if it is not known. */

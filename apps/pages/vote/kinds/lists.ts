@@ -4,11 +4,12 @@
  */
 
 import type { Question } from '../../../../client/pages.ts'
+import { countFrom } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { bold, button, div, element, legend, li, ul, userText } from '../../parts/element.ts'
+import { bold, button, div, element, legend, li, styled, ul, userText } from '../../parts/element.ts'
 import { encodeTicks, withAnswer } from '../choices.ts'
 import { idOf, preserveScroll } from './controls.ts'
-import type { QuestionContext, QuestionRenderer } from './kind.ts'
+import { drawAnswerInput, type QuestionContext, type QuestionRenderer } from './kind.ts'
 
 /** A list of candidates. `place` and `candidates` are indexes into the question's answers. */
 interface List {
@@ -49,7 +50,7 @@ function listsOf({ lists = [] }: Question): readonly List[] {
   return lists.map((length) => {
     const index = next
     next += length
-    return { place: index, candidates: Array.from({ length: length - 1 }, (_, i) => index + 1 + i) }
+    return { place: index, candidates: countFrom(index + 1, length - 1) }
   })
 }
 
@@ -57,21 +58,23 @@ function listsOf({ lists = [] }: Question): readonly List[] {
 function drawList(context: QuestionContext, list: List, texts: Texts): readonly HTMLElement[] {
   const { question, choice, choose } = context
   const { place: index, candidates } = list
-  const drawInput = (answerIndex: number, type: string, onchange: () => void): HTMLElement =>
-    element('input', { id: idOf(answerIndex), type, name: 'answer', value: answerIndex, onchange })
+
   const drawRow = (answerIndex: number, input: HTMLElement): HTMLElement =>
     context.withProfile(
       answerIndex,
-      element('label', { class: 'choice' }, input, userText(question.answers[answerIndex]!)),
+      styled('label', 'choice', input, userText(question.answers[answerIndex]!)),
     )
 
-  const chooseCandidate = (answerIndex: number): void => {
-    const { answers } = choice()
-    choose(withAnswer(answers, answerIndex, !answers.includes(answerIndex)), '')
-  }
+  const drawCandidate = (candidate: number): HTMLElement =>
+    drawRow(
+      candidate,
+      drawAnswerInput(candidate, 'checkbox', (isChosen) =>
+        choose(withAnswer(choice().answers, candidate, isChosen), ''),
+      ),
+    )
 
   const dropped = element('p', { class: 'hint', hidden: true }, texts.otherList)
-  const radio = drawInput(index, 'radio', () =>
+  const radio = drawAnswerInput(index, 'radio', () =>
     preserveScroll(radio, () => {
       const hadCandidates = choice().answers.length > 1
       // If the list has only one candidate, choose that candidate automatically.
@@ -91,12 +94,7 @@ function drawList(context: QuestionContext, list: List, texts: Texts): readonly 
       { id: `candidates-${index + 1}`, class: 'candidates', hidden: true },
       legend(texts.candidates),
       dropped,
-      candidates.map((candidate) =>
-        drawRow(
-          candidate,
-          drawInput(candidate, 'checkbox', () => chooseCandidate(candidate)),
-        ),
-      ),
+      candidates.map(drawCandidate),
       candidates.length > 2 && button(texts.chooseAll, chooseAll, { id: `all-${index + 1}`, class: 'plain' }),
     ),
   ]

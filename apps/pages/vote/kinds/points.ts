@@ -4,8 +4,9 @@
  */
 
 import type { Question } from '../../../../client/pages.ts'
+import { tabulate } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { element, userText } from '../../parts/element.ts'
+import { element, styled, userText } from '../../parts/element.ts'
 import { encodeTicks } from '../choices.ts'
 import { background } from '../screens/parts.ts'
 import { idOf } from './controls.ts'
@@ -26,7 +27,7 @@ export function createPointsKind(texts: () => Texts, methodOf: MethodOf): Questi
     hint: (question) => texts().points({ most: mostOf(question) }),
     controls: (context) => {
       const most = mostOf(context.question)
-      const points = Array.from({ length: most + 1 }, (_, i) => most - i)
+      const points = tabulate(most + 1, (i) => most - i)
       return most > RADIOS_MAX
         ? drawRows(context, (answer, index) => drawPointsField(context, answer, index, points))
         : drawGrades(
@@ -57,7 +58,7 @@ function drawPointsField(
     { id: idOf(index), onchange: () => giveGrade(context, index, Number(field.value)) },
     points.toReversed().map((value) => element('option', {}, String(value))),
   )
-  return element('p', { class: 'points' }, element('label', { for: idOf(index) }, userText(answer)), field)
+  return styled('p', 'points', element('label', { for: idOf(index) }, userText(answer)), field)
 }
 
 /** Returns the question type in which voters tick the answers that they approve of. */

@@ -3,12 +3,13 @@
  * rank but stays in place, so that nothing moves under the voter's finger. A list below shows the order so
  * far, which the voter can change with buttons or by dragging.
  */
-import type { Question } from '../../../../client/pages.ts'
+
+import { without } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { button, div, element, li, quietLine, span, userText } from '../../parts/element.ts'
+import { button, div, element, li, quietLine, span, styled, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
-import { idOf, preserveScroll, spoken } from './controls.ts'
-import { drawRows, type QuestionContext, type QuestionRenderer } from './kind.ts'
+import { preserveScroll, spoken } from './controls.ts'
+import { drawAnswerInput, drawRows, type QuestionContext, type QuestionRenderer } from './kind.ts'
 
 /** How long to wait between scroll steps while the voter drags an answer at the edge of the window. */
 const SCROLL_MS = 150
@@ -23,7 +24,7 @@ export function createRankingKind(texts: () => Texts): QuestionRenderer {
         'section',
         { id: 'order', 'aria-labelledby': 'order-heading', hidden: true },
         element('h2', { id: 'order-heading' }, texts().order),
-        element('ol', { class: 'order' }),
+        styled('ol', 'order'),
       ),
       background(texts().rankingsPublic),
     ],
@@ -46,34 +47,27 @@ export function createRankingKind(texts: () => Texts): QuestionRenderer {
 
 /** Draws an answer with a checkbox and a place for its rank. */
 function drawRow(context: QuestionContext, answer: string, index: number, texts: Texts): HTMLElement {
-  const choose = (): void => {
+  const choose = (isChosen: boolean): void => {
     const others = context.choice().answers.filter((other) => other !== index)
-    const answers = input.checked ? [...others, index] : others
-    context.choose({ answers, isBlank: false }, describeRank(context.question, answers, index, texts))
+    const answers = isChosen ? [...others, index] : others
+    storeOrder(context, answers, index, texts)
   }
 
-  const input = element('input', {
-    id: idOf(index),
-    type: 'checkbox',
-    name: 'answer',
-    value: index,
-    onchange: choose,
-  })
-  return element(
+  return styled(
     'label',
-    { class: 'choice ranked' },
-    input,
-    element('span', { class: 'rank' }),
+    'choice ranked',
+    drawAnswerInput(index, 'checkbox', choose),
+    styled('span', 'rank'),
     ' ',
     userText(answer),
   )
 }
 
-/** Returns the text that tells screen reader users an answer's new rank. */
-function describeRank({ answers }: Question, order: readonly number[], index: number, texts: Texts): string {
-  const rank = order.indexOf(index) + 1
-  const position = rank === 0 ? texts.takenOut : texts.ranked({ place: rank, all: order.length })
-  return `${spoken(answers[index]!)}: ${position}`
+/** Stores a ranking, and tells screen reader users the new rank of the answer `index`. */
+function storeOrder(context: QuestionContext, answers: readonly number[], index: number, texts: Texts): void {
+  const place = answers.indexOf(index) + 1
+  const position = place === 0 ? texts.takenOut : texts.ranked({ place, all: answers.length })
+  context.choose({ answers, isBlank: false }, `${spoken(context.question.answers[index]!)}: ${position}`)
 }
 
 /**
@@ -82,19 +76,15 @@ function describeRank({ answers }: Question, order: readonly number[], index: nu
  */
 function show(context: QuestionContext, root: ParentNode, texts: Texts): void {
   const { answers: order } = context.choice()
-  const numberOf = (index: number): string => (order.includes(index) ? String(order.indexOf(index) + 1) : '')
+
   for (const input of root.querySelectorAll<HTMLInputElement>('.ranked input'))
-    input.nextElementSibling!.textContent = numberOf(Number(input.value))
+    input.nextElementSibling!.textContent = String(order.indexOf(Number(input.value)) + 1 || '')
 
   const list = root.querySelector<HTMLElement>('#order ol')!
   list.parentElement!.hidden = order.length === 0
   for (const item of itemsOf(list)) if (!order.includes(answerOf(item))) item.remove()
-  const existing = itemsOf(list).map(answerOf)
-  list.append(
-    ...order
-      .filter((index) => !existing.includes(index))
-      .map((index) => drawOrderItem(context, index, texts)),
-  )
+  for (const index of without(order, itemsOf(list).map(answerOf)))
+    list.append(drawOrderItem(context, index, texts))
 
   for (const [i, item] of itemsOf(list).entries()) {
     item.querySelector('.rank')!.textContent = String(i + 1)
@@ -140,8 +130,7 @@ function move(context: QuestionContext, item: HTMLElement, steps: -1 | 1, texts:
 }
 
 function keepOrder(context: QuestionContext, item: HTMLElement, texts: Texts): void {
-  const answers = itemsOf(item.parentElement!).map(answerOf)
-  context.choose({ answers, isBlank: false }, describeRank(context.question, answers, answerOf(item), texts))
+  storeOrder(context, itemsOf(item.parentElement!).map(answerOf), answerOf(item), texts)
 }
 
 /** Makes a dragged answer follow the pointer until the voter releases it. */
@@ -157,14 +146,10 @@ function drag(context: QuestionContext, item: HTMLElement, event: PointerEvent, 
   let scrolledAt = event.timeStamp
   const follow = ({ clientY, timeStamp }: PointerEvent): void => {
     const before = itemsOf(item.parentElement!).indexOf(item)
-    for (
-      let next = item.previousElementSibling;
-      next && clientY < middleOf(next);
-      next = item.previousElementSibling
-    )
-      item.after(next)
-    for (let next = item.nextElementSibling; next && clientY > middleOf(next); next = item.nextElementSibling)
-      item.before(next)
+    while (item.previousElementSibling && clientY < middleOf(item.previousElementSibling))
+      item.after(item.previousElementSibling)
+    while (item.nextElementSibling && clientY > middleOf(item.nextElementSibling))
+      item.before(item.nextElementSibling)
 
     if (itemsOf(item.parentElement!).indexOf(item) !== before) keepOrder(context, item, texts)
     if (timeStamp - scrolledAt < SCROLL_MS) return

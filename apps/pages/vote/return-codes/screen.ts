@@ -18,6 +18,7 @@ import {
   PLAIN,
   paragraph,
   SECONDARY,
+  styled,
   userText,
   waitingLead,
 } from '../../parts/element.ts'
@@ -59,9 +60,7 @@ export function drawDigits(session: VoterSession, words: () => Texts, check: Che
 
   const screen = (title: string, ...body: readonly ElementChild[]): PageScreen => ({
     title,
-    above: ballots.map(
-      ({ election }) => !hasHeadings && element('p', { class: 'paper' }, bold(userText(election.name))),
-    ),
+    above: ballots.map(({ election }) => !hasHeadings && styled('p', 'paper', bold(userText(election.name)))),
     body,
   })
   const call = (when: string): HTMLElement => notice('act', joinSentences([when, texts.call]))
@@ -119,10 +118,7 @@ export function drawDigits(session: VoterSession, words: () => Texts, check: Che
 function drawNumbers({ questions }: Election, numbersByQuestion: readonly QuestionDigits[]): HTMLElement {
   const row = ({ question, digits }: QuestionDigits): HTMLElement => {
     const numbers = digits.map((number) => element('li', { dir: 'ltr', translate: 'no' }, number))
-    return definition(
-      userText(questions[question]?.question ?? ''),
-      element('ul', { class: 'digits' }, numbers),
-    )
+    return definition(userText(questions[question]?.question ?? ''), styled('ul', 'digits', numbers))
   }
-  return element('dl', { class: 'answers' }, numbersByQuestion.map(row))
+  return styled('dl', 'answers', numbersByQuestion.map(row))
 }

@@ -15,12 +15,11 @@ import {
 } from '../../parts/element.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { commonTexts } from '../../parts/translation.ts'
 import { drawAsOf, drawState, drawSubject } from '../answer.ts'
 import { castNow } from '../casting.ts'
 import { drawResuming } from '../outage.ts'
 import { type BallotAnswer, forgetBallot, type VoterSession } from '../session.ts'
-import { actions, drawReason, strong } from './parts.ts'
+import { actions, drawReason, retryButton, secondaryAction, strong } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */
 export function drawCasting(session: VoterSession): PageScreen {
@@ -34,12 +33,11 @@ export function drawCasting(session: VoterSession): PageScreen {
     }
   }
 
-  const { kind, error } = casting
+  const { error } = casting
   const cast = (): Promise<void> => castNow(session)
-  const again = button(kind === 'unknown' ? texts.lookAgain : commonTexts().tryAgain, cast)
   const resuming = session.memory.mayResend && drawResuming(session, error, cast)
   const details = errorDetails(error)
-  const choices = button(texts.backToChoices, () => session.go({ name: 'check' }), PLAIN)
+
   if (casting.kind === 'unknown')
     return {
       title: texts.unknown,
@@ -47,7 +45,7 @@ export function drawCasting(session: VoterSession): PageScreen {
         lead(texts.unknownWhy),
         paragraph(texts.unknownHow),
         resuming,
-        actions(again),
+        actions(button(texts.lookAgain, cast)),
         session.digits?.reminder() || paragraph(texts.unknownHelp),
         details,
       ],
@@ -63,7 +61,7 @@ export function drawCasting(session: VoterSession): PageScreen {
     }
   }
 
-  const restart = button(texts.toStart, session.restart, SECONDARY)
+  const choices = button(texts.backToChoices, () => session.go({ name: 'check' }), PLAIN)
   return {
     title: texts.refused,
     body: [
@@ -71,7 +69,7 @@ export function drawCasting(session: VoterSession): PageScreen {
       casting.instead && drawSubject(session, casting.instead),
       resuming,
       code === 'already-voted' && session.digits?.reminder(),
-      isFinal(error) ? actions(restart) : actions(again, choices),
+      isFinal(error) ? secondaryAction(texts.toStart, session.restart) : actions(retryButton(cast), choices),
       details,
     ],
   }

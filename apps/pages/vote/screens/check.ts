@@ -11,8 +11,10 @@ import {
   exactLine,
   legend,
   li,
+  PLAIN,
   paragraph,
   SECONDARY,
+  styled,
   ul,
   userText,
 } from '../../parts/element.ts'
@@ -20,8 +22,8 @@ import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castNow, prepareVoterBallot } from '../casting.ts'
-import { isSkipped, NO_CHOICE, type VoterChoice } from '../choices.ts'
-import { electionOf, isOneBallot, kindAt, type VoterSession } from '../session.ts'
+import { isSkipped } from '../choices.ts'
+import { choiceAt, electionOf, isOneBallot, kindAt, type VoterSession } from '../session.ts'
 import { drawCustodyWarning, drawRulesFold } from './custody.ts'
 import { drawEndsSoon } from './ending.ts'
 import { actions, folded, strong } from './parts.ts'
@@ -55,14 +57,8 @@ export function drawNotVoted({ memory, texts }: VoterSession): ElementChild {
 
 /** Draws the choices with buttons that change them. `prefix` keeps the ids of several papers apart. */
 export function drawReviewedChoices(session: VoterSession, prefix = ''): readonly ElementChild[] {
-  const { choices } = session.memory
-  const count = electionOf(session).questions.filter((_, index) =>
-    isSkipped(choices[index] ?? NO_CHOICE),
-  ).length
-  return [
-    count > 0 && paragraph(session.texts().skipped({ count })),
-    drawChoices(session, prefix, (index) => drawChangeButton(session, prefix, index)),
-  ]
+  const count = electionOf(session).questions.filter((_, index) => isSkipped(choiceAt(session, index))).length
+  return [count > 0 && paragraph(session.texts().skipped({ count })), drawChoices(session, prefix)]
 }
 
 /** Says what the count publishes, and how many ballots it needs. */
@@ -82,40 +78,32 @@ export function drawEffects(session: VoterSession): readonly ElementChild[] {
   ]
 }
 
-/** Lists all questions with the voter's choices. */
-function drawChoices(
-  session: VoterSession,
-  prefix = '',
-  change?: (index: number) => ElementChild,
-): HTMLElement {
-  const { choices } = session.memory
-  const row = (question: Question, index: number): HTMLElement =>
-    div(
-      element('dt', { id: `${prefix}question-${index + 1}` }, userText(question.question)),
-      element('dd', {}, drawChoice(session, index, choices[index] ?? NO_CHOICE)),
-      change?.(index),
+/** Lists all questions with the voter's choices. With a `prefix`, each has a button that changes it. */
+function drawChoices(session: VoterSession, prefix?: string): HTMLElement {
+  const rows = electionOf(session).questions.map((question, index) => {
+    const [nameId, id] = ['question', 'change'].map((part) => `${prefix ?? ''}${part}-${index + 1}`)
+    const change = (): void => session.go({ name: 'question', place: index, isChange: true })
+    const attributes = { id, ...PLAIN, 'aria-labelledby': `${id} ${nameId}` }
+    return div(
+      element('dt', { id: nameId }, userText(question.question)),
+      element('dd', {}, drawChoice(session, question, index)),
+      prefix !== undefined && element('dd', {}, button(session.texts().changeChoice, change, attributes)),
     )
-  return element('dl', { class: 'answers' }, electionOf(session).questions.map(row))
+  })
+  return styled('dl', 'answers', rows)
 }
 
-function drawChoice(session: VoterSession, index: number, choice: VoterChoice): readonly ElementChild[] {
+function drawChoice(session: VoterSession, question: Question, index: number): ElementChild {
   const texts = session.texts()
-  const question = electionOf(session).questions[index]!
-  if (choice.isBlank) return [ul(li(texts.blankVote))]
-  if (isSkipped(choice)) return [texts.nothingChosen]
+  const choice = choiceAt(session, index)
+  if (choice.isBlank) return ul(li(texts.blankVote))
+  if (isSkipped(choice)) return texts.nothingChosen
 
   const chosen = choice.answers.map((answer) => li(userText(question.answers[answer] ?? '')))
   return [
     kindAt(session, index)?.words?.(question, choice) ?? ul(chosen),
     session.notices?.withdrawals(index, choice.answers),
   ]
-}
-
-function drawChangeButton(session: VoterSession, prefix: string, index: number): HTMLElement {
-  const id = `${prefix}change-${index + 1}`
-  const change = (): void => session.go({ name: 'question', place: index, isChange: true })
-  const attributes = { id, class: 'plain', 'aria-labelledby': `${id} ${prefix}question-${index + 1}` }
-  return element('dd', {}, button(session.texts().changeChoice, change, attributes))
 }
 
 /**

@@ -2,9 +2,10 @@
  * Two screens: one asks for the voting code, and the other tells the voter that the code has already been
  * used to vote.
  */
+
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { hasEndedWithoutResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import {
-  button,
   type ElementAttributes,
   type ElementChild,
   element,
@@ -13,7 +14,6 @@ import {
   lead,
   mistakeLine,
   paragraph,
-  SECONDARY,
 } from '../../parts/element.ts'
 import { codeOf, ERROR_SUMMARY_ID } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -21,7 +21,7 @@ import { showFormError } from '../outage.ts'
 import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../session.ts'
 import { describeTypo, findTypo } from '../typing.ts'
 import { fetchCustody } from './custody.ts'
-import { actions, drawFormActions, drawFormScreen, folded } from './parts.ts'
+import { drawFormActions, drawFormScreen, folded, secondaryAction } from './parts.ts'
 
 const FIELD = 'code'
 
@@ -171,7 +171,7 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
 async function refuseUnknown(session: VoterSession, isGone: () => boolean): Promise<void> {
   const election = electionOf(session)
   session.exchangeHints = [election.uuid]
-  const enrolment = session.enrolment ?? (await session.enrolments?.open(election).catch(() => undefined))
+  const enrolment = session.enrolment ?? (await session.enrolments?.open(election).catch(ignoreError))
   if (isGone()) return
   session.enrolment = enrolment
   session.frame.show(() => drawCodeForm(session, () => session.texts().notOnRoll))
@@ -179,9 +179,8 @@ async function refuseUnknown(session: VoterSession, isGone: () => boolean): Prom
 
 /** Says that somebody has already voted with this code, on paper or online. */
 export function drawAlreadyVoted(session: VoterSession): PageScreen {
-  const { texts, memory } = session
-  const words = texts()
-  if (memory.standing === 'struck-off')
+  const words = session.texts()
+  if (session.memory.standing === 'struck-off')
     return {
       title: words.struckOff,
       body: [lead(words.struckOffHelp), paragraph(words.struckOffWrong)],
@@ -192,7 +191,7 @@ export function drawAlreadyVoted(session: VoterSession): PageScreen {
       lead(words.alreadyVotedHelp),
       !electionOf(session).provisions?.returnCodes && paragraph(words.againUntilEnd),
       !isOneBallot(session) &&
-        actions(button(words.change, () => session.go({ name: 'question', place: 0 }), SECONDARY)),
+        secondaryAction(words.change, () => session.go({ name: 'question', place: 0 })),
       paragraph(words.alreadyVotedOther),
       session.digits?.reminder(),
     ],

@@ -7,7 +7,7 @@ import { joinSentences } from '../../../../client/format/format.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { mapAsync, unique } from '../../../../core/base/lists.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
-import { type ElementChild, element, paragraph, paragraphs } from '../../parts/element.ts'
+import { disclosure, div, type ElementChild, paragraph, paragraphs } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'
 import { electionOf, type VoterSession, type VotersClient } from '../session.ts'
 
@@ -35,7 +35,7 @@ async function loadCustody(session: VoterSession): Promise<() => CustodyLines> {
 
 /** Returns a place for the warning that one party could read the ballots. The network's answer fills it. */
 export function drawCustodyWarning(papers: readonly VoterSession[]): HTMLElement {
-  const container = element('div')
+  const container = div()
   void fetchAllLines(papers).then(({ dangers }) => {
     if (dangers.length === 0) return
     container.append(notice('act', joinSentences(dangers)))
@@ -50,18 +50,12 @@ export function drawRulesFold(
   papers: readonly VoterSession[] = [session],
   rules: readonly ElementChild[] = drawRules(session),
 ): HTMLElement {
-  const custody = element('div')
+  const custody = div()
   const ontoggle = async (): Promise<void> => {
     const { dangers, facts } = await fetchAllLines(papers)
     custody.replaceChildren(...paragraphs([...dangers, ...facts]))
   }
-  return element(
-    'details',
-    { id: 'security', class: 'unprinted', ontoggle },
-    element('summary', {}, session.texts().rules),
-    rules,
-    custody,
-  )
+  return disclosure(session.texts().rules, [rules, custody], { id: 'security', class: 'unprinted', ontoggle })
 }
 
 /** Draws an election's changes of plans, its quorum, and whether voters can vote again. */

@@ -9,12 +9,13 @@ import {
   button,
   definition,
   element,
+  factList,
   h1,
   h2,
-  PLAIN,
   paragraph,
   paragraphs,
   SECONDARY,
+  styled,
   userText,
 } from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
@@ -32,7 +33,7 @@ import {
   type VoterSession,
   type VoteStep,
 } from '../session.ts'
-import { actions, drawFacts, drawReason, folded, pageAddress } from './parts.ts'
+import { actions, drawReason, folded, pageAddress, plainButtonLine } from './parts.ts'
 import { drawTracker } from './tracker.ts'
 
 /** The network's answer about the ballot. `isNew` is set if the ballot has just arrived, and counts. */
@@ -79,19 +80,18 @@ export function drawDone(session: VoterSession, stored: ArrivedBallot): PageScre
   return {
     title,
     body: [
-      element('div', { class: isDone && 'done' }, h1(title), help),
+      styled('div', isDone && 'done', h1(title), help),
       drawResuming(session, error, () => session.replace({ name: 'done' })),
       (counts || state === undefined) && reminder,
       drawReason(session, answer?.election.cancelled?.reason),
-      state !== undefined && drawAsOf(session, answer ?? arrival),
-      state !== undefined && h2(texts.receipt),
-      isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
-      drawFacts(
+      state && [drawAsOf(session, answer ?? arrival), h2(texts.receipt)],
+      isDone && styled('p', 'unprinted', texts.receiptWhy),
+      factList(
         definition(texts.election, userText(name)),
         definition(texts.arrived, session.time(arrival.time)),
         definition(texts.tracker, drawTracker(session, arrival.tracker)),
       ),
-      element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
+      styled('p', 'printed', texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
       actions(save, print),
       isVoting &&
         folded(
@@ -107,7 +107,7 @@ export function drawDone(session: VoterSession, stored: ArrivedBallot): PageScre
       ),
       // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
       // opens the page's address again.
-      paragraph(button(texts.toStart, () => session.go({ name: 'start' }), PLAIN)),
+      plainButtonLine(texts.toStart, () => session.go({ name: 'start' })),
     ],
   }
 }

@@ -6,6 +6,7 @@ import type { Election } from '../../../../client/pages.ts'
 import {
   bold,
   button,
+  disclosure,
   type ElementAttributes,
   type ElementChild,
   element,
@@ -14,6 +15,8 @@ import {
   PLAIN,
   paragraph,
   quietLine,
+  SECONDARY,
+  styled,
   userText,
 } from '../../parts/element.ts'
 import {
@@ -30,18 +33,24 @@ import type { VoterSession } from '../session.ts'
 
 export const strong = (...content: ElementChild[]): HTMLElement => paragraph(bold(content))
 export const folded = (summary: string, ...content: readonly ElementChild[]): HTMLElement =>
-  element('details', { class: 'unprinted' }, element('summary', {}, summary), content)
+  disclosure(summary, content, { class: 'unprinted' })
 /** Draws paragraphs for "Rules and security of this vote". */
 export const background = (...lines: readonly ElementChild[]): HTMLElement =>
   notice(
     'background',
     lines.map((line) => line && paragraph(line)),
   )
-export const actions = (...content: readonly ElementChild[]): HTMLElement =>
-  element('div', { class: 'actions' }, content)
+export const actions = (...content: readonly ElementChild[]): HTMLElement => styled('div', 'actions', content)
 
-/** Draws a list of definitions. */
-export const drawFacts = (...facts: ElementChild[]): HTMLElement => element('dl', { class: 'facts' }, facts)
+/** Draws a line with a button that looks like a link. */
+export function plainButtonLine(text: string, act: () => unknown, id?: string): HTMLElement {
+  return paragraph(button(text, act, { id, ...PLAIN }))
+}
+
+/** Draws a button beside the main one, in a row of its own. */
+export function secondaryAction(text: string, act: () => unknown, id?: string): HTMLElement {
+  return actions(button(text, act, { id, ...SECONDARY }))
+}
 
 /** Draws a notice with a heading. */
 export function drawWarning(rank: 'act' | 'know', heading: string, help?: string): HTMLElement {

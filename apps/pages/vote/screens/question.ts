@@ -4,20 +4,25 @@
  */
 
 import { joinSentences } from '../../../../client/format/format.ts'
-import type { Question } from '../../../../client/pages.ts'
 import { rangeValues } from '../../../locales/range.ts'
-import { button, element, form, h1, legend, span, userText } from '../../parts/element.ts'
+import { button, element, form, h1, legend, span, styled, userText } from '../../parts/element.ts'
 import type { FieldError } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { linked } from '../../parts/prose.ts'
 import { excessOf, isSingle, isSkipped, NO_CHOICE, type VoterChoice, withAnswer } from '../choices.ts'
-import { drawRows, type QuestionContext } from '../kinds/kind.ts'
-import { electionOf, forgetBallot, kindAt, type VoterSession, type VoteStep } from '../session.ts'
+import { drawAnswerInput, drawRows, type QuestionContext, type QuestionRenderer } from '../kinds/kind.ts'
+import { choiceAt, electionOf, forgetBallot, kindAt, type VoterSession, type VoteStep } from '../session.ts'
 import { drawRulesFold } from './custody.ts'
 import { drawEndsSoon } from './ending.ts'
 import { drawFormActions, drawFormScreen, strong } from './parts.ts'
 
 type QuestionStep = Extract<VoteStep, { readonly name: 'question' }>
+
+interface ShownQuestion extends QuestionContext {
+  readonly session: VoterSession
+  readonly step: QuestionStep
+  readonly kind: QuestionRenderer | undefined
+}
 
 /** The special answer index that stands for the blank vote. */
 const BLANK = -1
@@ -26,20 +31,20 @@ const idOf = (index: number): string => (index === BLANK ? 'answer-blank' : `ans
 /** Draws a question. An error message is shown only after the voter has tried to continue. */
 export function drawQuestion(session: VoterSession, step: QuestionStep, isRefused = false): PageScreen {
   const texts = session.texts()
+  const { place } = step
   const { questions } = electionOf(session)
-  const question = questions[step.place]!
+  const context = createContext(session, step, isRefused)
+  const { question, kind } = context
   const { blank, min, max } = question
-  const number = questions.length > 1 && texts.place({ place: step.place + 1, all: questions.length })
-  const heading = h1(number && element('span', { class: 'place' }, number, ' '), linked(question.question))
+  const number = questions.length > 1 && texts.place({ place: place + 1, all: questions.length })
+  const heading = h1(number && styled('span', 'place', number, ' '), linked(question.question))
 
-  const mistake = isRefused ? findMistake(session, step) : undefined
+  const mistake = isRefused ? findMistake(context) : undefined
   const wrong = mistake?.text
-  const kind = kindAt(session, step.place)
-  const context = createContext(session, step, mistake !== undefined)
-  const clear = button(texts.clear, () => takeBack(session, step), { id: 'clear', class: 'plain' })
-  const task = kind?.hint(question) ?? session.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
-  const answerRow = (answer: string, index: number): HTMLElement =>
-    drawRow(session, step, index, userText(answer))
+
+  const clear = button(texts.clear, () => takeBack(context), { id: 'clear', class: 'plain' })
+  const task = kind?.hint(question) ?? session.rules?.task(place) ?? texts.range(rangeValues(min, max))
+  const answerRow = (answer: string, index: number): HTMLElement => drawRow(context, index, userText(answer))
 
   const fieldset = element(
     'fieldset',
@@ -48,121 +53,107 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, isRefuse
     element(
       'div',
       { id: 'range' },
-      strong(joinSentences([session.rules?.seats(step.place), task])),
-      session.rules?.sides(step.place),
+      strong(joinSentences([session.rules?.seats(place), task])),
+      session.rules?.sides(place),
     ),
-    session.appearance?.notes(step.place),
-    session.notices?.withdrawals(step.place),
+    session.appearance?.notes(place),
+    session.notices?.withdrawals(place),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
     kind?.controls?.(context) ?? drawRows(context, answerRow),
-    blank && [element('p', { class: 'or' }, texts.or), drawRow(session, step, BLANK, span(texts.blank))],
+    blank && [styled('p', 'or', texts.or), drawRow(context, BLANK, span(texts.blank))],
   )
 
   const fields = form(
-    () => goOn(session, step),
+    () => goOn(context),
     fieldset,
     kind?.below?.(context),
     kind?.actions?.() ?? [
       kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
       drawFormActions(session),
     ],
-    session.rules?.counting(step.place),
+    session.rules?.counting(place),
     question.kind === 'numbers' && drawRulesFold(session),
-    session.appearance?.progress(step.place),
+    session.appearance?.progress(place),
   )
 
-  session.notices?.mark(step.place, fields)
-  show(session, step, fields)
+  session.notices?.mark(place, fields)
+  show(context, fields)
   const title = number ? `${question.question} – ${number}` : question.question
   if (mistake === undefined) return { title, body: [drawEndsSoon(session), fields] }
   return drawFormScreen(session, title, mistake, [fields])
 }
 
-function drawRow(session: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
-  const type = isSingle(questionAt(session, step)) ? 'radio' : 'checkbox'
-  const input = element('input', {
-    id: idOf(index),
-    type,
-    name: 'answer',
-    value: index,
-    onchange: () => choose(session, step, index, input.checked),
-  })
-  return element('label', { class: 'choice' }, input, text)
+function drawRow(context: ShownQuestion, index: number, text: HTMLElement): HTMLElement {
+  const type = isSingle(context.question) ? 'radio' : 'checkbox'
+  return styled(
+    'label',
+    'choice',
+    drawAnswerInput(index, type, (isChosen) => choose(context, index, isChosen), idOf(index)),
+    text,
+  )
 }
 
 /** Returns the question in the form that `kinds/` uses. */
-function createContext(session: VoterSession, step: QuestionStep, isRefused = false): QuestionContext {
-  return {
-    question: questionAt(session, step),
-    isRefused,
-    order: orderFor(session, step),
-    withProfile: (index, row) => session.appearance?.withProfile(step.place, index, row) ?? row,
-    choice: () => choiceFor(session, step),
+function createContext(session: VoterSession, step: QuestionStep, isRefused: boolean): ShownQuestion {
+  const { place } = step
+  const question = electionOf(session).questions[place]!
+  const context: ShownQuestion = {
+    session,
+    step,
+    question,
+    kind: kindAt(session, place),
+    isRefused: isRefused && excessOf(question, choiceAt(session, place)) !== undefined,
+    order: session.appearance?.order(place) ?? [...question.answers.keys()],
+    withProfile: (index, row) => session.appearance?.withProfile(place, index, row) ?? row,
+    choice: () => choiceAt(session, place),
     choose: (choice, announcement) => {
-      const wasBlank = choiceFor(session, step).isBlank
-      keep(session, step, choice)
+      const wasBlank = context.choice().isBlank
+      keep(context, choice)
       session.frame.say(wasBlank ? session.texts().blankTakenBack : announcement)
     },
   }
-}
-
-function questionAt(session: VoterSession, { place }: QuestionStep): Question {
-  return electionOf(session).questions[place]!
-}
-
-function orderFor(session: VoterSession, step: QuestionStep): readonly number[] {
-  return session.appearance?.order(step.place) ?? [...questionAt(session, step).answers.keys()]
-}
-
-function choiceFor({ memory }: VoterSession, { place: index }: QuestionStep): VoterChoice {
-  return memory.choices[index] ?? NO_CHOICE
+  return context
 }
 
 /**
  * Stores and shows a choice. Announces any side effects to screen readers, such as the new number of chosen
  * answers.
  */
-function choose(session: VoterSession, step: QuestionStep, index: number, isChosen: boolean): void {
-  const question = questionAt(session, step)
-  const before = choiceFor(session, step)
-  const after = applyTick(question, before, index, isChosen)
-  keep(session, step, after)
+function choose(context: ShownQuestion, index: number, isChosen: boolean): void {
+  const { session, question, kind } = context
+  const before = context.choice()
+  // A blank vote excludes all answers.
+  const after =
+    index === BLANK
+      ? { answers: [], isBlank: isChosen }
+      : withAnswer(isSingle(question) ? [] : before.answers, index, isChosen)
+  keep(context, after)
 
   const texts = session.texts()
   if (isSingle(question)) return
   if (after.isBlank && before.answers.length > 0) session.frame.say(texts.blankChosen)
-  else if (kindAt(session, step.place) !== undefined) return
-  else if (before.isBlank && !after.isBlank && isChosen) session.frame.say(texts.blankTakenBack)
-  else session.frame.say(countText(session, question, after))
+  else if (kind === undefined)
+    session.frame.say(
+      before.isBlank && !after.isBlank && isChosen ? texts.blankTakenBack : countText(context),
+    )
 }
 
-/** Returns the choice after an answer was ticked or unticked. A blank vote excludes all answers. */
-function applyTick(
-  question: Question,
-  { answers }: VoterChoice,
-  index: number,
-  isChosen: boolean,
-): VoterChoice {
-  if (index === BLANK) return { answers: [], isBlank: isChosen }
-  return withAnswer(isSingle(question) ? [] : answers, index, isChosen)
-}
-
-function keep(session: VoterSession, step: QuestionStep, choice: VoterChoice): void {
+function keep(context: ShownQuestion, choice: VoterChoice): void {
+  const { session, step } = context
   const { memory } = session
   memory.choices = electionOf(session).questions.map((_, index) =>
-    index === step.place ? choice : (memory.choices[index] ?? NO_CHOICE),
+    index === step.place ? choice : choiceAt(session, index),
   )
   // Discard the prepared ballot, which was encrypted for the previous choices.
   forgetBallot(memory)
   // An error message follows the choice until it no longer applies.
   if (document.getElementById('mistake')) session.frame.redraw()
-  else show(session, step, document)
+  else show(context, document)
 }
 
 /** Updates the controls to show the stored choice. */
-function show(session: VoterSession, step: QuestionStep, root: ParentNode): void {
-  const question = questionAt(session, step)
-  const choice = choiceFor(session, step)
+function show(context: ShownQuestion, root: ParentNode): void {
+  const choice = context.choice()
   for (const input of root.querySelectorAll<HTMLInputElement>('input[name=answer]')) {
     const index = Number(input.value)
     input.checked = index === BLANK ? choice.isBlank : choice.answers.includes(index)
@@ -171,46 +162,38 @@ function show(session: VoterSession, step: QuestionStep, root: ParentNode): void
   const clear = root.querySelector<HTMLElement>('#clear')
   if (clear !== null) clear.hidden = isSkipped(choice)
   const count = root.querySelector('#count')
-  if (count !== null) count.textContent = countText(session, question, choice)
+  if (count !== null) count.textContent = countText(context)
 
-  kindAt(session, step.place)?.show?.(createContext(session, step), root)
+  context.kind?.show?.(context, root)
 }
 
-function countText(session: VoterSession, { max }: Question, { answers }: VoterChoice): string {
-  return session.texts().chosen({ count: answers.length, max })
+function countText({ session, question, choice }: ShownQuestion): string {
+  return session.texts().chosen({ count: choice().answers.length, max: question.max })
 }
 
-function takeBack(session: VoterSession, step: QuestionStep): void {
-  keep(session, step, NO_CHOICE)
+function takeBack(context: ShownQuestion): void {
+  const { session, order } = context
+  keep(context, NO_CHOICE)
   // The button that cleared the choice is hidden now, so move the focus to the first answer.
-  document.getElementById(idOf(orderFor(session, step)[0]!))?.focus()
+  document.getElementById(idOf(order[0]!))?.focus()
   session.frame.say(session.texts().cleared)
 }
 
 /** Says why the voter cannot go on with the present choice. */
-function findMistake(session: VoterSession, step: QuestionStep): FieldError | undefined {
-  const question = questionAt(session, step)
-  const choice = choiceFor(session, step)
-  const excess = excessOf(question, choice)
+function findMistake({ session, question, kind, order, choice }: ShownQuestion): FieldError | undefined {
+  const excess = excessOf(question, choice())
   if (excess === undefined) return undefined
 
   const { min, max } = question
   const { tooFew, tooMany } = session.texts()
-  const order = orderFor(session, step)
-  const own = kindAt(session, step.place)?.mistake?.(order, choice)
-  return {
-    text:
-      own?.text ?? (excess.kind === 'too-few' ? tooFew({ min }) : tooMany({ max, chosen: excess.chosen })),
-    field: own?.field ?? idOf(order[0]!),
-  }
+  const text = excess.kind === 'too-few' ? tooFew({ min }) : tooMany({ max, chosen: excess.chosen })
+  return kind?.mistake?.(order, choice()) ?? { text, field: idOf(order[0]!) }
 }
 
-function goOn(session: VoterSession, step: QuestionStep): void {
-  if (findMistake(session, step)) {
-    session.frame.show(() => drawQuestion(session, step, true))
-    return
-  }
+function goOn(context: ShownQuestion): void {
+  const { session, step } = context
 
   const isLast = step.place + 1 === electionOf(session).questions.length
-  session.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
+  if (findMistake(context)) session.frame.show(() => drawQuestion(session, step, true))
+  else session.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
 }

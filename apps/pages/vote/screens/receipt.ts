@@ -16,6 +16,7 @@ import {
   PLAIN,
   paragraph,
   SECONDARY,
+  styled,
 } from '../../parts/element.ts'
 import { codeOf, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -26,7 +27,7 @@ import { searchVotes } from '../search.ts'
 import { type BallotAnswer, shownId, type TextPicker, type VoterSession } from '../session.ts'
 import { describeTypo, findTypo } from '../typing.ts'
 import { admit, drawCodeField, drawCodeLabel } from './code.ts'
-import { actions, drawFormScreen } from './parts.ts'
+import { actions, drawFormScreen, secondaryAction } from './parts.ts'
 
 /** Matches a tracking number, and a text that is probably a mistyped one. A receipt is far longer. */
 const TRACKER = /^[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=?$/
@@ -42,12 +43,12 @@ interface Mistake {
 export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScreen {
   const { election, memory } = session
   const texts = session.texts()
-  const text = wrong?.say(texts)
+  const mistake = wrong && { text: wrong.say(texts), field: wrong.field }
   const storedReceipt = session.guide
     ? undefined
     : session.ownBallots.of(election?.uuid ?? '', session.owner)?.arrived?.receipt
   const mistakeAt = (field: Mistake['field']): string | undefined =>
-    wrong?.field === field ? text : undefined
+    mistake?.field === field ? mistake.text : undefined
 
   const drawCheckForm = (
     label: string,
@@ -108,7 +109,7 @@ export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScr
       drawCodeField(session, drawCodeLabel(session, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
-  return drawFormScreen(session, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
+  return drawFormScreen(session, texts.check, mistake, body)
 }
 
 /** Asks the network, and shows its answers or the mistake in a field. */
@@ -141,7 +142,7 @@ function drawDisposed(session: VoterSession, error: PsephosError): PageScreen {
     body: [
       error.tracker && lead(texts.receiptGenuine),
       paragraph(errorText(error)),
-      actions(button(texts.toStart, session.restart, SECONDARY)),
+      secondaryAction(texts.toStart, session.restart),
     ],
   }
 }
@@ -204,7 +205,7 @@ function drawAnswers(session: VoterSession, answers: readonly BallotAnswer[]): P
     drawAsOf(session, answer),
   ]
   const drawSection = (answer: BallotAnswer): HTMLElement =>
-    element('section', { class: 'paper' }, h2(texts[answer.state]), drawLines(answer))
+    styled('section', 'paper', h2(texts[answer.state]), drawLines(answer))
 
   const only = answers.length === 1 ? answers[0] : undefined
   const open = answers.find(({ canVote }) => canVote)

@@ -9,13 +9,13 @@ import { hasEnded, isBeforeClosing, statusOf, takesBallots } from '../../../../c
 import {
   button,
   type ElementChild,
-  element,
   h1,
   lead,
   li,
   link,
   PLAIN,
   paragraph,
+  styled,
   userText,
   waitingLine,
 } from '../../parts/element.ts'
@@ -36,6 +36,7 @@ import {
   drawResultButton,
   drawTurnout,
   drawWarning,
+  plainButtonLine,
   resultsAddress,
   retryButton,
   strong,
@@ -76,15 +77,11 @@ export function drawList(session: VoterSession): PageScreen {
   const row = ({ uuid, name, translations = {} }: (typeof elections)[number]): HTMLElement =>
     li(button(userText(name, { translations }), () => openElection(session, uuid), PLAIN))
 
-  return elections.length === 0
-    ? {
-        title: texts().noVote,
-        body: [lead(texts().noVoteHelp), drawOtherLinks(session)],
-      }
-    : {
-        title: texts().chooseVote,
-        body: [element('ul', { class: 'rows' }, elections.map(row)), drawOtherLinks(session)],
-      }
+  const [title, content] =
+    elections.length === 0
+      ? [texts().noVote, lead(texts().noVoteHelp)]
+      : [texts().chooseVote, styled('ul', 'rows', elections.map(row))]
+  return { title, body: [content, drawOtherLinks(session)] }
 }
 
 /** Opens an election, or else looks for the current ones. */
@@ -155,7 +152,8 @@ function drawStatus(session: VoterSession, election: Election): readonly Element
         turnout,
         session.count?.(election),
         drawResultButton(session, session.guide?.id ?? uuid),
-        drawOtherVote(session),
+        // A reload does not lead to the current elections, because the tab keeps its election.
+        plainButtonLine(texts.otherVote, () => openElection(session)),
       ]
     case 'on-hold':
     case 'closed':
@@ -163,11 +161,6 @@ function drawStatus(session: VoterSession, election: Election): readonly Element
     case 'decrypting':
       return [ended, turnout, session.count?.(election) ?? paragraph(texts.resultLater)]
   }
-}
-
-/** Leads to the current elections. A reload does not, because the tab keeps its election. */
-function drawOtherVote(session: VoterSession): HTMLElement {
-  return paragraph(button(session.texts().otherVote, () => openElection(session), PLAIN))
 }
 
 function drawOpenState(
@@ -240,8 +233,10 @@ function drawOwnPanels(session: VoterSession, { sent, arrived }: OwnBallot): rea
     own.tracker === arrived?.tracker && [drawState(session, own), drawAsOf(session, { time: own.time })]
   return [
     sent !== undefined && drawWarning('act', notArrived, notArrivedHelp),
-    arrived !== undefined && notice(own?.state === 'counts' ? 'know' : 'act', paragraph(votedHere), lines),
-    arrived !== undefined && session.digits?.reminder(),
+    arrived && [
+      notice(own?.state === 'counts' ? 'know' : 'act', paragraph(votedHere), lines),
+      session.digits?.reminder(),
+    ],
   ]
 }
 
@@ -258,7 +253,7 @@ function drawUnclaimedPanels(session: VoterSession): readonly ElementChild[] {
   return [
     stored?.sent !== undefined && notice('act', paragraph(notArrivedHere)),
     stored?.arrived !== undefined &&
-      notice('know', paragraph(somebodyVoted), paragraph(button(thatWasMe, claim, PLAIN))),
+      notice('know', paragraph(somebodyVoted), plainButtonLine(thatWasMe, claim)),
   ]
 }
 
@@ -267,9 +262,9 @@ function drawCheckButton(session: VoterSession, style?: 'plain'): HTMLElement {
 }
 
 function drawOtherLinks(session: VoterSession, hasCheck = true): HTMLElement {
-  return element(
+  return styled(
     'ul',
-    { class: 'links' },
+    'links',
     hasCheck && li(drawCheckButton(session, 'plain')),
     li(link(resultsAddress(), session.texts().results)),
   )

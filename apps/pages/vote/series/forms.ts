@@ -3,7 +3,7 @@
  * of the session, so the ordinary screens draw it as they draw a single election.
  */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { bold, button, element, PLAIN, paragraph, userText } from '../../parts/element.ts'
+import { bold, styled, userText } from '../../parts/element.ts'
 import type { DrawScreen, PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
@@ -11,6 +11,7 @@ import { findUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
 import { admit } from '../screens/code.ts'
 import { fetchCustody } from '../screens/custody.ts'
+import { plainButtonLine } from '../screens/parts.ts'
 import { admittedMemory, type SeriesGuide, type VoterSession, type VoteStep } from '../session.ts'
 import { translateAs } from './parts.ts'
 import type { PaperForm, SeriesContext, VoterProgress } from './state.ts'
@@ -144,19 +145,10 @@ export function drawOnPaper(
   return {
     ...screen,
     above: [
-      element(
-        'p',
-        { class: 'paper' },
-        number && element('span', { class: 'place' }, number),
-        ' ',
-        bold(userText(name)),
-      ),
+      styled('p', 'paper', number && styled('span', 'place', number), ' ', bold(userText(name))),
       again && notice('act', again),
       isFirst && isNew && description !== '' && prose(description),
     ],
-    body: [
-      screen.body,
-      step.name === 'question' && paragraph(button(texts().skip, skip, { id: 'skip', ...PLAIN })),
-    ],
+    body: [screen.body, step.name === 'question' && plainButtonLine(texts().skip, skip, 'skip')],
   }
 }

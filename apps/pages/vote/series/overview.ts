@@ -16,9 +16,9 @@ import {
   h1,
   lead,
   li,
-  PLAIN,
   paragraph,
   SECONDARY,
+  styled,
   userText,
   waitingLine,
 } from '../../parts/element.ts'
@@ -27,7 +27,16 @@ import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { drawAsOf, drawState, stateOfCode } from '../answer.ts'
-import { actions, drawOpensAt, drawReason, folded, resultsAddress, strong } from '../screens/parts.ts'
+import {
+  actions,
+  drawOpensAt,
+  drawReason,
+  folded,
+  plainButtonLine,
+  resultsAddress,
+  secondaryAction,
+  strong,
+} from '../screens/parts.ts'
 import { drawTracker } from '../screens/tracker.ts'
 import { closesByHand, removeReceipt } from '../session.ts'
 import { fillIn } from './forms.ts'
@@ -55,7 +64,7 @@ export function drawPapersOverview(context: SeriesContext, progress: VoterProgre
   const title = isDone ? context.session.texts().done : texts.yourPapers
   return drawOverview(context, progress, {
     title,
-    heading: element('div', { class: isDone && 'done' }, h1(title), allCount && paragraph(texts.allCount)),
+    heading: styled('div', isDone && 'done', h1(title), allCount && paragraph(texts.allCount)),
     state: drawPapersState(context, progress),
     list: drawPapers(context, progress, allCount),
     allCount,
@@ -121,9 +130,7 @@ function drawOverview(
       allCount && drawReceiptActions(context, progress, true),
       list,
       !allCount && hasReceipts && drawReceiptActions(context, progress, false),
-      code === undefined
-        ? paragraph(texts.forgotten)
-        : actions(button(texts.finish, finish, { id: 'finish', class: 'secondary' })),
+      code === undefined ? paragraph(texts.forgotten) : secondaryAction(texts.finish, finish, 'finish'),
       cast.length > 0 &&
         folded(
           common.later,
@@ -132,7 +139,7 @@ function drawOverview(
         ),
       changes.length > 0 && folded(common.rules, changes),
       drawSharedDevice(context, progress, hasReceipts),
-      code === undefined && paragraph(button(common.toStart, () => session.begin(context.id), PLAIN)),
+      code === undefined && plainButtonLine(common.toStart, () => session.begin(context.id)),
     ],
   }
 }
@@ -202,11 +209,11 @@ function drawPapers(
   )
 
   return [
-    element('div', { class: 'papers' }, sections),
+    styled('div', 'papers', sections),
     shared,
     drawAsOf(context.session, { time: minOf(papers, ({ status }) => status.time) }),
     papers.some(canChange) &&
-      paragraph(button(texts.change, () => vote(context, progress, canChange), { id: 'change', ...PLAIN })),
+      plainButtonLine(texts.change, () => vote(context, progress, canChange), 'change'),
     papers.some(({ election }) => hasResult(election)) && drawResultLink(context, context.id),
   ]
 }
@@ -217,7 +224,7 @@ function drawMotions(context: SeriesContext, progress: VoterProgress): readonly 
   const motions = sortDescending(progress.papers ?? [], opening)
   return motions.map((motion) => {
     const { election } = motion
-    const label = isDue(motion) ? context.session.texts().voteNow : context.session.texts().change
+    const label = context.session.texts()[isDue(motion) ? 'voteNow' : 'change']
     return drawPaperSection(
       election,
       progress.verdicts.get(election.uuid)?.(),
@@ -234,14 +241,14 @@ function drawMotions(context: SeriesContext, progress: VoterProgress): readonly 
 /** The result opens in another tab, because leaving this page would lose the voting code. */
 function drawResultLink({ session }: SeriesContext, id: string): HTMLElement {
   const link = element('a', { href: resultsAddress(id), target: '_blank' }, session.texts().toResult)
-  return element('ul', { class: 'links' }, li(link))
+  return styled('ul', 'links', li(link))
 }
 
 function drawTrackerLine(context: SeriesContext, { election }: OwnPaper): ElementChild {
   const tracker = storedBallot(context, election)?.arrived?.tracker
   if (tracker === undefined) return undefined
 
-  const label = element('span', { class: 'place' }, context.session.texts().tracker)
+  const label = styled('span', 'place', context.session.texts().tracker)
   return paragraph(label, drawTracker(context.session, tracker, ofPaper('copy', election)))
 }
 
@@ -318,7 +325,6 @@ function drawSharedDevice(
     shared,
     session.enrolment?.voting().keyWarning,
     paragraph(linkStays),
-    hasReceipts && paragraph(sharedHelp),
-    hasReceipts && paragraph(button(context.texts().remove, remove, SECONDARY)),
+    hasReceipts && [paragraph(sharedHelp), paragraph(button(context.texts().remove, remove, SECONDARY))],
   )
 }

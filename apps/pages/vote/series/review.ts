@@ -1,5 +1,5 @@
 /** The one review of all ballot papers, with the button that casts them. */
-import { button, type ElementChild, element, paragraph } from '../../parts/element.ts'
+import { button, type ElementChild, paragraph, styled } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import {
   drawDeviceTest,
@@ -44,7 +44,7 @@ export function drawPapersReview(context: SeriesContext, progress: VoterProgress
     )
   })
 
-  const list = element('div', { class: 'papers' }, sections)
+  const list = styled('div', 'papers', sections)
   if (filled.length === 0)
     return {
       title: texts.yourPapers,

@@ -1,18 +1,9 @@
 /** What a series adds to the start screen, and the frame of a motion. */
-import {
-  bold,
-  button,
-  type ElementChild,
-  element,
-  lead,
-  PLAIN,
-  paragraph,
-  userText,
-} from '../../parts/element.ts'
+import { bold, button, type ElementChild, lead, paragraph, styled, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
-import { actions, drawReason, drawResultButton, drawTurnout } from '../screens/parts.ts'
+import { actions, drawReason, drawResultButton, drawTurnout, plainButtonLine } from '../screens/parts.ts'
 import { electionOf } from '../session.ts'
 import type { SeriesContext, VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
@@ -57,17 +48,17 @@ export function drawOnMotion(
   const isFirst = step.name === 'question' && step.place === 0
   const exit =
     step.name === 'casting'
-      ? session.memory.casting?.kind === 'unknown' && button(texts().overview, session.restart, PLAIN)
-      : button(texts().overview, () => leave(context, progress), { id: 'skip', ...PLAIN })
+      ? session.memory.casting?.kind === 'unknown' && plainButtonLine(texts().overview, session.restart)
+      : plainButtonLine(texts().overview, () => leave(context, progress), 'skip')
 
   return {
     ...screen,
     title: `${screen.title} – ${name}`,
     above: [
       // A motion's name would repeat its question.
-      element('p', { class: 'paper' }, bold(userText(context.name))),
+      styled('p', 'paper', bold(userText(context.name))),
       isFirst && description !== '' && prose(description),
     ],
-    body: [screen.body, exit && paragraph(exit)],
+    body: [screen.body, exit],
   }
 }

@@ -33,9 +33,10 @@ export async function enter(
 
 /** Notes that a ballot has arrived and counts. */
 export function markArrived(progress: VoterProgress, uuid: string, { tracker, time }: ArrivedBallot): void {
-  progress.papers &&= progress.papers.map(({ election, status }) => {
-    return { election, status: election.uuid === uuid ? { ...status, tracker, time } : status }
-  })
+  progress.papers &&= progress.papers.map(({ election, status }) => ({
+    election,
+    status: election.uuid === uuid ? { ...status, tracker, time } : status,
+  }))
 }
 
 /** Forgets the voter's choices, and shows the overview. */

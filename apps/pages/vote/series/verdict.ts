@@ -11,12 +11,12 @@ import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import {
   bold,
   type ElementChild,
-  element,
   isolated,
   lead,
   li,
   paragraph,
   quietLine,
+  styled,
   ul,
   userText,
 } from '../../parts/element.ts'
@@ -41,7 +41,7 @@ export async function loadVerdicts(session: VoterSession, voter: Pick<Voter, 're
         drawQuestionVerdict(question, election.name, decision.columns.length - 1),
       )
       const turnout = quietLine(joinSentences(view.turnout))
-      return [element('div', { class: 'panel verdict' }, lines, turnout)]
+      return [styled('div', 'panel verdict', lines, turnout)]
     }
   }
 }

@@ -4,19 +4,18 @@ import { choicesIn } from '../../../../../core/election/rules/choice.ts'
 import type { PaperSeries } from '../../../../../core/election/rules/provisions.ts'
 import {
   bold,
-  button,
   type ElementChild,
   element,
   form,
   h1,
   legend,
   paragraph,
-  SECONDARY,
+  styled,
   userText,
 } from '../../../parts/element.ts'
 import { errorText } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { actions, drawFormActions, drawFormScreen, folded } from '../../screens/parts.ts'
+import { drawFormActions, drawFormScreen, folded, secondaryAction } from '../../screens/parts.ts'
 import type { VoterKey } from '../keys.ts'
 import { leaveForLogIn, queryServers } from '../log-in.ts'
 import { type EnrolmentState, loadClient } from '../state.ts'
@@ -45,7 +44,7 @@ export function drawChoice(state: EnrolmentState, mistake?: () => string): PageS
   const rows = choicesOf(state).map((name, i) => {
     const onchange = (): void => void Object.assign(state, { paper: name })
     const radio = { id: `paper-${i}`, type: 'radio', name: 'paper', checked: name === state.paper, onchange }
-    return element('label', { class: 'choice' }, element('input', radio), userText(name))
+    return styled('label', 'choice', element('input', radio), userText(name))
   })
 
   return drawFormScreen(session, texts.choice.title, mistake && { text: mistake(), field: 'paper-0' }, [
@@ -66,6 +65,6 @@ export function drawChosen({ texts }: EnrolmentState, { paper }: VoterKey): Elem
 export function drawChangeButton(state: EnrolmentState, { paper }: VoterKey): ElementChild {
   const change = (): Promise<void> => queryServers(Object.assign(state, { isChanging: true }))
   const { choice, enrolAgain } = state.texts()
-  const again = actions(button(enrolAgain, change, SECONDARY))
+  const again = secondaryAction(enrolAgain, change)
   return paper !== undefined && folded(choice.change, paragraph(choice.changeHelp), again)
 }

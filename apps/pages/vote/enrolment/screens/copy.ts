@@ -11,6 +11,7 @@ import {
   h1,
   mistakeLine,
   paragraph,
+  styled,
 } from '../../../parts/element.ts'
 import type { FieldError } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
@@ -39,8 +40,8 @@ export function drawSaveStep(state: EnrolmentState, key: VoterKey): PageScreen {
   return {
     title: texts.saveStep,
     body: [
-      element('h1', { class: 'unprinted' }, texts.saveStep),
-      element('p', { class: 'unprinted' }, texts.forgets),
+      styled('h1', 'unprinted', texts.saveStep),
+      styled('p', 'unprinted', texts.forgets),
       drawCopyControls(state, key),
       folded(
         texts.writeDown,

@@ -13,21 +13,29 @@ import {
   exactLine,
   h1,
   lead,
-  PLAIN,
   paragraph,
   SECONDARY,
+  styled,
   userText,
 } from '../../../parts/element.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
 import { drawRulesFold } from '../../screens/custody.ts'
-import { actions, background, drawOpensAt, folded, pageAddress } from '../../screens/parts.ts'
+import {
+  actions,
+  background,
+  drawOpensAt,
+  folded,
+  pageAddress,
+  plainButtonLine,
+  secondaryAction,
+} from '../../screens/parts.ts'
 import { networkTime } from '../../session.ts'
 import { linkOf, saveKey } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import { enrolAgain } from '../log-in.ts'
 import { drawQrCode } from '../qr.ts'
-import type { EnrolmentState } from '../state.ts'
+import { type EnrolmentState, goTo } from '../state.ts'
 import { drawPrivacyNotes } from './privacy.ts'
 
 /**
@@ -53,7 +61,7 @@ export function drawKey(state: EnrolmentState, key: VoterKey): PageScreen {
       h1(title),
       drawEnrolledAs(state, key, texts.enrolledAs),
       isBefore && drawCopyReminder(state, key),
-      element('p', { class: 'unprinted' }, joinSentences(lines)),
+      styled('p', 'unprinted', joinSentences(lines)),
       drawLetterNotices(state, key),
       !isFinished && buttons,
       printout,
@@ -67,7 +75,7 @@ export function drawKey(state: EnrolmentState, key: VoterKey): PageScreen {
       folded(session.texts().shared, paragraph(texts.removeHelp), paragraph(drawRemoveButton(state))),
       drawPrivacyNotes(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
       drawRulesFold(session),
-      paragraph(button(session.texts().toStart, () => session.go({ name: 'start' }), PLAIN)),
+      plainButtonLine(session.texts().toStart, () => session.go({ name: 'start' })),
     ],
   }
 }
@@ -97,7 +105,7 @@ export function drawEnrolledAs(
         ]
 
   const again = button(texts.enrolAgain, () => enrolAgain(state, nonce), SECONDARY)
-  return element('div', { class: 'unprinted' }, lines, paragraph(again))
+  return styled('div', 'unprinted', lines, paragraph(again))
 }
 
 /** Says where a voter gets help with the log-in. */
@@ -131,19 +139,24 @@ export function drawCopyControls(state: EnrolmentState, key: VoterKey): readonly
 }
 
 /** Leads to the last step of enrolling, unless the voter has finished it. */
-export function drawCopyReminder({ session, texts }: EnrolmentState, { isCopied }: VoterKey): ElementChild {
-  if (isCopied === true) return false
-  const go = (): void => session.go({ name: 'enrolment', view: 'save' })
-  const make = button(texts().makeCopy, go, { id: 'make-copy' })
-  return element('div', { class: 'unprinted' }, notice('act', paragraph(texts().noCopy), make))
+export function drawCopyReminder(state: EnrolmentState, { isCopied }: VoterKey): ElementChild {
+  const { makeCopy, noCopy } = state.texts()
+  return (
+    !isCopied &&
+    styled(
+      'div',
+      'unprinted',
+      notice('act', paragraph(noCopy), button(makeCopy, goTo(state, 'save'), { id: 'make-copy' })),
+    )
+  )
 }
 
 /** Returns the section that appears only in print. */
 function drawPrintout({ session, election, texts }: EnrolmentState, key: VoterKey): HTMLElement {
   const { paperHelp, address } = texts()
-  return element(
+  return styled(
     'div',
-    { class: 'printed' },
+    'printed',
     lead(userText(election.name)),
     drawOpensAt(session, election),
     paragraph(paperHelp),
@@ -159,7 +172,7 @@ export function drawShowKey(state: EnrolmentState): HTMLElement {
     state.hasJustEnrolled = false
     state.session.go({ name: 'enrolment', view: 'key' })
   }
-  return actions(button(state.texts().showKey, show, SECONDARY))
+  return secondaryAction(state.texts().showKey, show)
 }
 
 /** Returns the button that removes the key. */

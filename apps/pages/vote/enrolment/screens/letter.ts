@@ -31,7 +31,7 @@ import {
 import { emptyMemory } from '../../session.ts'
 import { describeTypo, findTypo } from '../../typing.ts'
 import { exchangeLetter, findReserveOpening, prepareLetter, refreshLetters } from '../letters.ts'
-import { type EnrolmentState, loadClient, redrawStart } from '../state.ts'
+import { type EnrolmentState, goTo, loadClient, redrawStart } from '../state.ts'
 
 const FIELD = 'code'
 
@@ -64,9 +64,7 @@ export function drawLetterOffer(state: EnrolmentState): readonly ElementChild[] 
         paragraph(texts.letterWhy),
         paragraph(texts.usualBrowser),
         background(texts.whichBrowser, texts.hidden),
-        actions(
-          button(texts.exchange, () => session.go({ name: 'enrolment', view: 'letter' }), { id: 'exchange' }),
-        ),
+        actions(button(texts.exchange, goTo(state, 'letter'), { id: 'exchange' })),
       ]
     case 'over':
       return [lead(texts.letterOver), paragraph(texts.letterOverHelp)]
@@ -103,15 +101,19 @@ async function submitLetter(state: EnrolmentState): Promise<void> {
   const { frame, memory, step } = session
   const refuse = (mistake: () => string): void => frame.show(() => drawLetterForm(state, mistake))
 
+  const drawUnderWay = (): PageScreen => ({
+    title: state.texts().exchanging,
+    body: [waitingLead(state.texts().exchangingHelp)],
+  })
   const typo = findTypo(memory.typed)
   if (typo !== undefined) return refuse(() => describeTypo(session.texts(), typo))
 
-  frame.show(() => drawUnderWay(state))
+  frame.show(drawUnderWay)
   try {
     const prepared = await prepareLetter(state, memory.typed)
     let replaces: string | undefined
     const finish = async (): Promise<void> => {
-      frame.show(() => drawUnderWay(state))
+      frame.show(drawUnderWay)
       try {
         await exchangeLetter(state, prepared, replaces)
         session.memory = emptyMemory()
@@ -121,7 +123,12 @@ async function submitLetter(state: EnrolmentState): Promise<void> {
       } catch (error) {
         // The next screen tells the voter about the other exchange, and does not go on by itself.
         if (codeOf(error) === 'other-ballot') replaces = (error as PsephosError).tracker
-        if (session.step === step) frame.show(() => drawFailure(state, error, finish))
+        // The exchange might have received the key despite the error.
+        if (session.step === step)
+          frame.show(() => ({
+            title: state.texts().notExchanged,
+            body: drawError(error, retryButton(finish)),
+          }))
       }
     }
     await finish()
@@ -155,20 +162,5 @@ export async function explainLetterError(
     const { notExchangeable, ifSameCall, ifSameLater } = session.texts()
     const advice = later === undefined ? ifSameCall : ifSameLater({ time: session.time(later) })
     return joinSentences([notExchangeable, advice])
-  }
-}
-
-function drawUnderWay({ texts }: EnrolmentState): PageScreen {
-  return {
-    title: texts().exchanging,
-    body: [waitingLead(texts().exchangingHelp)],
-  }
-}
-
-/** Returns the screen for a failed attempt. The exchange might have received the key despite the error. */
-function drawFailure({ texts }: EnrolmentState, error: unknown, again: () => Promise<void>): PageScreen {
-  return {
-    title: texts().notExchanged,
-    body: drawError(error, retryButton(again)),
   }
 }

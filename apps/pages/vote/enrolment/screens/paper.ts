@@ -4,31 +4,28 @@
  */
 import {
   AS_WRITTEN,
-  button,
+  type ElementChild,
   element,
   exactLine,
   fieldLabel,
   form,
   h1,
   lead,
-  PLAIN,
   paragraph,
 } from '../../../parts/element.ts'
 import { errorText } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { drawFormActions, drawFormScreen } from '../../screens/parts.ts'
+import { drawFormActions, drawFormScreen, plainButtonLine } from '../../screens/parts.ts'
 import type { VoterKey } from '../keys.ts'
 import { drawQrCode } from '../qr.ts'
-import { type EnrolmentState, loadClient } from '../state.ts'
+import { type EnrolmentState, goTo, loadClient } from '../state.ts'
 
 const FIELD = 'station'
 
 /** Returns the button that opens the screen for voting on paper. */
-export function drawPaperButton({ session, election, texts }: EnrolmentState): HTMLElement | undefined {
+export function drawPaperButton(state: EnrolmentState): ElementChild {
   // A paper code gives up the credential of one election, but not those of several ballot papers.
-  if (election.seriesId !== undefined) return undefined
-  const go = (): void => session.go({ name: 'enrolment', view: 'paper' })
-  return paragraph(button(texts().paper, go, PLAIN))
+  return state.election.seriesId === undefined && plainButtonLine(state.texts().paper, goTo(state, 'paper'))
 }
 
 /** Asks which polling station the voter is at, and shows a code that is valid only for that station. */
@@ -87,7 +84,7 @@ function drawPaperCode(state: EnrolmentState, station: string, code: string): Pa
       drawQrCode(code, texts.paperCode),
       exactLine(code),
       paragraph(texts.paperCodeNot),
-      paragraph(button(session.texts().toStart, () => session.begin(state.election.uuid), PLAIN)),
+      plainButtonLine(session.texts().toStart, () => session.begin(state.election.uuid)),
     ],
   }
 }

@@ -13,6 +13,7 @@ import {
 } from '../../../../../core/ledger/record/status.ts'
 import {
   button,
+  disclosure,
   type ElementChild,
   element,
   lead,
@@ -33,12 +34,13 @@ import {
   drawWarning,
   folded,
   retryButton,
+  secondaryAction,
   strong,
 } from '../../screens/parts.ts'
 import { promptOtherCode } from '../../session.ts'
 import type { VoterKey } from '../keys.ts'
 import { isOpen, leaveForLogIn, opensLater, queryServers } from '../log-in.ts'
-import { type EnrolmentState, findUsableKey, isEnrolled, keyOf, type ServersState } from '../state.ts'
+import { type EnrolmentState, findUsableKey, goTo, isEnrolled, keyOf, type ServersState } from '../state.ts'
 import { choicesOf, drawChangeButton, drawChosen } from './choice.ts'
 import { drawContact, drawCopyReminder, drawLetterNotices, drawRemoveButton, drawShowKey } from './key.ts'
 import { drawLetterOffer } from './letter.ts'
@@ -108,10 +110,7 @@ function drawEarlierOffer(
     keys.keep(earlier)
     await session.begin(election.uuid)
   }
-  return [
-    drawWarning('know', earlierKey, earlierKeyHelp),
-    actions(button(useEarlierKey, use, { id: 'earlier-key', class: 'secondary' })),
-  ]
+  return [drawWarning('know', earlierKey, earlierKeyHelp), secondaryAction(useEarlierKey, use, 'earlier-key')]
 }
 
 /** Offers to remove the key once voting is over. */
@@ -129,12 +128,7 @@ const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<EnrolmentState['statu
  * valid for voting, and in that case it must not block a voter who has a letter.
  */
 function drawOtherCode({ session }: EnrolmentState): HTMLElement {
-  return actions(
-    button(session.texts().otherCode, () => promptOtherCode(session), {
-      id: 'other-code',
-      class: 'secondary',
-    }),
-  )
+  return secondaryAction(session.texts().otherCode, () => promptOtherCode(session), 'other-code')
 }
 
 /**
@@ -194,7 +188,7 @@ function drawLogIn(
     document.getElementById('not-stored')?.removeAttribute('hidden')
     session.frame.say(texts.notStored)
   }
-  const choose = (): void => session.go({ name: 'enrolment', view: 'choice' })
+
   const hides = prepared?.hidesWhoVotes === true
   return [
     state.isChanging !== true &&
@@ -206,7 +200,11 @@ function drawLogIn(
     drawCustodyWarning([session]),
     paragraph(texts.provider, ': ', userText(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
-    actions(button(hasChoice ? texts.choice.title : texts.logIn, hasChoice ? choose : go, { id: 'log-in' })),
+    actions(
+      button(hasChoice ? texts.choice.title : texts.logIn, hasChoice ? goTo(state, 'choice') : go, {
+        id: 'log-in',
+      }),
+    ),
     drawContact(state, contact),
     folded(texts.lostDevice, paragraph(texts.lostDeviceHelp)),
     drawPrivacyNotes(state, { hides }),
@@ -276,15 +274,10 @@ function drawEnrolled(state: EnrolmentState, key: VoterKey): readonly ElementChi
     drawPrivacyNotes(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
     drawLetterNotices(state, key),
     drawShowKey(state),
-    element(
-      'details',
-      // Open the section if a letter was just scanned, because that letter probably belongs to the next
-      // person.
-      { open: exchange !== undefined && session.memory.isFromLink },
-      element('summary', {}, texts.notYou),
-      paragraph(texts.notYouHelp),
-      removeKeyOffer(),
-    ),
+    // Open the section if a letter was just scanned, because that letter probably belongs to the next person.
+    disclosure(texts.notYou, [paragraph(texts.notYouHelp), removeKeyOffer()], {
+      open: exchange !== undefined && session.memory.isFromLink,
+    }),
     letter === undefined && drawLetterFold(state, removeKeyOffer),
   ]
 }
@@ -309,7 +302,7 @@ function drawRollStatus(state: EnrolmentState, key: VoterKey): readonly ElementC
 
   const { election: uuid, entry, receipts, contact, letter } = key
   if (letter !== undefined && letter.receipt === undefined)
-    return [lead(texts.notOnRoll), paragraph(texts.letterOver), paragraph(texts.letterOverHelp)]
+    return [lead(texts.notOnRoll), paragraphs([texts.letterOver, texts.letterOverHelp])]
   const proof = letter && { exchange: letter.exchange, receipt: letter.receipt }
   const content = { election: uuid, ...(proof ?? { entry: JSON.parse(entry), receipts }) }
   const receipt = JSON.stringify(content, undefined, 2)

@@ -1,5 +1,6 @@
 /** Opens a page in the user's browser. */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 
 /**
  * Returns the program that opens URLs and files on this machine's desktop. Returns undefined if there is no
@@ -23,11 +24,11 @@ export async function openBrowser(page: string): Promise<boolean> {
   const opener = desktopOpener(process.platform, process.env)
   if (opener === undefined) return false
 
-  return new Promise((resolve) => {
-    // Use a separate process group, so that Ctrl+C at this terminal does not close the browser.
-    const child = spawn(opener, [page], { stdio: 'ignore', detached: true })
-    child.once('error', () => resolve(false))
-    child.once('spawn', () => resolve(true))
-    child.unref()
-  })
+  // Use a separate process group, so that Ctrl+C at this terminal does not close the browser.
+  const child = spawn(opener, [page], { stdio: 'ignore', detached: true })
+  child.unref()
+  return once(child, 'spawn').then(
+    () => true,
+    () => false,
+  )
 }

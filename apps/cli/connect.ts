@@ -32,15 +32,15 @@ export async function loadNetwork(
 ): Promise<
   ReturnType<typeof choosePeers> & { readonly trust: TrustRoot; readonly ownPeers: readonly string[] }
 > {
-  if (options.home === undefined || options.genesis !== undefined) {
-    const trust = await trustOf(options)
-    return { trust, ...choosePeers(trust, options.peer), ownPeers: [] }
-  }
-
-  const home = await readHome(options.home)
+  const home =
+    options.home !== undefined && options.genesis === undefined ? await readHome(options.home) : undefined
   const trust = await trustOf(options)
-  const ownPeers = await loadOwnAddresses(home, prompter)
-  return { trust, ...choosePeers(trust, options.peer, [...ownPeers, ...home.settings.peers]), ownPeers }
+  const ownPeers = home ? await loadOwnAddresses(home, prompter) : []
+  return {
+    trust,
+    ...choosePeers(trust, options.peer, home && [...ownPeers, ...home.settings.peers]),
+    ownPeers,
+  }
 }
 
 /** Like {@link loadNetwork}, but has web addresses only if `--peer` names them. */

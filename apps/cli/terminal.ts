@@ -22,7 +22,31 @@ export function createTerminal(input: Keyboard, output: NodeJS.WritableStream): 
   return {
     ask: async (question, typing, signal) => {
       if (typing === 'fresh') await discardTypedAhead(input)
-      return ask(question, typing === 'hidden' ? nowhere() : output, input, output, signal)
+      const columns = (columnsOf(output) ?? COLUMNS_USUAL) - ANSWER_COLUMNS_MIN
+      const words = question.trimEnd()
+      const text = layOut([words], { columns }).join('\n') + plainText([question.slice(words.length)])
+      // `readline` draws its prompt again when the user edits the answer.
+      const prompt = text.slice(text.lastIndexOf('\n') + 1)
+      const echo = typing === 'hidden' ? new Writable({ write: (_chunk, _encoding, done) => done() }) : output
+      const lines = createInterface({ input, output: echo, prompt, terminal: true, historySize: 0 })
+      output.write(text)
+
+      return new Promise((resolve, reject) => {
+        let isLineEnded = false
+        const close = (): void => lines.close()
+        lines.once('line', (line) => {
+          isLineEnded = echo === output
+          resolve(line)
+          close()
+        })
+        // Ctrl+C and the end of the input both cancel the question.
+        lines.once('SIGINT', close)
+        signal?.addEventListener('abort', close, { once: true })
+        lines.once('close', () => {
+          if (!isLineEnded) output.write('\n')
+          reject(unansweredError())
+        })
+      })
     },
   }
 }
@@ -50,42 +74,4 @@ async function discardTypedAhead(input: Keyboard): Promise<void> {
 
 function unansweredError(): OfficeError {
   return new OfficeError('interrupted', 'the question was not answered')
-}
-
-/** Reads a line with Node's `readline`. The typed characters are echoed to the stream `echo`. */
-function ask(
-  question: string,
-  echo: NodeJS.WritableStream,
-  input: NodeJS.ReadableStream,
-  output: NodeJS.WritableStream,
-  signal?: AbortSignal,
-): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const columns = (columnsOf(output) ?? COLUMNS_USUAL) - ANSWER_COLUMNS_MIN
-    const words = question.trimEnd()
-    const text = layOut([words], { columns }).join('\n') + plainText([question.slice(words.length)])
-    // `readline` draws its prompt again when the user edits the answer.
-    const prompt = text.slice(text.lastIndexOf('\n') + 1)
-    const lines = createInterface({ input, output: echo, prompt, terminal: true, historySize: 0 })
-    output.write(text)
-
-    let isLineEnded = false
-    const close = (): void => lines.close()
-    lines.once('line', (line) => {
-      isLineEnded = echo === output
-      resolve(line)
-      close()
-    })
-    // Ctrl+C and the end of the input both cancel the question.
-    lines.once('SIGINT', close)
-    signal?.addEventListener('abort', close, { once: true })
-    lines.once('close', () => {
-      if (!isLineEnded) output.write('\n')
-      reject(unansweredError())
-    })
-  })
-}
-
-function nowhere(): Writable {
-  return new Writable({ write: (_chunk, _encoding, done) => done() })
 }

@@ -44,8 +44,11 @@ export function encryptWithTpm(passphrase: string): string {
 
 function encryptWithPcrs(passphrase: string, pcrs: string): string {
   const failure = 'this machine has no usable TPM'
-  const words = ['encrypt', NAME, '--with-key=tpm2', `--tpm2-pcrs=${pcrs}`, '-', '-']
-  const encrypted = runAsRoot(['systemd-creds', ...words], failure, passphrase)
+  const encrypted = runAsRoot(
+    ['systemd-creds', 'encrypt', NAME, '--with-key=tpm2', `--tpm2-pcrs=${pcrs}`, '-', '-'],
+    failure,
+    passphrase,
+  )
   if (runAsRoot(['systemd-creds', 'decrypt', NAME, '-', '-'], failure, encrypted) === passphrase)
     return encrypted
   throw new OfficeError('passphrase-missing', `${failure}: it has decrypted another text`)

@@ -1,6 +1,7 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
 
 import { toHex } from '../../../core/base/bytes.ts'
+import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { dataPaths, pathExists } from '../../../node/home/home.ts'
 import { detectStartStopCommands } from '../../../node/home/service.ts'
@@ -249,7 +250,7 @@ function electionLines(election: PlannedElection): readonly string[] {
     isLost && hasReturnCodes && 'voters can no longer fetch their check numbers from this trustee',
     isLost && `safe once ${holdersText(election)} forgotten, and destroyed the older backups`,
   ]
-  return [titleOf(election), ...notes.flatMap((note) => (note ? `           ${note}` : []))]
+  return [titleOf(election), ...compact(notes).map((note) => `           ${note}`)]
 }
 
 function holdersText({ holders: { enough, members, mandatory } }: PlannedElection): string {

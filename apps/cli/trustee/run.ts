@@ -74,12 +74,11 @@ export async function runAllow(
   const decryptions = openDecryptionRecords(home)
   const awaiting = await decryptions.loadAwaitingPermission()
   const { isForPerson, time } = context
-  const textOf = (decryption: WaitingDecryption): string =>
-    waitingText(
-      isForPerson && decryption.closedAt !== ''
-        ? { ...decryption, closedAt: time(Date.parse(decryption.closedAt)) }
-        : decryption,
-    )
+  const textOf = ({ closedAt, ...decryption }: WaitingDecryption): string =>
+    waitingText({
+      ...decryption,
+      closedAt: isForPerson && closedAt !== '' ? time(Date.parse(closedAt)) : closedAt,
+    })
 
   if (election === undefined) {
     context.say(awaiting.map(textOf).join('\n\n') || 'No election waits for your permission.')

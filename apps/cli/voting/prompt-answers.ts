@@ -8,6 +8,7 @@ import { amountText } from '../../../client/rules/money.ts'
 import { ENGLISH_RULES } from '../../../client/rules/texts.ts'
 import { findBudgetFault } from '../../../client/voting/budget-answers.ts'
 import { nameMarks } from '../../../client/voting/challenge.ts'
+import { indexesWhere } from '../../../core/base/lists.ts'
 import type { BudgetQuestion } from '../../../core/election/budgets/project-votes.ts'
 import {
   type AnyQuestion,
@@ -41,6 +42,8 @@ import {
 type Display = Pick<CommandContext, 'show'>
 
 interface Dialogue extends Display {
+  /** The question's answers in the voter's order. */
+  readonly rows: readonly AnswerRow[]
   /** Asks until `read` returns a choice. A text from `read` says what is wrong with the voter's input. */
   askUntil(prompt: string, read: (text: string) => TypedChoice | string): Promise<TypedChoice>
 }
@@ -65,7 +68,7 @@ export async function promptAnswers(
       `question ${unknown + 1} states a method that this release does not know; upgrade psephos`,
     )
 
-  const dialogue: Dialogue = {
+  const dialogue: Omit<Dialogue, 'rows'> = {
     show: context.show,
     askUntil: async (prompt, read) => {
       for (;;) {
@@ -79,9 +82,15 @@ export async function promptAnswers(
   for (const [i, question] of questions.entries()) {
     const position = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
     context.show(`\n${position}${oneLine(question.question)}`)
-    const { notes = [], rows = rowsOf(shownAnswers(question, rules?.questions[i]).flat()) } = layouts[i] ?? {}
+    const rule = rules?.questions[i]
+    const {
+      notes = [],
+      rows = shownAnswers(question, rule)
+        .flat()
+        .map((_, answer) => ({ answer })),
+    } = layouts[i] ?? {}
     for (const line of [...rulePreview(question, rules, i), ...notes]) context.show(line)
-    answers.push(await askQuestion(question, rules?.questions[i], rows, dialogue))
+    answers.push(await askQuestion(question, rule, { ...dialogue, rows }))
   }
 
   context.show(questions.length > 1 ? '\nYour vote:' : '')
@@ -100,7 +109,7 @@ export async function promptAnswers(
 
 /** Says what the chosen projects cost together. */
 function sumText(rule: BudgetRule, choice: TypedChoice): string {
-  const projects = choice.slice(-rule.costs.length).flatMap((mark, k) => (mark === 0 ? [] : [k]))
+  const projects = indexesWhere(choice.slice(-rule.costs.length), (mark) => mark !== 0)
   const sum = costOf(rule, projects)
   const [chosen, budget] = [sum, rule.amount].map((amount) => amountText(amount, rule, ENGLISH_RULES))
   return `Your projects cost ${chosen}. The budget is ${budget}.`
@@ -110,11 +119,10 @@ function sumText(rule: BudgetRule, choice: TypedChoice): string {
 function askQuestion(
   question: AnyQuestion,
   rule: QuestionRule | undefined,
-  rows: readonly AnswerRow[],
   context: Dialogue,
 ): Promise<TypedChoice> {
-  if (rule?.kind === 'budget') return askProjects({ rule, question }, rows, context)
-  if (isNumbers(question)) return askNumbers(question, rows, context)
+  if (rule?.kind === 'budget') return askProjects({ rule, question }, context)
+  if (isNumbers(question)) return askNumbers(question, context)
   if (isLists(question)) {
     const names = question.answers.flatMap((list) => list.slice(1))
     const labels = [...answerLabels(names)]
@@ -122,12 +130,12 @@ function askQuestion(
       `  ${oneLine(list!)}`,
       ...candidates.map((candidate) => `    ${labels.shift()}  ${oneLine(candidate)}`),
     ])
-    for (const row of rows) showRow(lines[row.answer]!, row, context)
+    for (const row of context.rows) showRow(lines[row.answer]!, row, context)
     const prompt = `Candidates of one list (${labelNoun(names)}s or names; the name of a list means all of it): `
     return context.askUntil(prompt, (text) => readCandidates(question, text))
   }
 
-  showAnswers(question.answers, rows, context)
+  showAnswers(question.answers, context)
   const range = ruleText(question).replace('vote blank', 'type blank')
   return context.askUntil(`${whatToType(question.answers)} (${range}): `, (text) =>
     readChoice(question, text),
@@ -135,15 +143,11 @@ function askQuestion(
 }
 
 /** Asks until the voter's projects keep all limits of a budget. */
-function askProjects(
-  budget: BudgetQuestion,
-  rows: readonly AnswerRow[],
-  context: Dialogue,
-): Promise<TypedChoice> {
+function askProjects(budget: BudgetQuestion, context: Dialogue): Promise<TypedChoice> {
   const { rule, question } = budget
   const { ballot } = rule
   const projects = shownAnswers(question, rule).flat()
-  showAnswers(projects, rows, context, rule)
+  showAnswers(projects, context, rule)
   context.show(`  (${ruleText(question, rule).replace('vote blank', 'type blank')})`)
 
   const read = (text: string): TypedChoice | string => {
@@ -168,11 +172,7 @@ function askProjects(
   })
 }
 
-function askNumbers(
-  question: NumbersQuestion,
-  rows: readonly AnswerRow[],
-  context: Dialogue,
-): Promise<TypedChoice> {
+function askNumbers(question: NumbersQuestion, context: Dialogue): Promise<TypedChoice> {
   const { answers } = question
   const method = methodOf(toApiQuestion(question))
   context.show(`  (${ruleText(question)})`)
@@ -180,14 +180,14 @@ function askNumbers(
 
   const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
   if (method?.numbers === 'ranking') {
-    showAnswers(answers, rows, context)
+    showAnswers(answers, context)
     const order = answerLabels(answers).slice(0, 2).reverse().join(', ')
     const example = `such as ${order}${method.hasEqualPlaces ? '; with = between equal ones' : ''}`
     const prompt = `${whatToType(answers)}, the best one first (${example}${orBlank}): `
     return context.askUntil(prompt, (text) => readRanking(answers, method, text))
   }
   if (method?.method === 'approval') {
-    showAnswers(answers, rows, context)
+    showAnswers(answers, context)
     const marks = { ...question, min: 1, max: answers.length, blank: method.isBlankAllowed }
     const read = (text: string): TypedChoice | string => {
       const choice = readChoice(marks, text)
@@ -195,7 +195,7 @@ function askNumbers(
     }
     return context.askUntil(`${whatToType(answers)} (as many as you like${orBlank}): `, read)
   }
-  return askGrades(answers, rows, method ?? UNKNOWN, context)
+  return askGrades(answers, method ?? UNKNOWN, context)
 }
 
 /** The rules for a question that states no counting method. */
@@ -208,7 +208,6 @@ const UNKNOWN: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'> = {
 /** Asks for the grade or the points of each answer. */
 async function askGrades(
   answers: readonly string[],
-  rows: readonly AnswerRow[],
   method: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'>,
   context: Dialogue,
 ): Promise<TypedChoice> {
@@ -218,10 +217,10 @@ async function askGrades(
 
   const what = grades.length > 0 ? 'Number or name of a grade' : `0 to ${most}`
   const chosen = answers.map(() => 0)
-  for (const row of rows) {
+  for (const row of context.rows) {
     const answer = answers[row.answer]!
     if (row.statement !== undefined) showRow(`  ${oneLine(answer)}`, row, context)
-    const rule = row === rows[0] && isBlankAllowed ? `${what}; or type blank for all` : what
+    const rule = row === context.rows[0] && isBlankAllowed ? `${what}; or type blank for all` : what
     const read = (text: string): TypedChoice | string => {
       if (isBlankAllowed && isBlank(grades, text)) return []
       const grade = readGrade(method, text)
@@ -234,11 +233,7 @@ async function askGrades(
 
   if (isBlankAllowed || chosen.some((grade) => grade > 0)) return chosen
   context.show('A blank vote is not allowed. Give points to at least one answer.')
-  return askGrades(answers, rows, method, context)
-}
-
-function rowsOf(answers: readonly string[]): readonly AnswerRow[] {
-  return answers.map((_, answer) => ({ answer }))
+  return askGrades(answers, method, context)
 }
 
 function whatToType(answers: readonly string[]): string {
@@ -246,15 +241,10 @@ function whatToType(answers: readonly string[]): string {
 }
 
 /** Shows the answers. Their labels follow the draft's order, so a label means the same to every voter. */
-function showAnswers(
-  answers: readonly string[],
-  rows: readonly AnswerRow[],
-  context: Display,
-  rule?: QuestionRule,
-): void {
+function showAnswers(answers: readonly string[], context: Dialogue, rule?: QuestionRule): void {
   const labels = answerLabels(answers)
   const texts = withCosts(answers, rule)
-  for (const row of rows) {
+  for (const row of context.rows) {
     const categories = categoriesOf(row.answer, rule).map((name) => ` [${name}]`)
     showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]! + categories.join(''))}`, row, context)
   }

@@ -10,7 +10,7 @@ import { ballotIdOf } from '../../../client/queries/ballots.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { verifyReceipt } from '../../../client/voting/receipt.ts'
 import { splitReceipts } from '../../../client/voting/receipt-file.ts'
-import { toHex } from '../../../core/base/bytes.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
@@ -61,10 +61,7 @@ export async function runReceiptCheck(
     const { failure } = ballot
     if (index > 0) context.say('')
     if ('receipt' in ballot) context.say(...disposedLines(ballot))
-    else {
-      const notes = kind === 'tracker' && ballot.standing.counts ? [WHAT_A_TRACKER_PROVES] : []
-      sayStanding(ballot, notes, context)
-    }
+    else sayStanding(ballot, kind === 'tracker', context)
     localiseTimes(failure, context)
     if (checked.length > 1 && failure) context.say(`It does not count: ${failure.message}`)
   }
@@ -156,7 +153,7 @@ function checkFields({ standing, member, failure }: CheckedBallot): BallotFields
 
 function sayStanding(
   { standing, member, changes }: CheckedBallot,
-  notes: readonly string[],
+  isByTracker: boolean,
   context: CommandContext,
 ): void {
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
@@ -168,7 +165,7 @@ function sayStanding(
     isStruckOff && 'It does not count, because its voter was struck off after voting on paper.',
     statusText(standing, member),
     ...changes,
-    ...notes,
+    isByTracker && counts && WHAT_A_TRACKER_PROVES,
   ])
 
   const certified = `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${isOnBoard ? listed : 'is not on the board'}.`
@@ -321,7 +318,7 @@ async function fetchElectionOfBallot(
 
 function requireBallotName(text: string, { networkId }: TrustRoot): BallotName {
   const name = orFail(parseBallotName(text))
-  if (toHex(name.networkId) !== toHex(networkId))
+  if (!equalBytes(name.networkId, networkId))
     throw new OfficeError(
       'wrong-network',
       `the ballot is of network ${toHex(name.networkId)}, but the genesis file is of another one; ` +

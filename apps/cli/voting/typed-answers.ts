@@ -4,6 +4,7 @@
  */
 import { arePositions, gradeLabels, labelled, letterAt } from '../../../client/counting/grade-labels.ts'
 import type { QuestionMethod } from '../../../client/queries/counting-method.ts'
+import { indexesWhere } from '../../../core/base/lists.ts'
 import type { ListsQuestion } from '../../../core/election/question-types.ts'
 import type { Question } from '../../../core/election/types.ts'
 import { ruleText } from '../../office/acts/draft/preview.ts'
@@ -112,7 +113,7 @@ export function readCandidates(
     named.add(places[number]!.list)
   }
 
-  const [list, otherList] = [...named]
+  const [list, otherList] = named
   if (list === undefined) return 'Choose at least one candidate.'
   if (otherList !== undefined)
     return `You chose from the lists "${lists[list]}" and "${lists[otherList]}". Choose candidates of one list.`
@@ -225,7 +226,7 @@ function indexOfLabel(answers: readonly string[], text: string): number | undefi
 }
 
 function indexesOfName(answers: readonly string[], text: string): readonly number[] {
-  return [...answers.keys()].filter((i) => nameKey(answers[i]!) === nameKey(text))
+  return indexesWhere(answers, (answer) => nameKey(answer) === nameKey(text))
 }
 
 function indexOfName(answers: readonly string[], text: string): number | undefined {

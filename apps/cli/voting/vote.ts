@@ -83,18 +83,17 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
     )
   const replaces = replacesIn(options)
 
-  let firstReadAt: number | undefined
+  let askedAt: number | undefined
   const isCopyOf = (linked: string): Promise<boolean> => {
-    firstReadAt = Date.now()
+    askedAt = Date.now()
     return withVoterNetwork(options, context, ({ client }) => isCorrectionOf(client, uuid, linked)).catch(
       () => false,
     )
   }
   const credential = await readCredential(options.credential, uuid, context, isCopyOf)
-  const askedAt = firstReadAt ?? Date.now()
+  const order = { uuid, credential, given, replaces, askedAt: askedAt ?? Date.now() }
 
   const vote = async (connection: NetworkConnection): Promise<void> => {
-    const order = { uuid, credential, given, replaces, askedAt }
     // Reading the group first would cost each voter a round trip, and load the papers of all other wards.
     const outcome = await (isSeriesId(uuid) ? voteOnPapers : voteOnce)(connection, order, options, context)
     adviseCheck(outcome, context)

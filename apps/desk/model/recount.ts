@@ -78,7 +78,7 @@ export async function loadRecountStanding(vote: WholeVote): Promise<RecountStand
 /** Adds up the calls about check numbers; undefined if this desk has counted none. */
 async function countCalls({ home, counted }: WholeVote): Promise<number | undefined> {
   const folders = [home, ...counted.map(({ folder }) => folder).filter(({ uuid }) => uuid !== home.uuid)]
-  const steps = await mapAsync(folders, (folder) => loadAfterwards(folder))
+  const steps = await mapAsync(folders, loadAfterwards)
   return steps.some(({ calls }) => calls !== undefined) ? sumOf(steps, ({ calls = 0 }) => calls) : undefined
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { availableParallelism } from 'node:os'
-import type { Worker } from 'node:worker_threads'
+
 import { compact, sortBy, tabulate } from '../../../core/base/lists.ts'
 import type { ExaminedBallots } from '../../../core/election/audit/examine.ts'
 import type { FileLocation } from '../../../core/election/audit/files.ts'
@@ -46,11 +46,18 @@ export function startAuditThreads(
     (worker) => new Promise((resolve) => worker.on('error', resolve).on('exit', resolve)),
   )
 
-  const order = <T>(worker: Worker, request: AuditRequest, take: (found: T) => void): void => {
-    worker.on('message', ({ kind, found }: AuditResponse) => {
-      if (kind === request.kind) take(found as T)
-    })
-    worker.postMessage(request)
+  /** Gives each thread a task of one kind. */
+  const order = <T>(
+    kind: AuditRequest['kind'],
+    taskOf: (share: number) => AuditRequest['task'],
+    take: (found: T) => void,
+  ): void => {
+    for (const [share, worker] of workers.entries()) {
+      worker.on('message', (response: AuditResponse) => {
+        if (response.kind === kind) take(response.found as T)
+      })
+      worker.postMessage({ kind, task: taskOf(share) })
+    }
   }
 
   return {
@@ -62,15 +69,10 @@ export function startAuditThreads(
         answers.push(bad)
         if (answers.length === count) take(sortBy(compact(answers), ({ piece }) => piece)[0])
       }
-      for (const [share, worker] of workers.entries())
-        order(worker, { kind: 'roll', task: { archive, place, share, of: count } }, add)
+      order('roll', (share) => ({ archive, place, share, of: count }), add)
     },
-    examine: (task, take) => {
-      for (const worker of workers) order(worker, { kind: 'ballots', task }, take)
-    },
-    makeHints: (task, take) => {
-      for (const worker of workers) order(worker, { kind: 'hints', task }, take)
-    },
+    examine: (task, take) => order('ballots', () => task, take),
+    makeHints: (task, take) => order('hints', () => task, take),
     stop: () => {
       for (const worker of workers) void worker.terminate()
     },

@@ -120,7 +120,7 @@ async function exportTo(
     return exported
   })
 
-  const { proofs, companion } = await writeAuditFiles(out, listAuditFiles({ record, limitProofs }))
+  const auditFiles = await writeAuditFiles(out, listAuditFiles({ record, limitProofs }))
   const files = await writeFiles(client, out, record, reporter)
   const pollSize = await notePollSize(client, out, record, group)
 
@@ -130,8 +130,7 @@ async function exportTo(
   const member = memberFor(record)
   return {
     archive: out,
-    proofs,
-    companion,
+    ...auditFiles,
     files,
     pollSize,
     statusFile,

@@ -62,16 +62,23 @@ export async function fetchArchive(
   sink: ArchiveSink,
   reporter: Reporter,
 ): Promise<CertifiedExport> {
-  const first = await fetchBoard(client, uuid, sink, reporter)
-  if (statusOf(first.record) !== 'sorting') return first
-  await waitForSortedBoard(client, uuid, reporter)
-  await sink.restart()
-  return fetchArchive(client, uuid, sink, reporter)
-}
-
-async function waitForSortedBoard(client: Client, uuid: string, reporter: Reporter): Promise<void> {
-  reporter.progress('export: waiting until the ballots that do not count are off the board')
   const signal = reporter.signal()
+  const interrupted = (): Refusal => new Refusal('interrupted', say.audit.notFetched)
+  const tell = throttleProgress(reporter)
+  const exported = await client
+    .exportTo(uuid, sink, {
+      signal,
+      onProgress: ({ events, of, bytes }) =>
+        tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
+      onBusy: () =>
+        reporter.progress('export: the peers are busy with other archives; asking again in a moment'),
+    })
+    .catch((error: unknown) => {
+      throw signal.aborted && !isFailure(error) ? interrupted() : error
+    })
+  if (statusOf(exported.record) !== 'sorting') return exported
+
+  reporter.progress('export: waiting until the ballots that do not count are off the board')
   const read = await asResult(
     client.waitFor(uuid, (record) => signal.aborted || statusOf(record) !== 'sorting', SORTING_TIMEOUT_MS),
   )
@@ -79,30 +86,8 @@ async function waitForSortedBoard(client: Client, uuid: string, reporter: Report
   if (!read.ok && read.error.code === 'not-final-in-time')
     throw new Refusal('not-final-in-time', say.audit.stillSorting, 'show-election', { election: uuid })
   orFail(read)
-}
-
-function interrupted(): Refusal {
-  return new Refusal('interrupted', say.audit.notFetched)
-}
-
-async function fetchBoard(
-  client: Client,
-  uuid: string,
-  sink: ArchiveSink,
-  reporter: Reporter,
-): Promise<CertifiedExport> {
-  const signal = reporter.signal()
-  const tell = throttleProgress(reporter)
-  const exported = client.exportTo(uuid, sink, {
-    signal,
-    onProgress: ({ events, of, bytes }) =>
-      tell(() => `export: ${events} of ${of} events, ${Math.round(bytes / 1e6)} MB`, events / of),
-    onBusy: () =>
-      reporter.progress('export: the peers are busy with other archives; asking again in a moment'),
-  })
-  return exported.catch((error: unknown) => {
-    throw signal.aborted && !isFailure(error) ? interrupted() : error
-  })
+  await sink.restart()
+  return fetchArchive(client, uuid, sink, reporter)
 }
 
 /** Returns what an audit needs besides the archive of a certified election. */

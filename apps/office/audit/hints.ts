@@ -3,6 +3,7 @@
  * computation uses all cores, and takes about as long as an audit without hints.
  */
 
+import { setImmediate } from 'node:timers/promises'
 import { openAudit } from '../../../core/election/audit/audit.ts'
 import { createHintMaker } from '../../../core/election/audit/hints.ts'
 import { BALLOTS_AT_ONCE, ballotCount } from '../../../core/election/audit/work.ts'
@@ -54,22 +55,19 @@ export async function writeHints(
     const { archive: _, ...lists } = work
     const task = { archive: file, work: lists, taken: new Int32Array(new SharedArrayBuffer(4)) }
     threads.makeHints(task, (batch) => made.set(batch.from, batch))
-    for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task)) {
-      const [from, to] = batch
+    const makeHere = async (from: number, to: number): Promise<void> => {
       made.set(from, { from, to, hints: maker.make(from, to) })
       // Yield to the event loop, so that the hints of the other threads can arrive.
-      await new Promise((resolve) => setImmediate(resolve))
+      await setImmediate()
       await flush()
     }
+    for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task))
+      await makeHere(...batch)
 
     await threads.ended
     await flush()
     // If a thread has failed, compute its missing hints here.
-    while (written < ballots) {
-      const to = Math.min(written + BALLOTS_AT_ONCE, ballots)
-      made.set(written, { from: written, to, hints: maker.make(written, to) })
-      await flush()
-    }
+    while (written < ballots) await makeHere(written, Math.min(written + BALLOTS_AT_ONCE, ballots))
   }
 
   await replaceFileBy(path, write).finally(threads.stop)

@@ -4,6 +4,7 @@
  * about the same time, even if one started late.
  */
 
+import { setImmediate } from 'node:timers/promises'
 import { type AuditProgress, type OpenAudit, openAudit } from '../../../core/election/audit/audit.ts'
 import type { ExaminedBallots } from '../../../core/election/audit/examine.ts'
 import type { AuditFiles } from '../../../core/election/audit/limits.ts'
@@ -81,7 +82,7 @@ export async function auditWith(
   for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task)) {
     take(examine(...batch))
     // Yield to the event loop, so that the findings of the other threads can arrive.
-    await new Promise((resolve) => setImmediate(resolve))
+    await setImmediate()
     stopIfAsked()
   }
 

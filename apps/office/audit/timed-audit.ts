@@ -17,7 +17,6 @@ import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { count, oneLine, table } from '../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../base/format/wording.ts'
-import type { Optional } from '../base/lists.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
 import { auditWith, type FilesBeside } from './parallel-audit.ts'
@@ -110,7 +109,10 @@ export function auditText(
   wording: Wording = FOR_SCRIPTS,
 ): string {
   const { ok, result } = report
-  const note = companionNote(companion.status)
+  // A note that merely says that a part of the election does not exist yet is left out.
+  const notes = report.checks
+    .filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
+    .map(({ id, detail }) => oneLine(`Note on ${id}: ${detail}`))
   const verdict = ok ? 'All checks passed' : wording.stress(isIncomplete(report) ? 'Incomplete' : 'Not sound')
   const pending = result === undefined ? ', no result yet' : ''
   const outcome = counted === 'void' ? 'none counted' : `${counted} counted${pending}`
@@ -118,22 +120,13 @@ export function auditText(
   return compact([
     `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks, wording),
-    formatNotes(report.checks),
+    notes.length > 0 && notes.join('\n'),
     resultText,
-    note,
+    companionNote(companion.status),
     `${verdict}: ${count(report.ballots, 'ballot')}, ${outcome}; ` +
       `${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,
     ok && report.unproven && UNPROVEN,
   ]).join('\n\n')
-}
-
-/**
- * Returns the notes from the checks that passed. Leaves out a note if it merely says that a part of the
- * election does not exist yet.
- */
-function formatNotes(checks: readonly AuditCheck[]): Optional<string> {
-  const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
-  return notes.length > 0 && notes.map(({ id, detail }) => oneLine(`Note on ${id}: ${detail}`)).join('\n')
 }
 
 export function checksTable(checks: readonly AuditCheck[], { stress }: Wording = FOR_SCRIPTS): string {

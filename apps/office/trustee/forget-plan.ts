@@ -8,6 +8,7 @@
  */
 
 import { memberOf } from '../../../client/group/member.ts'
+import { minOf } from '../../../core/base/collections.ts'
 import { unique, without } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
@@ -125,8 +126,9 @@ export async function planForgetting(
   const unexplained = missing.filter((uuid) => !isGivenUp(uuid))
 
   const from = holder.months.month
-  const limit = shares.reduce(
-    (least, { month }, i) => (needs[i] === undefined ? least : Math.min(least, month)),
+  const limit = minOf(
+    shares.filter((_, i) => needs[i] !== undefined),
+    ({ month }) => month,
     timeToMonthNumber(Math.min(wish.now, view.time)),
   )
   const elsewhere = shares.flatMap(({ uuid, source }, i) =>

@@ -99,9 +99,7 @@ export async function backupTrustee(
   // Prefer the name on the trustee's card, because a trustee that was restored into a validator's home keeps
   // its own name.
   const path = cardPath(directory)
-  const written = (await pathExists(path))
-    ? decodeTrusteeCard(new Uint8Array(await readFile(path)))
-    : undefined
+  const written = (await pathExists(path)) ? decodeTrusteeCard(await readFile(path)) : undefined
   const card = createUnsignedTrusteeCard(written?.name ?? settings.name, seed)
 
   const file = await encryptTrusteeBackup(
@@ -159,10 +157,8 @@ export async function restoreTrustee(
   // Mark the trustee as restored before writing the seed, so that a restored seed never exists without the
   // mark.
   await openDecryptionRecords(directory).markRestored(systemClock.now())
-  if (target.kind === 'new') {
-    const { genesisFile } = target
-    return (await createTrusteeHome(directory, { genesisFile, ...trustee }, protection)).card
-  }
+  if (target.kind === 'new')
+    return (await createTrusteeHome(directory, { ...target, ...trustee }, protection)).card
 
   const card = createUnsignedTrusteeCard(trustee.name, trustee.seed)
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed

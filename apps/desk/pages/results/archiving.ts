@@ -119,22 +119,18 @@ async function drawArchiving(
 ): Promise<DeskScreen> {
   const t = request.texts.afterwards.putAway
   const member = election.slowest
-  const common = { title: request.texts.elections.tasks['put-away'], errors }
+  const { tasks } = request.texts.elections
   const after = await loadAfterwards(election.folder)
   const keeping = await drawKeeping(request, election, after)
-  if (!isOver(member)) return { ...common, body: [keeping, paragraph(stillNeeded(request, election))] }
-
-  return {
-    ...common,
-    body: [
-      keeping,
-      heading(t.destroy),
-      await drawDeletions(request, election, member, after, errors),
-      hasEnded(member) &&
-        linkParagraph(linkTo('disposal', election.uuid), request.texts.elections.tasks.disposal),
-      details(t.elsewhere, [list(t.elsewhereList), partiesHtml(request, election)]),
-    ],
-  }
+  const deleting = isOver(member)
+    ? [
+        heading(t.destroy),
+        await drawDeletions(request, election, member, after, errors),
+        hasEnded(member) && linkParagraph(linkTo('disposal', election.uuid), tasks.disposal),
+        details(t.elsewhere, [list(t.elsewhereList), partiesHtml(request, election)]),
+      ]
+    : paragraph(stillNeeded(request, election))
+  return { title: tasks['put-away'], errors, body: [keeping, deleting] }
 }
 
 function stillNeeded(request: DeskPageRequest, election: DeskElection): string {
@@ -258,8 +254,10 @@ async function confirmDeletion(
     notices: [{ rank: 'know', when: !isOver(member) || now < Date.parse(day), content: paragraph(warning) }],
     body: [
       paragraph(group.loss),
-      id === 'codes' && hasDigits(election) && paragraph(texts.digits.deletion),
-      id === 'codes' && paragraph(texts.safekeeping.backup.remains),
+      id === 'codes' && [
+        hasDigits(election) && paragraph(texts.digits.deletion),
+        paragraph(texts.safekeeping.backup.remains),
+      ],
       drawFinality(texts),
       electionForm('destroy', uuid, [hidden('what', id), submitRow(group.destroy)]),
     ],

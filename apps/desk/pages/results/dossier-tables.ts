@@ -41,10 +41,10 @@ function createWriters(
   figures: ElectionFigures,
 ): Readonly<Record<string, () => string>> {
   const { verdict } = decided
-  const title = decided.question.question
+
   if (decided.kind === 'numbers') {
     if (verdict.kind !== 'count' || verdict.status === 'tied') return {}
-    return { ...createBallotWriters(decided, figures, title) }
+    return { ...createBallotWriters(decided, figures, decided.question.question) }
   }
   return isBudget(decided) && verdict.kind === 'budget'
     ? { pb: () => formatBudgetFile(decided, figures) }

@@ -199,12 +199,11 @@ export function describeGaps(
   { members: electorates, otherDescriptions }: Pick<GroupResult, 'members' | 'otherDescriptions'>,
 ): readonly string[] {
   const t = texts.afterwards.result
-  const silent = electorates.filter((one) => gapOf(one) === 'result')
-  const unfinished = electorates.filter((one) => gapOf(one) === 'paper')
+  const { result: silent, paper: unfinished } = Object.groupBy(electorates, (one) => gapOf(one) ?? 'none')
   const names = (some: typeof electorates): string => namesText(texts, listNames(some))
   return compact([
-    silent.length > 0 && t.withoutGroups({ groups: names(silent) }),
-    unfinished.length > 0 && `${names(unfinished)}: ${t.noticeWithoutPaper}`,
+    silent && t.withoutGroups({ groups: names(silent) }),
+    unfinished && `${names(unfinished)}: ${t.noticeWithoutPaper}`,
     otherDescriptions && t.otherDescriptions({ names: namesText(texts, otherDescriptions) }),
   ]).map(oneLine)
 }

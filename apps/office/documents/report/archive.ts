@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { fromUtf8, toHex } from '../../../../core/base/bytes.ts'
+import { countFrom } from '../../../../core/base/lists.ts'
 import { parseEvent, parseSetup } from '../../../../core/election/archive/read-events.ts'
 import { type ByteSource, sourceOf } from '../../../../core/election/archive/read-tar.ts'
 import { loadFile, readFiles } from '../../../../core/election/audit/files.ts'
@@ -33,7 +34,7 @@ export function loadArchiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts
   if (!read.ok) return facts
 
   const files = read.value
-  const events = [...Array(files.count).keys()].filter((index) => !files.isData(index))
+  const events = countFrom(0, files.count).filter((index) => !files.isData(index))
   if (events.length === 0) return facts
 
   const textAt = (index: number | undefined): string =>

@@ -6,10 +6,10 @@ import type { ElectionRecords } from '../../../../client/records/types.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import { applies, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
 import { closingOf } from '../../../../core/ledger/record/course.ts'
-import { type Html, html, listed } from '../../base/format/html.ts'
+import { type Html, type HtmlPart, html, listed } from '../../base/format/html.ts'
 import { lineHtml } from './custody.ts'
 import type { ReportLocale } from './locale.ts'
-import { listItems, paragraph } from './markup.ts'
+import { bullets, paragraph, subheading } from './markup.ts'
 
 export type ChangeStatements = Readonly<Record<'notes' | 'provisions' | 'acts' | 'outages', readonly Html[]>>
 
@@ -62,6 +62,6 @@ export function changesHtml(
   ]}`
 }
 
-function listUnder(heading: string, lines: readonly Html[]): Html | undefined {
-  return lines.length === 0 ? undefined : html`<h3>${heading}</h3><ul>${listItems(lines)}</ul>`
+function listUnder(heading: string, lines: readonly Html[]): HtmlPart {
+  return lines.length === 0 ? undefined : [subheading(heading), bullets(lines)]
 }

@@ -10,7 +10,7 @@ import {
 } from '../../../../core/election/audit/report.ts'
 import { type Html, html } from '../../base/format/html.ts'
 import { inEnglish, type ReportLocale } from './locale.ts'
-import { bold, headedTable } from './markup.ts'
+import { bold, headedTable, shortCell } from './markup.ts'
 
 export function checksSection(audit: AuditReport, locale: ReportLocale): Html {
   const t = locale.texts.checks
@@ -33,7 +33,7 @@ export function outcomeText(audit: AuditReport, locale: ReportLocale): string {
 }
 
 export function auditErrorHtml(problem: string, locale: ReportLocale): Html {
-  return html`<strong>${locale.texts.notSound} ${inEnglish(locale, problem)}.</strong>`
+  return bold([locale.texts.notSound, ' ', inEnglish(locale, problem), '.'])
 }
 
 function checkRow(check: AuditCheck, lacksFile: boolean, locale: ReportLocale): Html {
@@ -46,5 +46,5 @@ function checkRow(check: AuditCheck, lacksFile: boolean, locale: ReportLocale): 
   // A translated report says in its own words that steps are still to come.
   const isTold = detail === undefined || (ok && isNotYet(detail) && locale.texts.tag !== 'en')
   const more = isTold ? undefined : html`<br><small>${inEnglish(locale, detail)}</small>`
-  return html`<tr><th scope="row" class="short">${id}</th><td>${sentences[id] ?? name}${more}</td><td class="short">${outcome}</td></tr>`
+  return html`<tr><th scope="row" class="short">${id}</th><td>${sentences[id] ?? name}${more}</td>${shortCell(outcome)}</tr>`
 }

@@ -16,7 +16,7 @@ import { clockTime } from '../../base/format/local-time.ts'
 import { daysText } from '../text/records-text.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
 import { type ReportLocale, zoneOf } from './locale.ts'
-import { code, headedTable, note, pairsTable, row } from './markup.ts'
+import { code, headedTable, note, pairsTable, row, shortCell } from './markup.ts'
 
 export function trusteesSection({ read, genesis }: ElectionRecords, locale: ReportLocale): Html {
   const t = locale.texts.key
@@ -53,8 +53,8 @@ export function courseSection({ acts, blocks, days }: ElectionRecords, locale: R
     const time = times.get(act.height)
     const transaction = act.transaction && html`<br>${code(act.transaction)}`
     const clock = time === undefined ? '' : clockTime(time, zoneOf(locale))
-    return html`<tr><td class="short">${clock}</td><td>${drawAct(act, locale)}${transaction}</td>
-      <td class="short">${t.place({ height: act.height, bound: act.bound ?? 'exact' })}</td></tr>`
+    return html`<tr>${shortCell(clock)}<td>${drawAct(act, locale)}${transaction}</td>
+      ${shortCell(t.place({ height: act.height, bound: act.bound ?? 'exact' }))}</tr>`
   })
 
   const headings = [t.time({ zone: zoneOf(locale) }), t.what, locale.results.records.block]

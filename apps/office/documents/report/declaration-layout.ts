@@ -7,6 +7,7 @@ import type { CertifiedGenesis, TrustRoot } from '../../../../client/types.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
 import { decisionJson } from '../../../../client/verdict/json.ts'
 import type { DecidedElection } from '../../../../client/verdict/types.ts'
+import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 
 export interface DeclarationLayout {
   hasLanguage(tag: string): boolean
@@ -42,6 +43,11 @@ export interface DeclaringNetwork {
 export function declaredFigures({ parts }: DeclaredResult): ElectionFigures {
   const figures = parts.map(({ record }) => recordFigures(record))
   return parts[0]!.electorate === undefined ? figures[0]! : addFigures(figures)!
+}
+
+/** Returns the records of all elections in these results. */
+export function declaredRecords(results: readonly DeclaredResult[]): readonly ElectionRecord[] {
+  return results.flatMap(({ parts }) => parts.map(({ record }) => record))
 }
 
 /** Returns the decision that a result's page shows. */

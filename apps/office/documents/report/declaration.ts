@@ -164,7 +164,11 @@ export interface VerifiedDeclaration {
 export async function verifyDeclaration(file: string, trust: TrustRoot): Promise<VerifiedDeclaration> {
   const start = file.lastIndexOf(DECLARATION_OPENING)
   const json = start < 0 ? '' : file.slice(start + '<!--'.length, file.lastIndexOf(CLOSING))
-  requireKnownLayout(json)
+  // Read only the number first, because a later layout may have other fields.
+  const layout = Number(/^\{"psephos":"declaration","version":(\d{1,9})\b/.exec(json)?.[1])
+  if (layout > LAYOUTS.length)
+    throw new Refusal('upgrade-needed', say.proofs.laterLayout({ layout: String(layout) }))
+
   const stated = decodeJson(FILE, json, DECLARATION_BYTES_MAX)
   if (!stated.ok)
     throw malformed(start < 0 ? say.proofs.missing : say.proofs.damaged({ fault: stated.error.detail }))
@@ -177,13 +181,6 @@ export async function verifyDeclaration(file: string, trust: TrustRoot): Promise
     )
   const { text, results, genesis } = drawFile(stated.value, trust)
   return { id, results, genesis, difference: describeDifference(file, text, timeZone) }
-}
-
-/** Reads only the number, because a later layout may have other fields. */
-function requireKnownLayout(json: string): void {
-  const layout = Number(/^\{"psephos":"declaration","version":(\d{1,9})\b/.exec(json)?.[1])
-  if (layout > LAYOUTS.length)
-    throw new Refusal('upgrade-needed', say.proofs.laterLayout({ layout: String(layout) }))
 }
 
 function malformed(fault: TranslatableMessage): Refusal {
@@ -201,9 +198,9 @@ function drawFile(
     throw malformed(say.proofs.unknownLocale({ language, timeZone }))
 
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
-  if (version === 1 && canBeUncertain(elections.map(({ record }) => record)))
-    throw malformed(say.proofs.hidesUncertain)
-  if (version < WITH_CITY_BUDGETS && hasCityBudget(elections.map(({ record }) => record)))
+  const records = elections.map(({ record }) => record)
+  if (version === 1 && canBeUncertain(records)) throw malformed(say.proofs.hidesUncertain)
+  if (version < WITH_CITY_BUDGETS && hasCityBudget(records))
     throw malformed(say.proofs.misstatesBudget({ layout: String(version) }))
 
   const results = findResults(id, elections, trust).map((result) =>

@@ -27,13 +27,21 @@ export function isDirectory(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
 }
 
+/** Returns the record of the election with this uuid, if it is among `records`. */
+export function findRecord(
+  records: readonly ElectionRecord[],
+  uuid: string | undefined,
+): ElectionRecord | undefined {
+  return records.find(({ draft }) => draft.uuid === uuid)
+}
+
 /** Returns the archives in a directory, or else the path itself. */
 export function listArchivePaths(path: string): readonly string[] {
   if (!isDirectory(path)) return [path]
-  const names = readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.bel'),
-  )
-  return names.sort().map((name) => join(path, name))
+  return readdirSync(path, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.bel'))
+    .sort()
+    .map((name) => join(path, name))
 }
 
 /** Says how an archive differs from the certified board; undefined if it does not. */

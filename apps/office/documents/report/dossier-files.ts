@@ -17,7 +17,7 @@ import { archiveStatusOf, statusFileOf } from '../../../../client/records/archiv
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import type { TrustRoot } from '../../../../client/types.ts'
 import { concatAll, equalBytes, fromJson, toBase64, toHex, utf8 } from '../../../../core/base/bytes.ts'
-import { collect, mapAsync, unique } from '../../../../core/base/lists.ts'
+import { collect, mapAsync, sortDescending, unique } from '../../../../core/base/lists.ts'
 import { isSameValue } from '../../../../core/base/same-value.ts'
 import { ignoreError } from '../../../../core/base/unknown.ts'
 import { sha256 } from '../../../../core/crypto/hash.ts'
@@ -30,7 +30,7 @@ import type { ZippedFile } from '../../base/files/zip.ts'
 import { readList } from '../../importing/tables/read.ts'
 import { isRollFileOf } from '../../register/codes/roll-forms.ts'
 import { requireKnownValidators } from '../text/verification.ts'
-import type { MatchedArchive } from './declared-archives.ts'
+import { findRecord, type MatchedArchive } from './declared-archives.ts'
 import type { ReportContent } from './figures.ts'
 import { REPORT_LANGUAGES } from './languages.ts'
 import {
@@ -249,21 +249,22 @@ async function isTableOf(
   writeTables: TableWriter,
 ): Promise<boolean> {
   const isWorkbook = file.name.endsWith('.xlsx')
-  const uuids = records.map(({ draft }) => draft.uuid)
+
   const then = report?.members
     .map(({ read }) => read.record)
-    .filter(({ draft }) => uuids.includes(draft.uuid))
+    .filter(({ draft }) => findRecord(records, draft.uuid))
   const poll = sums.length > 0 && report?.group?.addsUp ? report.group : undefined
   const sum = sumOfPoll(poll)
-  const tables = [
-    ...(sum ? [{ figures: sum, record: currentRecords(poll!)[0], poll: sumGroup(poll!) }] : []),
-    ...(sum ? [] : (then ?? records)).map((record) => ({
-      figures: recordFigures(record),
-      record,
-      poll: undefined,
-    })),
-    ...(report ? [] : sums).map((figures) => ({ figures, record: undefined, poll: undefined })),
-  ]
+  const tables: readonly {
+    figures: ElectionFigures
+    record?: ElectionRecord | undefined
+    poll?: GroupResult
+  }[] = sum
+    ? [{ figures: sum, record: currentRecords(poll!)[0], poll: sumGroup(poll!) }]
+    : [
+        ...(then ?? records).map((record) => ({ figures: recordFigures(record), record })),
+        ...(report ? [] : sums).map((figures) => ({ figures })),
+      ]
 
   // The clerk may have changed the desk's language after the report was written.
   const languages = report && isWorkbook ? unique([report.language, ...REPORT_LANGUAGES]) : ['en']
@@ -314,9 +315,8 @@ function listFigures(
     .flatMap((asked, i) => [asked.question, ...shownAnswers(asked, rules?.questions[i]).flat()])
     .filter(Boolean)
   const known = new RegExp(
-    names
-      .sort((a, b) => b.length - a.length)
-      .map((name) => RegExp.escape(name))
+    sortDescending(names, ({ length }) => length)
+      .map(RegExp.escape)
       .join('|'),
     'g',
   )

@@ -15,22 +15,24 @@ import { clockTime } from '../../base/format/local-time.ts'
 import { officeText } from './course.ts'
 import { type ReportContent, recordOf } from './figures.ts'
 import { type ReportLocale, zoneOf } from './locale.ts'
-import { code, hashesTable, headedTable, row } from './markup.ts'
+import { code, hashesTable, headedTable, paragraph, row, shortCell, subheading } from './markup.ts'
 
 type Texts = ReportLocale['texts']['evidence']
 
 export function evidenceSection(content: ReportContent, locale: ReportLocale): Html {
   const { chain } = content
   const t = locale.texts.evidence
-  return html`${drawFingerprints(content, t)}<h3>${t.how}</h3>
-    <p>${t.story({ hasNetwork: chain !== undefined })}</p>
+  return html`${drawFingerprints(content, t)}${subheading(t.how)}
+    ${paragraph(t.story({ hasNetwork: chain !== undefined }))}
     <ol>${chain === undefined ? drawFileSteps(t) : drawNetworkSteps(content, chain.records, t)}</ol>
     ${chain && drawSignatures(chain.records, locale)}`
 }
 
-function drawSignatures(records: ElectionRecords, locale: ReportLocale): Html {
-  const parts = [drawKeys, drawBlocks, drawLastCertificate].map((draw) => draw(records, locale))
-  return html`<h3>${locale.texts.evidence.whoSigned}</h3>${parts}`
+function drawSignatures(records: ElectionRecords, locale: ReportLocale): HtmlPart {
+  return [
+    subheading(locale.texts.evidence.whoSigned),
+    [drawKeys, drawBlocks, drawLastCertificate].map((draw) => draw(records, locale)),
+  ]
 }
 
 function drawFingerprints({ chain, board }: ReportContent, t: Texts): Html {
@@ -92,7 +94,7 @@ function drawBlocks({ blocks }: ElectionRecords, locale: ReportLocale): Html {
   const { texts } = locale
   const rows = blocks.map(
     ({ height, time, blockId, signers }) =>
-      html`<tr><th scope="row">${height}</th><td class="short">${clockTime(time, zoneOf(locale))}</td>
+      html`<tr><th scope="row">${height}</th>${shortCell(clockTime(time, zoneOf(locale)))}
         <td>${code(blockId)}<br>${listed(signers)}</td></tr>`,
   )
   const headings = [
@@ -120,8 +122,8 @@ function drawLastCertificate(
   const rows = signatures.map(({ signature }, i) =>
     row(userText(last.signers[i] ?? ''), code(toHex(signature))),
   )
-  return html`<h3>${t.certificate({ height: last.height })}</h3>
-    <p>${t.covers({ round })}</p>
-    <p>${code(toHex(last.head.header))}</p>
+  return html`${subheading(t.certificate({ height: last.height }))}
+    ${paragraph(t.covers({ round }))}
+    ${paragraph(code(toHex(last.head.header)))}
 ${headedTable('people', t.signatures, [t.institution, results.signature], rows)}`
 }

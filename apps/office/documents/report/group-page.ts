@@ -11,9 +11,10 @@ import { type ElectionFigures, gapInSum } from '../../../../client/result/figure
 import { decide } from '../../../../client/verdict/decide.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { setOf } from '../../../../core/base/collections.ts'
+import { without } from '../../../../core/base/lists.ts'
 import { shell } from '../../../../core/base/shell.ts'
 import { overviewPaper } from '../../acts/requests/overview.ts'
-import { type Html, html, userText } from '../../base/format/html.ts'
+import { type Html, type HtmlPart, html, userText } from '../../base/format/html.ts'
 import { changesHtml } from './changes.ts'
 import { auditErrorHtml, outcomeText } from './checks.ts'
 import { lineHtml } from './custody.ts'
@@ -43,7 +44,7 @@ interface GroupParts {
   readonly chain?: Part['chain'] | undefined
   readonly description: string
   readonly verdict: Html
-  readonly sections: readonly (Html | undefined)[]
+  readonly sections: readonly HtmlPart[]
 }
 
 /** `contents` has the current electorates of a poll, or all elections of a series, in order. */
@@ -64,11 +65,14 @@ export function groupPage(
     [
       ...sections,
       callsSection(calls, locale),
-      html`<section><h2>${texts.evidence.how}</h2>
-<p>${story}</p>
+      section(
+        texts.evidence.how,
+        html`
+${paragraph(story)}
 <pre><code>${check} --genesis genesis.json --peer ADDRESS
 ${shell`psephos export ${id} --out archives --genesis genesis.json --peer ADDRESS`}
-psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre></section>`,
+psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDRESS</code></pre>`,
+      ),
     ],
     locale,
   )
@@ -103,8 +107,8 @@ function drawPollParts(
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
   const counted = names.length - missing.length
   const partial = counted === 0 ? locale.texts.noResult : t.partial({ counted, all: names.length })
-  const state = html`${missing.length === 0 ? t.complete : partial}${sum && finalityHtml(sum, locale)}`
-  const without = sum && drawNaming(t.without, missing, locale)
+  const state = [missing.length === 0 ? t.complete : partial, sum && finalityHtml(sum, locale)]
+  const absent = sum && drawNaming(t.without, missing, locale)
   const unsound = drawNaming(t.notSound, problems, locale)
 
   const unlike = drawNaming(t.otherDescriptions, otherDescriptions, locale)
@@ -124,7 +128,7 @@ function drawPollParts(
     story: t.story,
     chain: contents[0]?.chain,
     description: unlike ? '' : first.description,
-    verdict: html`${bold(state)}${without && html` ${without}`}\n${unsound && html` ${bold(unsound)}`}`,
+    verdict: html`${bold(state)}${absent && html` ${absent}`}\n${unsound && html` ${bold(unsound)}`}`,
     sections: [
       unlike && panel(unlike),
       sum && overviewHtml([{ decision: decide(sum) }], locale),
@@ -152,7 +156,7 @@ function drawSeriesParts(group: ReportedGroup, members: readonly Part[], locale:
     drawNaming(poll.notSound, unsound, locale) ?? t.standing({ counted: total - open.length, all: total })
 
   const current = members.filter((_, i) => votes.includes(facts[i]!))
-  const others = members.filter((member) => !current.includes(member))
+  const others = without(members, current)
   const papers = [
     ...current.map((member, i) => overviewPaper(votes[i]!.record, locale.changes, figuresOf(member, locale))),
     ...missing.map((name) => ({ name, state: locale.results.series.missing })),
@@ -173,7 +177,9 @@ function drawSeriesParts(group: ReportedGroup, members: readonly Part[], locale:
     verdict: html`${bold(standing)} ${drawNaming(poll.without, open, locale)}`,
     sections: [
       papers.length === 0 ? undefined : overviewHtml(papers, locale),
-      html`${[statements.period, statements.status.map(paragraph), statements.holders]}`,
+      statements.period,
+      statements.status.map(paragraph),
+      statements.holders,
       // The current papers come first, so that sections and papers have the same numbers.
       ...current.map(sectionOf),
       changes?.text.trim() ? section(t.shared[kind], changes) : undefined,
@@ -196,7 +202,7 @@ function memberSection(member: Part, shared: SharedParts, locale: ReportLocale):
   const statements = dropStatements(listStatements(member, locale), shared.statements)
   const content = !isVotedOn
     ? changesHtml(chain.records, locale)
-    : html`${statements.period}${partSection(member, figures, locale, statements)}`
+    : [statements.period, partSection(member, figures, locale, statements)]
   const title =
     successor === undefined
       ? userText(figures.name)
@@ -209,9 +215,9 @@ function figuresHtml(
   figures: ElectionFigures,
   contents: readonly ReportContent[],
   locale: ReportLocale,
-): Html {
+): HtmlPart {
   const { questions, turnout } = resultSections(figures, locale, exceptionsIn(...contents))
-  return html`${figures.result && questions}${turnout}`
+  return [figures.result && questions, turnout]
 }
 
 /** Renders one electorate of a poll, or one member of a series. */

@@ -10,6 +10,7 @@ import { kindOfFile } from '../../../../client/archive/files.ts'
 import type { TrustRoot } from '../../../../client/types.ts'
 import { fromHex } from '../../../../core/base/bytes.ts'
 import { mapAsync, unique } from '../../../../core/base/lists.ts'
+import { ignoreError } from '../../../../core/base/unknown.ts'
 import { sha256Hex } from '../../../../core/crypto/hash.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -29,7 +30,14 @@ import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { isFailure } from '../../base/error.ts'
 import { hashArchive, loadArchiveFacts } from './archive.ts'
 import { verifyDeclaration } from './declaration.ts'
-import { auditArchives, findBoardFault, listArchivePaths, type MatchedArchive } from './declared-archives.ts'
+import { declaredRecords } from './declaration-layout.ts'
+import {
+  auditArchives,
+  findBoardFault,
+  findRecord,
+  listArchivePaths,
+  type MatchedArchive,
+} from './declared-archives.ts'
 
 /** A file on disk, or one that a clerk has uploaded. */
 export interface KeptFile {
@@ -98,7 +106,7 @@ async function openKept({ name, content }: KeptFile): Promise<OpenDossier & { re
 
   const dossier = await unpackDossier(name, content)
   for (const entry of dossier.others) {
-    const bytes = await entry.read().catch(() => undefined)
+    const bytes = await entry.read().catch(ignoreError)
     if (!bytes || crc32(bytes) !== entry.checksum) throw damaged(entry.name, say.proofs.wrongChecksum)
   }
   return { ...dossier, isZip: true }
@@ -114,13 +122,11 @@ function matchArchive(named: NamedArchive, { records }: DossierCheck): MatchedAr
   const fault = findBoardFault(source, record)
   if (fault === undefined) return { ...named, record }
   // An earlier archive is whole in itself. It can be longer, because the count leaves some ballots out.
-  const isEarlier = head !== undefined && !findBoardFault(source, { ...record, board: toBoard(head) })
+  const isEarlier =
+    head !== undefined &&
+    !findBoardFault(source, { ...record, board: { ...head, hash: fromHex(head.hash)! } })
   if (!isEarlier) throw damaged(named.name, fault)
   throw new Refusal('dossier-outdated', say.disposal.dossier.earlier({ file: named.name }), 'save-dossier')
-}
-
-function toBoard({ height, hash }: { readonly height: number; readonly hash: string }) {
-  return { height, hash: fromHex(hash)! }
 }
 
 /** Checks that a zip has the genuine declaration of each declared result whose archive it has. */
@@ -134,9 +140,8 @@ async function checkDeclarations(
   for (const { name, content } of declarations) {
     const { results, difference } = await verifyDeclaration(new TextDecoder().decode(content), trust)
     if (difference !== undefined) throw damaged(name, difference)
-    for (const { draft } of results.flatMap(({ parts }) => parts.map(({ record }) => record))) {
-      if (!records.some((record) => record.draft.uuid === draft.uuid))
-        throw foreign(name, draft.name, draft.uuid)
+    for (const { draft } of declaredRecords(results)) {
+      if (!findRecord(records, draft.uuid)) throw foreign(name, draft.name, draft.uuid)
       declared.add(draft.uuid)
     }
   }

@@ -26,8 +26,17 @@ export function section(title: HtmlPart, ...content: readonly HtmlPart[]): Html 
   return html`<section><h2>${title}</h2>${content}</section>`
 }
 
-export function listItems(items: readonly HtmlPart[]): readonly Html[] {
-  return items.map((item) => html`<li>${item}</li>`)
+export function subheading(content: HtmlPart): Html {
+  return html`<h3>${content}</h3>`
+}
+
+export function bullets(items: readonly HtmlPart[]): Html {
+  return html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`
+}
+
+/** Draws a cell whose content stays on one line. */
+export function shortCell(content: HtmlPart): Html {
+  return html`<td class="short">${content}</td>`
 }
 
 /** Draws a row of a table, whose first cell is its heading. */

@@ -17,7 +17,7 @@ import type { Companion } from '../../../../core/election/rules/companion.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
 import { LANGUAGES } from '../../../locales/languages.ts'
 import { writeNewFile } from '../../base/files/read-write.ts'
-import { type Html, html, pageHead, userText } from '../../base/format/html.ts'
+import { type Html, type HtmlPart, html, pageHead, userText } from '../../base/format/html.ts'
 import { loadArchiveFacts } from './archive.ts'
 import { auditErrorHtml, checksSection, outcomeText } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
@@ -85,11 +85,7 @@ interface Cover {
   readonly verdict: Html
 }
 
-export function drawReportFile(
-  cover: Cover,
-  sections: readonly (Html | undefined)[],
-  locale: ReportLocale,
-): string {
+export function drawReportFile(cover: Cover, sections: HtmlPart, locale: ReportLocale): string {
   const { texts } = locale
   const { direction } = LANGUAGES[texts.tag]
   const { kind, title, id, figures, first = {}, chain, verdict } = cover

@@ -22,7 +22,7 @@ import { type Html, type HtmlPart, html, userText } from '../../base/format/html
 import { drawingHtml } from './drawing.ts'
 import type { BallotExceptions } from './figures.ts'
 import { ENGLISH, type ReportLocale } from './locale.ts'
-import { bold, listItems, note, pairsTable, row } from './markup.ts'
+import { bold, bullets, note, pairsTable, row, subheading } from './markup.ts'
 
 /** Renders the questions and the turnout. Until there is a result, a question shows its rule and answers. */
 export function resultSections(
@@ -41,7 +41,7 @@ export function resultSections(
     const choice =
       decided.question === figures.questions[i] &&
       html` <small>(${describeRule(decided.question, locale)})</small>`
-    return html`<h3>${userText(shown.question)}${choice || undefined}</h3>${content}`
+    return [subheading([userText(shown.question), choice || undefined]), content]
   })
 
   const unchecked = figures.paper?.totals && note(locale.results.paperUnchecked)
@@ -53,7 +53,7 @@ export function resultSections(
   }
 }
 
-function answersHtml(decided: DecidedQuestion, view: QuestionView, { verdicts }: ReportLocale): Html {
+function answersHtml(decided: DecidedQuestion, view: QuestionView, { verdicts }: ReportLocale): HtmlPart {
   const { question, rule } = decided
   const labels =
     decided.kind === 'numbers'
@@ -64,14 +64,14 @@ function answersHtml(decided: DecidedQuestion, view: QuestionView, { verdicts }:
     return [label, cost && ` (${cost})`]
   })
   const lines = [...view.rule, ...tieRules(question, countLocaleOf(verdicts))]
-  return html`${drawingHtml(paragraphs(lines))}<ul>${listItems(items)}</ul>`
+  return [drawingHtml(paragraphs(lines)), bullets(items)]
 }
 
 /** Says what a voter may choose. English reports use the same sentence as the draft's preview. */
 function describeRule(question: AnyQuestion, locale: ReportLocale): string {
   const { texts, results, format } = locale
   const counting = countLocaleOf(locale.verdicts)
-  if (locale.texts.tag === 'en') return ruleText(question)
+  if (texts.tag === 'en') return ruleText(question)
   if (isLists(question)) return texts.result.oneList
   if (!isNumbers(question))
     return results.rule({

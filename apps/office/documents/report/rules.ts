@@ -25,7 +25,7 @@ import { holderNames } from './course.ts'
 import { lineHtml } from './custody.ts'
 import { provisionsIn, type ReportContent } from './figures.ts'
 import { isolated, type ReportLocale, timeText } from './locale.ts'
-import { code, pairsTable, paragraph, row } from './markup.ts'
+import { code, pairsTable, paragraph, row, subheading } from './markup.ts'
 
 export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, locale: ReportLocale): Html {
   const { chain, board } = content
@@ -34,7 +34,7 @@ export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, 
   const rows = chain === undefined ? archiveRows(board?.facts ?? {}, locale) : chainRows(chain, locale)
   return html`<p>${hasProvisions ? locale.texts.changes.story : t.story}</p>
     ${pairsTable([row(t.identifier, code(uuid)), rows])}
-    ${chain && changesHtml(chain.records, locale)}${chain && signersTable(chain.records, locale)}`
+    ${chain && [changesHtml(chain.records, locale), signersTable(chain.records, locale)]}`
 }
 
 function chainRows(
@@ -59,14 +59,14 @@ function chainRows(
 }
 
 /** Names the institutions that certify the record. Unlike the rules, they can change. */
-function signersTable({ read, genesis }: ElectionRecords, locale: ReportLocale): Html {
+function signersTable({ read, genesis }: ElectionRecords, locale: ReportLocale): HtmlPart {
   const t = locale.texts.rules
   const { validators } = genesis.at(read.height)
   const rows = [
     row(t.institutions, listed(validators.map(({ name }) => name))),
     row(t.certified, t.atHeight({ height: read.height, time: timeText(locale, read.time) })),
   ]
-  return html`<h3>${t.now}</h3>${pairsTable(rows)}`
+  return [subheading(t.now), pairsTable(rows)]
 }
 
 /** Says which trustees are needed to decrypt. English reports use the same sentence as the commands. */
@@ -145,7 +145,7 @@ export function statusHtml(record: ElectionRecord, locale: ReportLocale): HtmlPa
     return html`${t.abandoned} ${lineHtml(storedCauseText(storedCause(record), locale.changes))}.`
   if (status !== 'tallied' && status !== 'declared') return t[status]
   const figures = recordFigures(record)
-  return html`${resultStanding(figures, locale)}${finalityHtml(figures, locale)}`
+  return [resultStanding(figures, locale), finalityHtml(figures, locale)]
 }
 
 function resultStanding(figures: ElectionFigures, { texts, results }: ReportLocale): string {
@@ -158,6 +158,6 @@ function resultStanding(figures: ElectionFigures, { texts, results }: ReportLoca
 }
 
 /** Says that a result is provisional, or when it was declared. Each sentence begins with a blank. */
-export function finalityHtml(figures: ElectionFigures, locale: ReportLocale): Html {
-  return html`${finalityLines(figures, locale.verdicts).map((line) => html` ${lineHtml(line)}`)}`
+export function finalityHtml(figures: ElectionFigures, locale: ReportLocale): HtmlPart {
+  return finalityLines(figures, locale.verdicts).map((line) => [' ', lineHtml(line)])
 }

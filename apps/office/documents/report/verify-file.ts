@@ -1,6 +1,7 @@
 /** Verifies a dossier, a declaration, a report or an archive, and describes what it proves. */
 
 import { basename } from 'node:path'
+import type { ProvedElection } from '../../../../client/archive/declaration.ts'
 import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../../client/archive/files.ts'
 import type { Client } from '../../../../client/connection/client.ts'
 import { modelOf } from '../../../../client/group/model.ts'
@@ -13,9 +14,9 @@ import { decisionJson } from '../../../../client/verdict/json.ts'
 import { openTies } from '../../../../client/verdict/lots.ts'
 import type { DecidedElection } from '../../../../client/verdict/types.ts'
 import { resultView } from '../../../../client/verdict/view.ts'
-import { maxOf, minOf } from '../../../../core/base/collections.ts'
+import { maxOf, minOf, setOf } from '../../../../core/base/collections.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
-import { compact, flatMapAsync, mapAsync, unique } from '../../../../core/base/lists.ts'
+import { compact, flatMapAsync, mapAsync, unique, without } from '../../../../core/base/lists.ts'
 import { shell } from '../../../../core/base/shell.ts'
 import { hasResult, statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -38,10 +39,11 @@ import { soundDecision } from '../text/records-text.ts'
 import { describeSigners, requireKnownValidators } from '../text/verification.ts'
 import { loadArchiveFacts } from './archive.ts'
 import { type VerifiedDeclaration, verifyDeclaration } from './declaration.ts'
-import { type DeclaredResult, declaredFigures } from './declaration-layout.ts'
+import { type DeclaredResult, declaredFigures, declaredRecords } from './declaration-layout.ts'
 import {
   auditArchives,
   findBoardFault,
+  findRecord,
   isDirectory,
   listArchivePaths,
   type MatchedArchive,
@@ -90,53 +92,50 @@ export async function verifyFile(
   dependencies: FileDependencies,
 ): Promise<FileVerdict> {
   const { kind, declarations, archives: own, others } = await openFile(file)
-  const [first, ...further] = declarations
   const { archive: path = file } = options
-  const archives = [
-    ...own,
-    ...(options.archive === undefined
-      ? []
-      : await flatMapAsync(listArchivePaths(path), (one) => openArchives(one))),
-  ]
+  const named = options.archive === undefined ? [] : listArchivePaths(path)
+  const archives = [...own, ...(await flatMapAsync(named, openArchives))]
   const trust = await dependencies.loadTrust()
   const report = others.find(({ name }) => kind === 'report' || name.endsWith('/report.html'))
   const proved = report && (await proveReport(report, trust))
-  const papers = { ...dependencies, threads: options.threads, path, archives, others, report, proved, trust }
+  const papers = {
+    ...dependencies,
+    threads: options.threads,
+    kind,
+    path,
+    archives,
+    others,
+    report,
+    proved,
+    trust,
+  }
   if (kind === 'report' && proved === undefined)
     throw new OfficeError(
       'wrong-file',
       `${file} is a report or another web page without a proof; name a dossier (.zip) or a declaration`,
     )
-  if (first === undefined) return verifyUndeclared(papers, kind)
-  return verifyDeclared(
-    papers,
-    [first, ...further],
-    kind,
-    kind !== 'declaration' || options.archive !== undefined,
-  )
+  if (declarations.length === 0) return verifyUndeclared(papers)
+  return verifyDeclared(papers, declarations, kind !== 'declaration' || options.archive !== undefined)
 }
 
 /** Checks the declarations, of which the first is that of the whole vote, and all that comes with them. */
 async function verifyDeclared(
   papers: Papers,
-  [first, ...further]: readonly [DossierFile, ...DossierFile[]],
-  kind: FileKind,
+  [first, ...further]: readonly DossierFile[],
   needsArchives: boolean,
 ): Promise<FileVerdict> {
-  const { path, archives, trust } = papers
+  const { kind, path, archives, trust } = papers
   const verify = async ({ name, content }: DossierFile): Promise<VerifiedDeclaration & { name: string }> => {
     const verified = await verifyDeclaration(new TextDecoder().decode(content), trust)
     const { results, genesis } = verified
-    const heights = results.flatMap(({ parts }) => parts.map(({ block }) => block.height))
-    for (const height of [...heights, genesis.height]) requireKnownValidators(trust, genesis, height)
+    for (const { height } of [...listBlocks(results), genesis]) requireKnownValidators(trust, genesis, height)
     return { ...verified, name }
   }
-  const main = await verify(first)
+  const main = await verify(first!)
   const lesser = await mapAsync(further, verify)
   const { id, results, genesis } = main
   const forged = [main, ...lesser].find(({ difference }) => difference !== undefined)
-  const parts = results.flatMap((result) => result.parts)
-  const records = parts.map(({ record }) => record).filter(hasResult)
+  const records = declaredRecords(results).filter(hasResult)
   const stranger = lesser.find((other) => !isPartOf(other, main))
   if (stranger)
     throw new OfficeError(
@@ -175,7 +174,7 @@ async function verifyDeclared(
     describeSigners(
       trust,
       genesis,
-      minOf(parts, ({ block }) => block.height),
+      minOf(listBlocks(results), ({ height }) => height),
     ),
   ]
   const checked = [
@@ -196,9 +195,9 @@ async function verifyDeclared(
     matched.length > 0 &&
       !isAudited &&
       `To recount: ${shell`psephos audit ${isDirectory(path) ? matched[0]!.name : path}`}`,
-    ...records
-      .filter((record) => !matched.some((archive) => archive.record === record))
-      .map(({ draft }) => `No archive was checked for ${oneLine(draft.name)}; name one with --archive.`),
+    ...listUnmatched(records, matched).map(
+      ({ draft }) => `No archive was checked for ${oneLine(draft.name)}; name one with --archive.`,
+    ),
     ...notes,
   ]
 
@@ -221,7 +220,7 @@ async function verifyDeclared(
 /** Whether a declaration is about the same vote as the main one, or about some of its elections. */
 function isPartOf(other: VerifiedDeclaration, main: VerifiedDeclaration): boolean {
   const uuidsOf = ({ results }: VerifiedDeclaration): ReadonlySet<string> =>
-    new Set(results.flatMap(({ parts }) => parts.map(({ record }) => record.draft.uuid)))
+    setOf(declaredRecords(results), ({ draft }) => draft.uuid)
   return other.id === main.id || uuidsOf(other).isSubsetOf(uuidsOf(main))
 }
 
@@ -272,6 +271,7 @@ async function openFile(name: string): Promise<OpenFile> {
 /** The files to check, apart from declarations. `report` is that of the whole vote, and `proved` its proof. */
 interface Papers extends FileDependencies {
   readonly threads: number | undefined
+  readonly kind: FileKind
   readonly path: string
   readonly archives: readonly NamedArchive[]
   readonly others: readonly DossierFile[]
@@ -294,8 +294,7 @@ async function checkDeclared(
   results: readonly DeclaredResult[],
   declared: readonly MatchedArchive[],
 ): Promise<Checked> {
-  const parts = results.flatMap((result) => result.parts)
-  const records = parts.map(({ record }) => record)
+  const records = declaredRecords(results)
   const figures = results.flatMap((result) => {
     const own = namedFigures(result)
     return result.misprint ? [own, { ...own, hasQuorumByStrikes: true as const }] : [own]
@@ -306,13 +305,11 @@ async function checkDeclared(
   const { proved } = papers
   let group = proved?.group?.id === id ? proved.group : undefined
   if (!isWhole && proved === undefined) group = modelOf(await papers.askNetwork((client) => client.group(id)))
-  const further = (group ? allRecords(group) : []).filter(
-    ({ draft }) => !records.some((record) => record.draft.uuid === draft.uuid),
-  )
+  const further = (group ? allRecords(group) : []).filter(({ draft }) => !findRecord(records, draft.uuid))
 
   const all = [...records, ...further]
   const matched = isWhole ? declared : matchArchives(papers.path, papers.archives, all, false)
-  const version = maxOf(parts, ({ block }) => orFail(decodeSignedHead(block.head)).header.version ?? 1)
+  const version = maxOf(listBlocks(results), ({ head }) => orFail(decodeSignedHead(head)).header.version ?? 1)
   return checkVote(papers, {
     id,
     records: all,
@@ -328,8 +325,7 @@ async function checkVote(
   vote: Omit<CertifiedVote, 'trust' | 'boards' | 'writeTables'>,
 ): Promise<Checked> {
   const stranger = vote.archives.find(({ record }) => record === undefined)
-  if (stranger)
-    throw new OfficeError('other-board', `${stranger.name} is the archive of no election of this vote`)
+  if (stranger) throw otherBoard(`${stranger.name} is the archive of no election of this vote`)
   // A large dossier has the proofs, although its archive comes separately.
   const archives = await mapAsync(vote.archives, async (archive) => {
     const { name, record, proofs = others.find((file) => isProofsFileOf(file, record!))?.content } = archive
@@ -342,7 +338,10 @@ async function checkVote(
     .filter(({ name, content }) => name.endsWith('.proofs') && limitLinesOf(content).length > 0)
     .filter((file) => !archives.some(({ record }) => isProofsFileOf(file, record!)))
     .map(({ name }) => name)
-  const whole = others.map(({ name }) => name).filter((name) => ![...partly, ...unaudited].includes(name))
+  const whole = without(
+    others.map(({ name }) => name),
+    [...partly, ...unaudited],
+  )
   const list = (names: readonly string[]): string => unique(names.map((name) => basename(name))).join(', ')
   const notes = [
     whole.length > 0 && `Checked against the certified record: ${list(whole)}.`,
@@ -369,8 +368,8 @@ function resultJson(figures: ElectionFigures): object {
 }
 
 /** Checks files without a declaration. Only a report that proves final results needs no network. */
-async function verifyUndeclared(papers: Papers, kind: FileKind): Promise<FileVerdict> {
-  const { path, archives, proved } = papers
+async function verifyUndeclared(papers: Papers): Promise<FileVerdict> {
+  const { kind, path, archives, proved } = papers
   const uuids = archives.map((archive) => {
     const uuid = readElectionId(archive)
     if (uuid !== undefined) return uuid
@@ -444,21 +443,31 @@ function matchArchives(
   needsAll: boolean,
 ): readonly MatchedArchive[] {
   const matched = archives.map((named) => {
-    const uuid = readElectionId(named)
-    const record = records.find(({ draft }) => draft.uuid === uuid)
+    const record = findRecord(records, readElectionId(named))
     const fault = record && findBoardFault(sourceOfShared(named.archive), record)
     if (fault !== undefined)
       throw otherBoard(`${named.name} is not the certified archive of its election: ${fault}`)
     return { ...named, record }
   })
 
-  const missing = records.filter((record) => !matched.some((archive) => archive.record === record))
+  const missing = listUnmatched(records, matched)
   const { name = '', uuid } = missing[0]?.draft ?? {}
   if (needsAll && uuid)
     throw otherBoard(`${path} has no archive of ${oneLine(name)} (${uuid}); name all archives with --archive`)
   if (missing.length === records.length)
     throw otherBoard(`${path} is not the archive of an election in this declaration`)
   return matched
+}
+
+function listUnmatched(
+  records: readonly ElectionRecord[],
+  matched: readonly MatchedArchive[],
+): readonly ElectionRecord[] {
+  return records.filter((record) => !matched.some((archive) => archive.record === record))
+}
+
+function listBlocks(results: readonly DeclaredResult[]): readonly ProvedElection['block'][] {
+  return results.flatMap(({ parts }) => parts.map(({ block }) => block))
 }
 
 function otherBoard(message: string): OfficeError {

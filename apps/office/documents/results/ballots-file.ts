@@ -2,6 +2,7 @@
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
 import { publishedCount } from '../../../../client/verdict/json.ts'
 import type { DecidedNumbers } from '../../../../client/verdict/types.ts'
+import { indexesWhere } from '../../../../core/base/lists.ts'
 import { KINDS } from '../../counting/ballots/kinds.ts'
 import { type BallotsToWrite, formatBallotsBlt, formatBallotsCsv } from '../../counting/ballots/write.ts'
 
@@ -21,8 +22,9 @@ export function createBallotWriters(
   title: string,
 ): BallotWriters {
   const { question, ballots } = decided
-  const standing = [...question.answers.keys()].filter(
-    (i) => !decided.withdrawn.some(({ answer }) => answer === i),
+  const standing = indexesWhere(
+    question.answers,
+    (_, i) => !decided.withdrawn.some(({ answer }) => answer === i),
   )
   const keepStanding = <T>(items: readonly T[]): readonly T[] => items.filter((_, i) => standing.includes(i))
   const columns = () => ({ answers: keepStanding(question.answers), ballots: ballots.map(keepStanding) })

@@ -73,7 +73,6 @@ async function saveBallots(file: ResultFile, figures: ElectionFigures): Promise<
     decided.kind === 'numbers' && exchangeIn([decided.question]) === undefined ? decided : undefined,
   )
   const decided = chooseQuestion(ranked, file, 'rankings or grades')
-  requireComplete(decided, file)
   if (decided.verdict.kind === 'no-quorum')
     throw usageError(
       `${file.path} was not written: the quorum was missed, but a recount of the file would name winners. ` +
@@ -97,29 +96,31 @@ async function saveBallots(file: ResultFile, figures: ElectionFigures): Promise<
 async function saveBudget(file: ResultFile, figures: ElectionFigures): Promise<string> {
   const budgets = decide(figures).questions.map((decided) => (isBudget(decided) ? decided : undefined))
   const decided = chooseQuestion(budgets, file, 'a budget')
-  requireComplete(decided, file)
   await writeNewFile(file.path, formatBudgetFile(decided, figures), 0o644)
   const ballots = decided.marks ? 'and each valid ballot' : 'but no single ballots'
   return `${file.path} has the cost and the votes of each project, ${ballots}.`
 }
 
 /** Picks the question to write. `questions` has undefined for each question that lacks the `content`. */
-function chooseQuestion<T>(questions: readonly (T | undefined)[], file: ResultFile, content: string): T {
+function chooseQuestion<T extends DecidedQuestion>(
+  questions: readonly (T | undefined)[],
+  file: ResultFile,
+  content: string,
+): T {
   const numbers = questions.flatMap((question, i) => (question === undefined ? [] : [i + 1]))
   if (numbers.length === 0)
     throw usageError(`no question has ${content}; save the result as a table, in .csv or .xlsx`)
   const number = file.question ?? (numbers.length === 1 ? numbers[0] : undefined)
   const chosen = number === undefined ? undefined : questions[number - 1]
-  if (chosen !== undefined) return chosen
-  throw usageError(`choose a question with ${content}`).withRemedy('choose-question', { numbers })
-}
+  if (chosen === undefined)
+    throw usageError(`choose a question with ${content}`).withRemedy('choose-question', { numbers })
 
-/** Fails if the verdict is withheld, because another program would name winners from the file. */
-function requireComplete({ verdict }: DecidedQuestion, { path }: ResultFile): void {
-  if (verdict.kind !== 'withheld') return
+  // Another program would name winners from the file, although the verdict is withheld.
+  const { verdict } = chosen
+  if (verdict.kind !== 'withheld') return chosen
   throw new OfficeError(
     'not-tallied',
-    `${path} was not written, because a recount of it could name wrong winners. ` +
+    `${file.path} was not written, because a recount of it could name wrong winners. ` +
       `${ENGLISH_VERDICTS.verdict.gaps[verdict.gap]} A table in .csv or .xlsx has the figures so far`,
   )
 }

@@ -2,6 +2,8 @@
 
 import { courseLines, outageLines, withdrawalLines } from '../../../../client/changes/lines.ts'
 import type { Member } from '../../../../client/group/member.ts'
+import { recordFigures } from '../../../../client/queries/record-figures.ts'
+import { shownCounts } from '../../../../client/result/projects.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { compact } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
@@ -11,7 +13,7 @@ import { latestCountStartOf, madeChanges, openingOf } from '../../../../core/led
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
-import { oneLine } from '../../base/format/text.ts'
+import { oneLine, toIntegers } from '../../base/format/text.ts'
 
 export function openingText(record: ElectionRecord): string {
   return record.course?.awaitsOpening ? 'when the registrars open it' : localTime(openingOf(record))
@@ -57,4 +59,14 @@ export function changedFields(record: ElectionRecord): object {
 /** Returns the JSON fields of an election's status. */
 export function statusFields({ record, status }: Member): object {
   return { phase: record.phase, status, ...courseFields(record) }
+}
+
+/** Whether a code was revoked after it had cast a ballot. */
+export function hasRevokedBallot(record: ElectionRecord): boolean {
+  return madeChanges(record).some(({ hadBallot }) => hadBallot)
+}
+
+/** Returns the electronic votes for JSON; undefined if there is no result. */
+export function electronicVotes(record: ElectionRecord): unknown {
+  return record.result && toIntegers(shownCounts(recordFigures(record), record.result, 'electronic'))
 }

@@ -17,7 +17,6 @@ import {
   thresholdText,
   trusteeViews,
 } from '../../../../client/records/trustees.ts'
-import { shownCounts } from '../../../../client/result/projects.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/types.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
@@ -31,12 +30,7 @@ import { shell } from '../../../../core/base/shell.ts'
 import { exchangeIn } from '../../../../core/election/exchange/exchange.ts'
 import { lacksRequiredPaperTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { publishesBallots } from '../../../../core/ledger/record/companion.ts'
-import {
-  cancellationOf,
-  eligibleOf,
-  madeChanges,
-  provisionsOf,
-} from '../../../../core/ledger/record/course.ts'
+import { cancellationOf, eligibleOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
 import { findFatalBallotShortage, missingPieces } from '../../../../core/ledger/record/preconditions.ts'
 import { countsEveryBallot, isDistrict } from '../../../../core/ledger/record/secrecy.ts'
 import {
@@ -59,7 +53,7 @@ import {
 import { paperText, paperView } from '../../acts/paper/paper-text.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { briefTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
-import { count, indent, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
+import { count, indent, oneLine, pairs, table } from '../../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
 import { joinLines } from '../../base/lists.ts'
 import { resultFields, verdictLines } from '../../base/terminal/result-text.ts'
@@ -72,7 +66,7 @@ import {
   exchangeText,
   exchangeView,
 } from '../../register/rolls/exchange/view.ts'
-import { changedFields, changedLines, openingText } from './course.ts'
+import { changedFields, changedLines, electronicVotes, hasRevokedBallot, openingText } from './course.ts'
 import { requestsJson, requestsText } from './requests.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */
@@ -111,7 +105,7 @@ export function ballotsText(record: ElectionRecord, { isForPerson }: Wording = F
 
   const { leftOut = 0 } = recordFigures(record).paper ?? {}
   const later = leftOut > 0 ? 'a later ballot or a vote on paper' : 'a later ballot'
-  const why = madeChanges(record).some(({ hadBallot }) => hadBallot)
+  const why = hasRevokedBallot(record)
     ? `${isForPerson || leftOut > 0 ? `by ${later}, ` : ''}or cast with a revoked code`
     : `by ${later}`
   return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced ${why}.`
@@ -180,7 +174,7 @@ export function electionJson(
     voted: record.voted,
     votedWeight: record.votedWeight,
     weightScale: statedScale(record),
-    result: record.result && toIntegers(shownCounts(recordFigures(record), record.result, 'electronic')),
+    result: electronicVotes(record),
     ...resultFields(decide(recordFigures(record))),
     ...(exchanges.length > 0 && { exchanges: exchanges.map(exchangeStatusView) }),
   }
@@ -206,7 +200,7 @@ export function electionText(
 ): string {
   const member = memberOf(read)
   const { record, height, time, ceremony, status, closesAt } = member
-  const { draft } = record
+  const { draft, reason } = record
   const roll = eligibleOf(record)
   const registrars = namesOf(genesis, 'registrar', member.registrars).join(', ')
   // Show the row `ceremony` only after the key ceremony. Until then, the row `waiting` describes it.
@@ -219,7 +213,12 @@ export function electionText(
     ['uuid', draft.uuid],
     ['name', draft.name],
     ['organiser', member.appearance?.organiser?.name],
-    ['phase', isPastMeeting(record) ? 'ended' : phaseText(record)],
+    [
+      'phase',
+      isPastMeeting(record)
+        ? 'ended'
+        : `${statusText(record)}${reason === undefined || status === 'cancelled' ? '' : `: ${reason}`}`,
+    ],
     ['waiting', waitingText(read)],
     ['files', filesText(record)],
     ['exchange', exchangeText(draft)],
@@ -249,7 +248,7 @@ export function electionText(
   ])
 
   const people = table([['trustee', 'role', 'what it has published'], ...trustees])
-  const known = rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]))
+  const known = rows.filter((row): row is readonly [string, string] => row[1] !== undefined)
 
   const before =
     exchanges.length === 0
@@ -299,13 +298,6 @@ export function electionText(
     '',
     questionsText(draft.uuid, decision),
   )
-}
-
-function phaseText(record: ElectionRecord): string {
-  const { reason } = record
-  return reason === undefined || statusOf(record) === 'cancelled'
-    ? statusText(record)
-    : `${statusText(record)}: ${reason}`
 }
 
 /** Lists each question with any verdict, its answers and its rule, and then the quorum. */

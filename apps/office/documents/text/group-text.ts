@@ -226,23 +226,24 @@ function resultJson(
   if (result === undefined) return {}
   const show = (counts: Counts, column: keyof VoteAmounts): unknown =>
     toIntegers(figures ? shownCounts(figures, counts, column) : counts)
-  if (paper === undefined) return { result: show(result, 'electronic') }
-  const { ballots, counts } = paper
   return {
     result: show(result, 'electronic'),
-    paper: { ballots, result: show(counts, 'paper') },
-    sum: show(addCounts(result, counts), 'sum'),
+    ...(paper && {
+      paper: { ballots: paper.ballots, result: show(paper.counts, 'paper') },
+      sum: show(addCounts(result, paper.counts), 'sum'),
+    }),
   }
 }
 
 /** Says how many electorates are in the sum, and which electorates or paper ballots are missing from it. */
 function sumText({ members: electorates }: GroupResult): string {
-  const silent = electorates.filter((electorate) => gapOf(electorate) === 'result')
+  const { result: silent = [], paper = [] } = Object.groupBy(
+    electorates,
+    (electorate) => gapOf(electorate) ?? 'none',
+  )
   const missing = [
     ...silent.map(({ name, read }) => `${oneLine(name)} (${statusText(read.record)})`),
-    ...electorates
-      .filter((electorate) => gapOf(electorate) === 'paper')
-      .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),
+    ...paper.map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),
   ]
   const total = electorates.length
   const counted = silent.length === 0 ? `All ${total}` : `${total - silent.length} of ${total}`

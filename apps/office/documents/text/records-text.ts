@@ -89,7 +89,7 @@ export function recordsText(
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, clockTime(block.time)]))
   const lines = condenseActs(acts).flatMap((act) => {
-    const line = `${times.get(act.height) ?? ''}  ${blockText(act)}  ${actText(act)}`
+    const line = `${times.get(act.height) ?? ''}  ${BLOCK_WORDS[act.bound ?? 'exact']} ${act.height}  ${actText(act)}`
     return [line, act.transaction && `${' '.repeat(21)}transaction ${act.transaction}`]
   })
   const paper = record.paper && paperText(record, wording, time)
@@ -133,11 +133,8 @@ export function actText({ by, text }: RecordedAct): string {
   return by === undefined ? text : `${by.name} (${by.office}) ${text}`
 }
 
-/** Says which block contains an act. If the exact block is unknown, says "by block N" or "after block N". */
-function blockText({ height, bound }: RecordedAct): string {
-  if (bound === undefined) return `block ${height}`
-  return bound === 'latest' ? `by block ${height}` : `after block ${height}`
-}
+/** Says how an act relates to its block, if the exact block is unknown. */
+const BLOCK_WORDS = { exact: 'block', latest: 'by block', earliest: 'after block' }
 
 /** Returns the verdict on a poll's sum under a heading; no lines if there is none. */
 export function pollVerdictLines(id: string, sum: ElectionFigures | undefined): readonly string[] {

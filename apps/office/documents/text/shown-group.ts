@@ -29,6 +29,7 @@ import {
   seriesText,
   talliedFigures,
 } from '../../documents/text/group-text.ts'
+import { electronicVotes } from './course.ts'
 
 type Line = string | false | undefined
 
@@ -151,9 +152,7 @@ function showSeriesResult(group: GroupResult, wording: Wording): ShownResult {
   }
   for (const name of group.missing) lines.push(headingOf(name), 'No result: it is not drafted')
 
-  const result = votes.map(({ record }) =>
-    record.result ? toIntegers(shownCounts(recordFigures(record), record.result, 'electronic')) : null,
-  )
+  const result = votes.map(({ record }) => electronicVotes(record) ?? null)
   const missing = group.missing.length > 0 && { missing: group.missing }
   return {
     lines,

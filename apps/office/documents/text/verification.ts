@@ -29,7 +29,7 @@ import { localTime } from '../../base/format/local-time.ts'
 import { count, oneLine } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
 import { hasOtherValidators } from '../../founding/checkpoint.ts'
-import { changedLines, statusFields } from './course.ts'
+import { changedLines, hasRevokedBallot, statusFields } from './course.ts'
 
 /** Fails with `checkpoint-needed` if validators have signed this height who are in none of the user's files. */
 export function requireKnownValidators(trust: TrustRoot, offices: CertifiedGenesis, height: number): void {
@@ -70,8 +70,7 @@ export function verifiedLines(
   const { height, time, record } = certified
   const isEarly = problem === undefined && isOpenOrAwaitingCount(record) && (record.paper?.withdrawn ?? 0) > 0
   const counted = isEarly ? record.voted : audit.report.counted
-  const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
-  const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
+  const whose = hasRevokedBallot(record) ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
   const findings = compact([
     auditText(
       audit,

@@ -10,6 +10,7 @@ import { createInterface } from 'node:readline'
 import { jsonOf } from '../../core/base/bytes.ts'
 import { mapAsync } from '../../core/base/lists.ts'
 import type { CodedError } from '../../core/base/result.ts'
+import { ignoreError } from '../../core/base/unknown.ts'
 import { type ClosedPort, describeClosedPort } from '../../node/system/http/closed-port.ts'
 import { OfficeError } from '../office/base/error.ts'
 import { unwritable } from '../office/base/files/read-write.ts'
@@ -72,7 +73,12 @@ export async function startDaemons(
   process.on('exit', killAll)
   const stop = async (): Promise<void> => {
     isStopping = true
-    await mapAsync(running, stopDaemon)
+    await mapAsync(running, async ({ child, ended }) => {
+      // Send no signal. A terminal sends Ctrl+C to the daemons, too, and a second signal ends them abruptly.
+      child.stdin?.end()
+      using _timer = setTimeout(() => child.kill('SIGKILL'), DAEMON_STOP_TIMEOUT_MS)
+      await ended
+    })
     process.off('exit', killAll)
   }
 
@@ -106,10 +112,10 @@ function launchDaemon(
   const args = [...self, 'start', '--home', node.home, ...(node.options ?? []), '--json', '--stop-with-stdin']
   if (passphrase !== undefined) args.push('--passphrase-file', '-')
   const child = spawn(executable, args, { stdio: ['pipe', 'pipe', log] })
-  close(log, () => {})
+  close(log, ignoreError)
 
   // An error on this pipe means that the daemon has already ended.
-  child.stdin?.on('error', () => {})
+  child.stdin?.on('error', ignoreError)
   if (passphrase !== undefined) child.stdin?.write(`${passphrase}\n`)
   const ended = new Promise<string>((resolve) => {
     child.once('error', (error) => resolve(error.message))
@@ -163,11 +169,4 @@ function refusalText(node: DaemonToStart, error: CodedError | undefined): string
   const settings =
     error.code === 'address-in-use' ? `. Its ports are set in ${join(node.home, 'node.yaml')}` : ''
   return `did not start: ${error.detail}${settings}`
-}
-
-async function stopDaemon({ child, ended }: Running): Promise<void> {
-  // Send no signal. A terminal sends Ctrl+C to the daemons, too, and a second signal ends them abruptly.
-  child.stdin?.end()
-  using _timer = setTimeout(() => child.kill('SIGKILL'), DAEMON_STOP_TIMEOUT_MS)
-  await ended
 }

@@ -9,7 +9,7 @@ import { describeCrash, type ExitCode } from '../../node/system/process/failure.
 import { COLUMNS_USUAL, columnsOf } from '../../node/system/terminal/text.ts'
 import { OfficeError } from '../office/base/error.ts'
 import { repeatOptions } from './advice.ts'
-import { type Command, fullName, type Invocation, withInner } from './command.ts'
+import { type Command, fullName, withInner } from './command.ts'
 import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'
 import { failureOf } from './error.ts'
 import { adviceFor } from './failure-advice.ts'
@@ -91,7 +91,12 @@ export async function runCommandLine(
   const output = createOutput(args.includes('--json'), stdout, stderr, around)
   const program = createProgram(
     around.version,
-    (invocation) => invoke(invocation, createContext(environment, output, invocation.command.opts())),
+    async (invocation) => {
+      const context = createContext(environment, output, invocation.command.opts())
+      const name = fullName(invocation.command)
+      if (!isAmong(CHANGING_HOMES, name)) return invocation.run(context)
+      return (await import('./service.ts')).runInHome(name, invocation, context)
+    },
     args.find((arg) => !arg.startsWith('-')),
   )
 
@@ -154,12 +159,6 @@ function configureHelp(program: Command, stdout: OutputSink, prefersScreen: bool
     if (prefersScreen && columns !== undefined)
       command.printHelp = () => stdout.write(helpScreen(command, columns))
   }
-}
-
-async function invoke(invocation: Invocation, context: CommandContext): Promise<void> {
-  const name = fullName(invocation.command)
-  if (!isAmong(CHANGING_HOMES, name)) return invocation.run(context)
-  return (await import('./service.ts')).runInHome(name, invocation, context)
 }
 
 function createContext(

@@ -31,7 +31,10 @@ export async function introduceElection(
 ): Promise<ElectionRead> {
   const readAndShow = async (): Promise<ElectionRead> => {
     const read = known ? ok(known) : await asResult(fetchMember(client, uuid))
-    if (read.ok) context.show(atTerminal(headingOf(read.value)), ...listNotices(read.value))
+    if (!read.ok) return read
+    const member = read.value
+    const until = takesBallots(member) ? `, open until ${briefTime(member.closesAt, machineTimeZone())}` : ''
+    context.show(atTerminal(oneLine(member.title) + until), ...listNotices(member))
     return read
   }
   const [read, custody] = await Promise.all([readAndShow(), asResult(client.custody(uuid))])
@@ -45,18 +48,17 @@ export async function introduceElection(
   return read
 }
 
-function headingOf(member: Member): string {
-  const name = oneLine(member.title)
-  return takesBallots(member) ? `${name}, open until ${briefTime(member.closesAt, machineTimeZone())}` : name
-}
-
 /** Says who could read a ballot, and who decides which ballots count. Most elections need only two lines. */
 export function trustLines(custody: Custody): readonly (readonly TextSpan[])[] {
-  const { loneValidator: lone } = custody
+  const { loneValidator: lone, registrars, registrarThreshold } = custody
+  const rollLine =
+    registrarThreshold === 1
+      ? `One registrar alone decides who may vote: ${namesText(registrars)}.`
+      : `${registrarThreshold} of its ${registrars.length} registrars together decide who may vote.`
   return compact([
     secrecyLine(custody),
     lone !== undefined && warning(`one institution alone could leave out ballots: ${oneLine(lone)}.`),
-    rollLine(custody),
+    [rollLine],
     ...unusualFacts(custody).map((fact) => [fact]),
   ])
 }
@@ -68,11 +70,6 @@ function secrecyLine({ alone, outsideSuffice, mandatory, members, threshold }: C
   const needed = mandatory.length + Math.min(threshold, members.length)
   const total = mandatory.length + members.length
   return [`${needed < total ? `${needed} of its` : 'Its'} ${total} trustees together could read your ballot.`]
-}
-
-function rollLine({ registrars, registrarThreshold }: Custody): readonly TextSpan[] {
-  if (registrarThreshold === 1) return [`One registrar alone decides who may vote: ${namesText(registrars)}.`]
-  return [`${registrarThreshold} of its ${registrars.length} registrars together decide who may vote.`]
 }
 
 function namesText(names: readonly string[]): string {

@@ -5,7 +5,7 @@
 
 import type { Client } from '../../../client/connection/client.ts'
 import type { Member } from '../../../client/group/member.ts'
-import { type BallotName, isBallotName, parseBallotName } from '../../../client/queries/ballot-name.ts'
+import { isBallotName, parseBallotName } from '../../../client/queries/ballot-name.ts'
 import { ballotIdOf } from '../../../client/queries/ballots.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { verifyReceipt } from '../../../client/voting/receipt.ts'
@@ -283,8 +283,16 @@ async function findBallot(
   election: string | undefined,
 ): Promise<FoundBallot> {
   const ballotId = idIn(text)
-  if (ballotId === undefined) return requireBallotName(text, trust)
-  return { uuid: await fetchElectionOfBallot(client, ballotId, election), ballotId }
+  if (ballotId !== undefined)
+    return { uuid: await fetchElectionOfBallot(client, ballotId, election), ballotId }
+
+  const name = orFail(parseBallotName(text))
+  if (equalBytes(name.networkId, trust.networkId)) return name
+  throw new OfficeError(
+    'wrong-network',
+    `the ballot is of network ${toHex(name.networkId)}, but the genesis file is of another one; ` +
+      'use the genesis file of that network',
+  )
 }
 
 /**
@@ -314,15 +322,4 @@ async function fetchElectionOfBallot(
     'the peers show no ballot with this tracker; compare it again. ' +
       `For a certified answer, repeat the command with --election and ${id}`,
   )
-}
-
-function requireBallotName(text: string, { networkId }: TrustRoot): BallotName {
-  const name = orFail(parseBallotName(text))
-  if (!equalBytes(name.networkId, networkId))
-    throw new OfficeError(
-      'wrong-network',
-      `the ballot is of network ${toHex(name.networkId)}, but the genesis file is of another one; ` +
-        'use the genesis file of that network',
-    )
-  return name
 }

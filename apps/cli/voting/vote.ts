@@ -212,8 +212,13 @@ async function castOrChallenge(
   const member = orFail(read)
   const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = member.terms
   const nameOf = (peer: string): string => oneLine(peerName(trust.genesis.validators, peer))
-  const describe = (progress: CastProgress): string =>
-    context.columns('stderr') === undefined ? logLineOf(progress) : screenLineOf(progress, nameOf)
+  const describe = (progress: CastProgress): string => {
+    if (context.columns('stderr') === undefined) return logLineOf(progress)
+    // A terminal shows the tracker only once, at the end.
+    if (progress.step === 'sent') return 'sending the ballot'
+    if (progress.step === 'earlier') return 'sending your earlier ballot first, so that the new one counts'
+    return logLineOf(progress, nameOf)
+  }
   const cast = await castBallot(prepared, member, replaces, { ...options, describe }, context)
   return endCast(uuid, cast, { ...options, isOnly, hasDigits, networkId: trust.networkId }, context)
 }
@@ -408,13 +413,6 @@ async function endCast(
       ),
     )
   return { election: uuid, tracker, height, ballot: name, ...receipt }
-}
-
-/** Describes a step at a terminal, which shows the tracker only once, at the end. */
-function screenLineOf(progress: CastProgress, nameOf: (peer: string) => string): string {
-  if (progress.step === 'sent') return 'sending the ballot'
-  if (progress.step === 'earlier') return 'sending your earlier ballot first, so that the new one counts'
-  return logLineOf(progress, nameOf)
 }
 
 function logLineOf(progress: CastProgress, nameOf: (peer: string) => string = oneLine): string {

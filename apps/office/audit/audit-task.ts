@@ -53,19 +53,19 @@ export interface AuditResponse {
   readonly found: BadCredential | undefined | ExaminedBallots | MadeHints
 }
 
-/**
- * Claims the next unclaimed batch of ballots, from index `from` to `to - 1`. Returns undefined if no batch is
- * left.
- */
-export function claimBallots({
+/** Claims one batch of ballots after another, from index `from` to `to - 1`, until none is left. */
+export function* claimBallots({
   work,
   taken,
   hints,
-}: Pick<AuditTask, 'work' | 'taken' | 'hints'>): readonly [from: number, to: number] | undefined {
+}: Pick<AuditTask, 'work' | 'taken' | 'hints'>): Generator<readonly [from: number, to: number]> {
   const ballots = ballotCount(work)
   const batchSize = hints === undefined ? BALLOTS_AT_ONCE : BALLOTS_WITH_HINTS
-  const from = Atomics.add(taken, 0, 1) * batchSize
-  return from < ballots ? [from, Math.min(from + batchSize, ballots)] : undefined
+  for (;;) {
+    const from = Atomics.add(taken, 0, 1) * batchSize
+    if (from >= ballots) return
+    yield [from, Math.min(from + batchSize, ballots)]
+  }
 }
 
 /**

@@ -33,8 +33,7 @@ port.on('message', ({ kind, task }: AuditRequest) => {
   }
 
   const work = kind === 'hints' ? createHintWork(task) : createTaskExaminer(task)
-  for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task))
-    tell({ kind, found: work(...batch) })
+  for (const batch of claimBallots(task)) tell({ kind, found: work(...batch) })
   port.close()
 })
 

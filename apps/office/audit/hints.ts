@@ -61,8 +61,7 @@ export async function writeHints(
       await setImmediate()
       await flush()
     }
-    for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task))
-      await makeHere(...batch)
+    for (const batch of claimBallots(task)) await makeHere(...batch)
 
     await threads.ended
     await flush()

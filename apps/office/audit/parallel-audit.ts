@@ -79,7 +79,7 @@ export async function auditWith(
   const { archive: _, ...work } = audit.work
   const task = { archive: sharedArchive, work, taken, hints }
   const examine = createTaskExaminer(task)
-  for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task)) {
+  for (const batch of claimBallots(task)) {
     take(examine(...batch))
     // Yield to the event loop, so that the findings of the other threads can arrive.
     await setImmediate()

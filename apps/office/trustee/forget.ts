@@ -79,7 +79,13 @@ export async function withStoppedHome<T>(
   return withKeyFilesLock(directory, async () => {
     const database = await openChainDatabase(dataPaths(directory).database).catch((cause: unknown) => {
       const error = toAdvisedError(cause)
-      throw error.code === 'home-in-use' ? new NodeError(error.code, stopFirst(directory), cause) : error
+      if (error.code !== 'home-in-use') throw error
+      throw new NodeError(
+        error.code,
+        `a node or trustee runs in ${directory}, and would go on with its old keys: stop it first. ` +
+          'While a validator is stopped, the network has one vote less',
+        cause,
+      )
     })
     try {
       const askOnce = memoizePassphraseProvider(ask)
@@ -106,13 +112,6 @@ export async function withStoppedHome<T>(
       await database.close()
     }
   })
-}
-
-function stopFirst(directory: string): string {
-  return (
-    `a node or trustee runs in ${directory}, and would go on with its old keys: stop it first. ` +
-    'While a validator is stopped, the network has one vote less'
-  )
 }
 
 /** Gives the trustee a month key unless it has one, and backs it up. */

@@ -166,7 +166,7 @@ export function drawTranslations({ texts }: ObserverLocale, record: ElectionReco
   if (!hasFile && companionOf(record).translations === undefined) return undefined
 
   const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
-    disclosure(language, drawPairs(pairs)),
+    disclosure(language, element('dl', {}, Object.entries(pairs).map(drawPair))),
   )
   // Mention a missing translations file only until the roll is signed. The note is meant for registrars who
   // have yet to sign.
@@ -177,12 +177,8 @@ export function drawTranslations({ texts }: ObserverLocale, record: ElectionReco
   )
 }
 
-function drawPairs(pairs: Readonly<Record<string, string>>): HTMLElement {
-  const items = Object.entries(pairs).map(([original, translation]) => [
-    element('dt', AS_WRITTEN, inOrder(original)),
-    element('dd', AS_WRITTEN, inOrder(translation)),
-  ])
-  return element('dl', {}, items)
+function drawPair([original, translation]: readonly [string, string]): ElementChild {
+  return [element('dt', AS_WRITTEN, inOrder(original)), element('dd', AS_WRITTEN, inOrder(translation))]
 }
 
 /** Links to an election's series, its original and its copy, and from an exchange to its election. */

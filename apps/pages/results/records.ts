@@ -7,7 +7,7 @@ import { custodyOf } from '../../../client/custody/holders.ts'
 import { holderText } from '../../../client/custody/lines.ts'
 import { condenseActs } from '../../../client/records/condense.ts'
 import { actSentence } from '../../../client/records/phrases.ts'
-import type { ElectionRecords, RecordedAct } from '../../../client/records/types.ts'
+import type { ElectionRecords } from '../../../client/records/types.ts'
 import {
   disclosure,
   element,
@@ -44,7 +44,12 @@ export function drawRecords(
     const time = describe({ time: format.timeWithZone(times.get(act.height) ?? 0) })
     const isNew = time !== lastTime
     lastTime = time
-    return li(isNew && quietSpan(time), drawAct(locale, act))
+    const { by } = act
+    const actor = by && [element('b', {}, userText(by.name)), ` (${records.offices[by.office]}) `]
+    return li(
+      isNew && quietSpan(time),
+      span(actor, records.sentence({ act: actSentence(act, locale.plans) })),
+    )
   })
 
   const proofs = blocks.map(({ height, blockId, signers }) => [
@@ -82,10 +87,4 @@ export function drawRecords(
       ways(locale, uuid),
     ],
   }
-}
-
-function drawAct({ texts, plans }: ObserverLocale, act: RecordedAct): HTMLElement {
-  const text = texts.records.sentence({ act: actSentence(act, plans) })
-  const { by } = act
-  return span(by && [element('b', {}, userText(by.name)), ` (${texts.records.offices[by.office]}) `], text)
 }

@@ -6,7 +6,7 @@
 import { joinSentences } from '../../../client/format/format.ts'
 import type { Election } from '../../../client/pages.ts'
 import { hasEndedWithoutResult, isBeforeClosing } from '../../../core/ledger/record/status.ts'
-import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
+import { loadTexts, TEXTS } from '../../locales/compiled/vote-notices.ts'
 import { div, type ElementChild, lead, paragraph, span, styled, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
@@ -21,7 +21,15 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
     electionOf(session).withdrawn?.filter(({ question }) => question === index) ?? []
 
   return {
-    wording: () => chooseWording(session.election, texts()),
+    wording: () => {
+      const { correction, provisions } = session.election ?? {}
+      const { notOnCopy, oneBallot, returnCodes } = texts()
+      return {
+        ...(correction && { notOnRoll: notOnCopy }),
+        ...(provisions?.oneBallot && oneBallot),
+        ...(provisions?.returnCodes && returnCodes),
+      }
+    },
     changes: (election) => {
       const { correction, moved, closesAt } = election
       if (hasEndedWithoutResult(election) || closesByHand(election)) return []
@@ -93,12 +101,4 @@ function canReopen({ provisions, paper, time }: Election): boolean {
 function findEarlyClosing(election: Election): number | undefined {
   const earliest = election.provisions?.closing?.earliest ?? election.closesAt
   return isBeforeClosing(election) && earliest < election.closesAt ? earliest : undefined
-}
-
-function chooseWording(election: Election | undefined, texts: Texts): ReturnType<ChangeNotices['wording']> {
-  return {
-    ...(election?.correction && { notOnRoll: texts.notOnCopy }),
-    ...(election?.provisions?.oneBallot && texts.oneBallot),
-    ...(election?.provisions?.returnCodes && texts.returnCodes),
-  }
 }

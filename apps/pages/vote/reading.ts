@@ -83,13 +83,11 @@ export async function loadScripts(
 
 /** Loads the scripts for the check numbers and the counts of these elections. */
 export function addEndScripts(session: VoterSession, elections: readonly Election[]): Promise<unknown> {
-  return Promise.all([addDigits(session, elections), addCount(session, elections)])
-}
-
-/** Loads the script for check numbers, if one of these elections has them. */
-async function addDigits(session: VoterSession, elections: readonly Election[]): Promise<void> {
-  if (elections.some(({ provisions }) => provisions?.returnCodes))
-    session.digits ??= await (await loadDigits()).loadDigits(session)
+  const addDigits = async (): Promise<void> => {
+    if (elections.some(({ provisions }) => provisions?.returnCodes))
+      session.digits ??= await (await loadDigits()).loadDigits(session)
+  }
+  return Promise.all([addDigits(), addCount(session, elections)])
 }
 
 /** Loads the script that describes a count, if one of these elections needs it. */

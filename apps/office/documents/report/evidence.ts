@@ -22,17 +22,14 @@ type Texts = ReportLocale['texts']['evidence']
 export function evidenceSection(content: ReportContent, locale: ReportLocale): Html {
   const { chain } = content
   const t = locale.texts.evidence
+  const signatures = chain && [
+    subheading(t.whoSigned),
+    [drawKeys, drawBlocks, drawLastCertificate].map((draw) => draw(chain.records, locale)),
+  ]
   return html`${drawFingerprints(content, t)}${subheading(t.how)}
     ${paragraph(t.story({ hasNetwork: chain !== undefined }))}
     <ol>${chain === undefined ? drawFileSteps(t) : drawNetworkSteps(content, chain.records, t)}</ol>
-    ${chain && drawSignatures(chain.records, locale)}`
-}
-
-function drawSignatures(records: ElectionRecords, locale: ReportLocale): HtmlPart {
-  return [
-    subheading(locale.texts.evidence.whoSigned),
-    [drawKeys, drawBlocks, drawLastCertificate].map((draw) => draw(records, locale)),
-  ]
+    ${signatures}`
 }
 
 function drawFingerprints({ chain, board }: ReportContent, t: Texts): Html {

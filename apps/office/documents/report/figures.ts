@@ -7,7 +7,6 @@ import type { TrustRoot } from '../../../../client/types.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import type { AuditReport } from '../../../../core/election/audit/report.ts'
 import type { Picture } from '../../../../core/election/files/types.ts'
-import type { ElectionOrganiser } from '../../../../core/election/rules/appearance.ts'
 import type { Companion } from '../../../../core/election/rules/companion.ts'
 import type { Provisions } from '../../../../core/election/rules/provisions.ts'
 import { companionOf } from '../../../../core/ledger/record/companion.ts'
@@ -44,26 +43,18 @@ export interface ReportContent {
  * archive's figures. They give no verdict if the report has found a problem.
  */
 export function figuresOf(content: ReportContent, { texts }: ReportLocale): ElectionFigures {
-  const figures = claimedFigures(content)
-  const isSound = content.problem === undefined && content.board?.audit.ok !== false
+  const { chain, board, companion, problem } = content
+  assert((chain ?? board) !== undefined, 'a report is made from the chain or from an archive')
+  const figures = chain ? recordFigures(recordOf(chain)) : auditFigures(board!.audit, companion)
+  const isSound = problem === undefined && board?.audit.ok !== false
   return { ...figures, name: figures.name || texts.unreadable, ...(!isSound && { gap: 'unverified' }) }
-}
-
-function claimedFigures({ chain, board, companion }: ReportContent): ElectionFigures {
-  if (chain !== undefined) return recordFigures(recordOf(chain))
-  assert(board !== undefined, 'a report is made from the chain or from an archive')
-  return auditFigures(board.audit, companion)
-}
-
-export function organiserIn(content: ReportContent): ElectionOrganiser | undefined {
-  return companionIn(content)?.appearance?.organiser
 }
 
 export function provisionsIn(content: ReportContent): Provisions {
   return companionIn(content)?.provisions ?? {}
 }
 
-function companionIn({ chain, companion }: ReportContent): Companion | undefined {
+export function companionIn({ chain, companion }: ReportContent): Companion | undefined {
   return chain === undefined ? companion : companionOf(recordOf(chain))
 }
 

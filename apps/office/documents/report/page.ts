@@ -11,7 +11,6 @@ import { compact } from '../../../../core/base/lists.ts'
 import type { ByteSource } from '../../../../core/election/archive/read-tar.ts'
 import { type AuditReport, isIncomplete } from '../../../../core/election/audit/report.ts'
 import { pictureUrl } from '../../../../core/election/files/picture.ts'
-import type { Picture } from '../../../../core/election/files/types.ts'
 import type { ElectionOrganiser } from '../../../../core/election/rules/appearance.ts'
 import type { Companion } from '../../../../core/election/rules/companion.ts'
 import { isUuid } from '../../../../core/election/setup/election.ts'
@@ -25,9 +24,9 @@ import { overviewHtml, proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
 import {
   callsSection,
+  companionIn,
   exceptionsIn,
   figuresOf,
-  organiserIn,
   type ReportContent,
   recordOf,
 } from './figures.ts'
@@ -43,11 +42,12 @@ export function reportPage(content: ReportContent, locale: ReportLocale = ENGLIS
   const { chain, board } = content
   const figures = figuresOf(content, locale)
   const { questions, turnout } = resultSections(figures, locale, exceptionsIn(content))
+  const resultTitle = figures.gap === 'unverified' ? texts.result.claimed : locale.results.result
   const isReadable = figures.uuid !== ''
   const lacksFile = board !== undefined && isIncomplete(board.audit)
 
   const body = compact([
-    isReadable && !lacksFile && section(questionTitle(figures, locale), questions),
+    isReadable && !lacksFile && section(figures.result ? resultTitle : locale.results.questions, questions),
     isReadable && section(locale.results.turnout, turnout),
     callsSection(content.calls, locale),
     board && section(texts.checks.title, checksSection(board.audit, locale)),
@@ -90,15 +90,17 @@ export function drawReportFile(cover: Cover, sections: HtmlPart, locale: ReportL
   const { direction } = LANGUAGES[texts.tag]
   const { kind, title, id, figures, first = {}, chain, verdict } = cover
   const { name, description } = figures
-  const organiser = organiserIn(first)
+  const organiser = companionIn(first)?.appearance?.organiser
   const style = buildStyle(id, texts) + (organiser ? letterheadStyle(organiser) : '')
+  const logo = first.logo && html`<img src="${pictureUrl(first.logo)}" alt="">`
+  const letterhead = organiser && html`<p class="letterhead">${logo}${userText(organiser.name)}</p>`
   const hasPictures = first.logo !== undefined
   const practice = chain?.trust.genesis.practice && boldParagraph(texts.practice)
 
   const page = html`${pageHead({ language: texts.tag, direction, title, style, hasPictures })}
 <body>
 <main>
-<header>${organiser && letterheadHtml(organiser, first.logo)}<p class="kind">${kind}</p><h1>${userText(name)}</h1>
+<header>${letterhead}<p class="kind">${kind}</p><h1>${userText(name)}</h1>
 ${practice}${proseHtml(description)}
 ${chain && networkAndTime(chain, locale)}
 <p class="verdict">${verdict}</p></header>
@@ -109,11 +111,6 @@ ${sections}
 `
   // Remove the white space that missing parts leave at the ends of lines.
   return page.text.replace(/[ \t]+$/gm, '')
-}
-
-function questionTitle({ result, gap }: ElectionFigures, { texts, results }: ReportLocale): string {
-  if (result === undefined) return results.questions
-  return gap === 'unverified' ? texts.result.claimed : results.result
 }
 
 /**
@@ -145,12 +142,6 @@ export async function writeReport(
     reportPage({ board: { facts: loadArchiveFacts(archive), audit }, companion }, locale),
     0o644,
   )
-}
-
-/** Heads a report with its organiser's name, logo and colour. */
-function letterheadHtml({ name }: ElectionOrganiser, logo: Picture | undefined): Html {
-  const picture = logo && html`<img src="${pictureUrl(logo)}" alt="">`
-  return html`<p class="letterhead">${picture}${userText(name)}</p>`
 }
 
 /** Returns the style of the letterhead. Only headings and lines get the colour. */

@@ -5,7 +5,6 @@ import { drawQuestion } from '../../../../client/drawing/question.ts'
 import { paragraphs } from '../../../../client/drawing/tree.ts'
 import { votesText } from '../../../../client/format/votes.ts'
 import type { ElectionFigures, PaperFigures } from '../../../../client/result/figures.ts'
-import type { ResultRow } from '../../../../client/result/rows.ts'
 import { quorumLines } from '../../../../client/rules/lines.ts'
 import { costText } from '../../../../client/rules/money.ts'
 import { decide } from '../../../../client/verdict/decide.ts'
@@ -58,7 +57,11 @@ function answersHtml(decided: DecidedQuestion, view: QuestionView, { verdicts }:
   const labels =
     decided.kind === 'numbers'
       ? decided.question.answers.map(userText)
-      : decided.rows.map((answer) => labelHtml(answer, verdicts.verdict.blank))
+      : decided.rows.map((answer) => {
+          if (answer.kind === 'blank') return verdicts.verdict.blank
+          // A list's name is bold, so that it stands out from its candidates.
+          return answer.kind === 'list' ? bold(userText(answer.name)) : userText(answer.name)
+        })
   const items = labels.map((label, i) => {
     const cost = costText(i, rule, verdicts)
     return [label, cost && ` (${cost})`]
@@ -85,12 +88,6 @@ function describeRule(question: AnyQuestion, locale: ReportLocale): string {
   if (stated?.method === 'score') parts.push(texts.result.mostPoints({ most: stated.settings.most ?? 1 }))
   if (stated?.isBlankAllowed === false) parts.push(texts.result.noBlank)
   return parts.join('; ')
-}
-
-/** Returns the label of an answer. A list's name is bold, so that it stands out from its candidates. */
-function labelHtml(answer: ResultRow, blank: string): HtmlPart {
-  if (answer.kind === 'blank') return blank
-  return answer.kind === 'list' ? bold(userText(answer.name)) : userText(answer.name)
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Lists what a report says about an election besides its figures, so that a series can say shared things once. */
 import { custodyOf } from '../../../../client/custody/holders.ts'
-import { addTo, objectFrom } from '../../../../core/base/collections.ts'
+import { addTo } from '../../../../core/base/collections.ts'
 import type { Html } from '../../base/format/html.ts'
 import { type ChangeStatements, changeStatements } from './changes.ts'
 import { custodyHtml } from './custody.ts'
@@ -14,7 +14,7 @@ export type ReportStatements = ChangeStatements &
 
 /** Returns no statements for an archive that comes without the network's records. */
 export function listStatements({ chain }: ReportContent, locale: ReportLocale): ReportStatements {
-  if (chain === undefined) return objectFrom(KINDS, () => [])
+  if (chain === undefined) return byKind(() => [])
   const { read, genesis } = chain.records
   const period = networkAndTime(chain, locale)
   return {
@@ -27,13 +27,13 @@ export function listStatements({ chain }: ReportContent, locale: ReportLocale): 
 
 /** Returns the statements that hold for each of two or more elections. */
 export function sharedStatements([first, ...others]: readonly ReportStatements[]): ReportStatements {
-  if (first === undefined || others.length === 0) return objectFrom(KINDS, () => [])
+  if (first === undefined || others.length === 0) return byKind(() => [])
   return others.reduce((shared, other) => dropStatements(shared, dropStatements(shared, other)), first)
 }
 
 /** Leaves out one equal statement for each stated one, because two acts of the same minute can read alike. */
 export function dropStatements(statements: ReportStatements, stated: ReportStatements): ReportStatements {
-  return objectFrom(KINDS, (kind) => {
+  return byKind((kind) => {
     const counts = new Map<string, number>()
     for (const { text } of stated[kind]) addTo(counts, text)
     return statements[kind].filter(({ text }) => {
@@ -43,4 +43,14 @@ export function dropStatements(statements: ReportStatements, stated: ReportState
   })
 }
 
-const KINDS = ['period', 'status', 'holders', 'notes', 'provisions', 'acts', 'outages'] as const
+function byKind(of: (kind: keyof ReportStatements) => readonly Html[]): ReportStatements {
+  return {
+    period: of('period'),
+    status: of('status'),
+    holders: of('holders'),
+    notes: of('notes'),
+    provisions: of('provisions'),
+    acts: of('acts'),
+    outages: of('outages'),
+  }
+}

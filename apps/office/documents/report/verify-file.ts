@@ -136,7 +136,7 @@ async function verifyDeclared(
   const { id, results, genesis } = main
   const forged = [main, ...lesser].find(({ difference }) => difference !== undefined)
   const records = declaredRecords(results).filter(hasResult)
-  const stranger = lesser.find((other) => !isPartOf(other, main))
+  const stranger = lesser.find((other) => other.id !== id && !uuidsOf(other).isSubsetOf(uuidsOf(main)))
   if (stranger)
     throw new OfficeError(
       'dossier-differs',
@@ -217,11 +217,9 @@ async function verifyDeclared(
   return { lines: certified, json, failure: new OfficeError('declaration-differs', fault) }
 }
 
-/** Whether a declaration is about the same vote as the main one, or about some of its elections. */
-function isPartOf(other: VerifiedDeclaration, main: VerifiedDeclaration): boolean {
-  const uuidsOf = ({ results }: VerifiedDeclaration): ReadonlySet<string> =>
-    setOf(declaredRecords(results), ({ draft }) => draft.uuid)
-  return other.id === main.id || uuidsOf(other).isSubsetOf(uuidsOf(main))
+/** Returns the uuids of the elections that a declaration is about. */
+function uuidsOf({ results }: VerifiedDeclaration): ReadonlySet<string> {
+  return setOf(declaredRecords(results), ({ draft }) => draft.uuid)
 }
 
 type OpenFile = Omit<OpenDossier, 'others'> & {

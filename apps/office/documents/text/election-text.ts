@@ -60,6 +60,7 @@ import { resultFields, verdictLines } from '../../base/terminal/result-text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { statusText } from '../../network/queries/request-status.ts'
+import { requestsOf } from '../../network/queries/requests.ts'
 import {
   exchangeStatusView,
   exchangesTable,
@@ -67,7 +68,7 @@ import {
   exchangeView,
 } from '../../register/rolls/exchange/view.ts'
 import { changedFields, changedLines, electronicVotes, hasRevokedBallot, openingText } from './course.ts'
-import { requestsJson, requestsText } from './requests.ts'
+import { requestJson, requestsText } from './requests.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */
 function describeTurnout(record: ElectionRecord, decision: DecidedElection, wording: Wording): string {
@@ -134,7 +135,7 @@ export function electionJson(
     reason: member.reason,
     waiting: waitingText(read),
     missing: missingNames(read),
-    requests: requestsJson(read, genesis),
+    requests: requestsOf([record], time).map((request) => requestJson(request, genesis)),
     height,
     time: isoTime(time),
     opensAt: isoTime(member.opensAt),
@@ -205,6 +206,9 @@ export function electionText(
   const registrars = namesOf(genesis, 'registrar', member.registrars).join(', ')
   // Show the row `ceremony` only after the key ceremony. Until then, the row `waiting` describes it.
   const isMade = draft.trustees.length > 0 && ceremony.step === 'done'
+  const pendingRolls = record.rolls.map(
+    ({ received, chunks, signers }) => `${received} of ${chunks} chunks, ${signers.length} signatures`,
+  )
   const custody = custodyOf(read, genesis)
   const { dangers, facts } = custodyLines(custody)
   const decision = decide(recordFigures(record))
@@ -232,7 +236,7 @@ export function electionText(
       roll
         ? `${wording.count(roll.voters, 'voter')}, total weight ${votesText(roll.totalWeight, statedScale(record))}`
         : isDraft(record)
-          ? describePendingRolls(record)
+          ? pendingRolls.join('; ') || 'not published yet'
           : 'none was accepted',
     ],
     ['ballots', isPastMeeting(record) ? undefined : describeTurnout(record, decision, wording)],
@@ -321,13 +325,6 @@ function filesText(record: ElectionRecord): string | undefined {
   if (missing === 0) return record.pieces && 'complete; psephos election files saves them'
   const advice = isDraft(record) ? '; the administrator must repeat psephos election draft' : ''
   return `${count(missing, 'piece')} missing${advice}`
-}
-
-function describePendingRolls({ rolls }: ElectionRecord): string {
-  const progress = rolls.map(
-    ({ received, chunks, signers }) => `${received} of ${chunks} chunks, ${signers.length} signatures`,
-  )
-  return progress.join('; ') || 'not published yet'
 }
 
 /** Says why an election has no result, and what can be done about it. */

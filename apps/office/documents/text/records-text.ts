@@ -17,7 +17,6 @@ import { toBase64 } from '../../../../core/base/bytes.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { present } from '../../../../core/base/present.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
 import { paperText, paperView } from '../../acts/paper/paper-text.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
@@ -45,6 +44,7 @@ function decidedLines(figures: ElectionFigures): readonly string[] {
 /** Returns the JSON of the records. `problem` is the fault that an audit has found, if any. */
 export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, problem?: string): object {
   const { record, height, time } = read
+  const { changes } = record
   const times = new Map(blocks.map((block) => [block.height, isoTime(block.time)]))
 
   return {
@@ -59,7 +59,10 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
     voted: record.voted,
     ...present({ paper: paperView(record, genesis, time) }),
     ...changedFields(record),
-    ...outageFields(record),
+    ...(changes?.standstills.length && {
+      standstills: changes.standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) })),
+      unlistedStandstills: changes.unlistedStandstills,
+    }),
     acts: acts.map(({ phrase: _, ...act }) => ({ ...act, time: times.get(act.height) })),
     blocks: blocks.map(({ height, time, blockId, signers, head }) => ({
       height,
@@ -70,14 +73,6 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
       certificate: toBase64(head.certificate),
     })),
     ...soundDecision(recordFigures(record), problem),
-  }
-}
-
-function outageFields({ changes }: ElectionRecord): object {
-  if (changes === undefined || changes.standstills.length === 0) return {}
-  return {
-    standstills: changes.standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) })),
-    unlistedStandstills: changes.unlistedStandstills,
   }
 }
 

@@ -42,13 +42,6 @@ export function requestText(request: SignatureRequest, genesis: CertifiedGenesis
   return oneLine(`${act} needs ${count(missing, 'more signature')}${until}. Can sign: ${names}.`)
 }
 
-export function requestsJson(
-  { record, time }: CertifiedElection,
-  genesis: CertifiedGenesis,
-): readonly object[] {
-  return requestsOf([record], time).map((request) => requestJson(request, genesis))
-}
-
 export function requestJson(request: SignatureRequest, genesis: CertifiedGenesis): object {
   const { kind, id, asked, signed, awaited, missing, deadline, follows } = request
   return {

@@ -50,11 +50,12 @@ const SUBJECTS: Readonly<Record<TransactionKind, Subject>> = {
 /** Counts the transactions of a verified block by subject. A ballot that replaces another is just a ballot. */
 export function countSubjects(transactions: readonly Uint8Array[]): ReadonlyMap<Subject, number> {
   const counts = new Map<Subject, number>()
-  for (const bytes of transactions) addTo(counts, findSubject(bytes))
+  for (const bytes of transactions)
+    addTo(
+      counts,
+      isStub(bytes)
+        ? 'erased'
+        : SUBJECTS[isEncodedBallot(bytes) ? 'ballot' : unwrap(decodeTransaction(bytes)).kind],
+    )
   return counts
-}
-
-function findSubject(bytes: Uint8Array): Subject {
-  if (isStub(bytes)) return 'erased'
-  return SUBJECTS[isEncodedBallot(bytes) ? 'ballot' : unwrap(decodeTransaction(bytes)).kind]
 }

@@ -78,14 +78,12 @@ export function latestRestEnd({ time, version }: Pace, workload: Workload): numb
   const restMs = longestRestMs(version)
   const turns = elections
     .filter(isBeforeCount)
-    .map((election) => (opensByClock(election) ? election.opensAt : closingOf(election)))
+    .map((election) =>
+      isUpcoming(election) && !election.course?.awaitsOpening ? election.opensAt : closingOf(election),
+    )
     .filter((turn) => turn > time)
   const end = minOf(turns, (turn) => turn - restMs, time + restMs)
   return end > time ? end : undefined
-}
-
-function opensByClock(election: ElectionSummary): boolean {
-  return isUpcoming(election) && election.course?.awaitsOpening !== true
 }
 
 /** Returns the network's condition. */

@@ -29,12 +29,13 @@ export interface RecountSources {
  */
 export function drawRecountedVotes(
   locale: ObserverLocale,
-  sources: RecountSources,
+  { report, record, companion: file }: RecountSources,
   isCertified: boolean,
 ): readonly ElementChild[] {
   const { texts } = locale
-  const { record } = sources
-  const fromArchive = computeArchiveFigures(sources)
+  const questions = report.outcomes.map(({ question }) => question)
+  const { companion } = checkCompanion({ description: report.description ?? '', questions }, file)
+  const fromArchive = auditFigures(report, companion)
   const certified = record && recordFigures(record)
   let shown = fromArchive
   if (certified !== undefined) shown = isCertified ? certified : { ...fromArchive, gap: 'unverified' }
@@ -50,12 +51,6 @@ export function drawRecountedVotes(
       ),
     certified?.result && section(texts.recount.comparison, drawComparisons(locale, fromArchive, certified)),
   ]
-}
-
-function computeArchiveFigures({ report, companion: file }: RecountSources): ElectionFigures {
-  const questions = report.outcomes.map(({ question }) => question)
-  const { companion } = checkCompanion({ description: report.description ?? '', questions }, file)
-  return auditFigures(report, companion)
 }
 
 /**

@@ -55,8 +55,16 @@ function drawPortrait(
   let isNear = !isLazy
   const update = (): void => {
     const { picture, isPictureRemoved } = booklet.content?.profiles[index]?.[answer] ?? {}
-    if (isPictureRemoved) shown = replaceWithNote(shown, texts.pictureRemoved)
-    else if (picture !== undefined && isNear) void paint(canvas, picture)
+    if (isPictureRemoved) {
+      // The note has the size of the portrait.
+      const note = element(
+        'span',
+        { class: 'portrait is-removed', 'aria-hidden': 'true' },
+        texts.pictureRemoved,
+      )
+      shown.replaceWith(note)
+      shown = note
+    } else if (picture !== undefined && isNear) void paint(canvas, picture)
     else canvas.width = 1
   }
   booklet.watch(update)
@@ -67,13 +75,6 @@ function drawPortrait(
   }
   if (isLazy) new IntersectionObserver(onMove, { rootMargin: '200%' }).observe(canvas)
   return shown
-}
-
-/** Puts a note of the same size in a portrait's place. */
-function replaceWithNote(portrait: HTMLElement, text: string): HTMLElement {
-  const note = element('span', { class: 'portrait is-removed', 'aria-hidden': 'true' }, text)
-  portrait.replaceWith(note)
-  return note
 }
 
 function drawStatement(

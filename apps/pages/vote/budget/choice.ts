@@ -85,8 +85,3 @@ export function canExceed({ weights, max }: ProjectLimit): boolean {
 export function findSpendingLimit({ rule }: ShownBudget): ProjectLimit | undefined {
   return listProjectLimits(rule).find((limit) => limit.category === undefined && canExceed(limit))
 }
-
-/** Returns how much of a limit a choice uses. */
-export function sumUsed({ weights }: ProjectLimit, { answers }: VoterChoice): bigint {
-  return sumBigInts(answers, (project) => weights[project]!)
-}

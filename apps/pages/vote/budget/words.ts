@@ -1,6 +1,7 @@
 /** Puts the limits of a budget into words, and how a choice stands against them. */
 import { createFormat, joinSentences } from '../../../../client/format/format.ts'
 import { amountText } from '../../../../client/rules/money.ts'
+import { sumBigInts } from '../../../../core/base/collections.ts'
 import { listProjectLimits, type ProjectLimit } from '../../../../core/election/budgets/limits.ts'
 import type { MarksFault } from '../../../../core/election/budgets/marks.ts'
 import { costOf } from '../../../../core/election/rules/money.ts'
@@ -8,7 +9,7 @@ import type { Texts } from '../../../locales/compiled/vote-budget.ts'
 import { type ElementChild, element, isolated, styled } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 import { spoken } from '../kinds/controls.ts'
-import { canExceed, countMarks, findSpendingLimit, type ShownBudget, sumUsed } from './choice.ts'
+import { canExceed, countMarks, findSpendingLimit, type ShownBudget } from './choice.ts'
 
 /** What remains of the scarcest thing on a ballot. `used` is the share that is gone, if it has a limit. */
 interface Balance {
@@ -105,7 +106,7 @@ export function createBudgetWords(budget: ShownBudget, texts: Texts, language: s
     },
     balance: (choice) => {
       if (spending !== undefined) {
-        const used = sumUsed(spending, choice)
+        const used = sumBigInts(choice.answers, (project) => spending.weights[project]!)
         return {
           text: texts.moneyLeft({ amount: cents(spending.max - used) }),
           used: Number(used) / Number(spending.max),

@@ -125,10 +125,14 @@ async function findStatus(state: EnrolmentState): Promise<void> {
   if (isEarly && state.hasExchange) void refreshLetters(state)
   if (isEnrolled(key) && isEarly && election.seriesId === undefined)
     state.isVoid = await isEntryVoid(state, key.entry).catch(() => false)
-  if (isEnrolled(key) && !isEarly) return lookUp(state, key)
-
   const canEnrol = !isEnrolled(key) || state.isVoid === true
-  if (addresses.length > 0 && canEnrol && isUpcoming(election)) return queryServers(state)
+  if (isEnrolled(key) && !isEarly)
+    try {
+      state.status = await fetchKeyStatus(state, key)
+    } catch (error) {
+      state.failure = error
+    }
+  else if (addresses.length > 0 && canEnrol && isUpcoming(election)) return queryServers(state)
   redrawStart(state)
 }
 
@@ -178,16 +182,6 @@ function listEarlierKeys(key: VoterKey): readonly VoterKey[] {
       isFound: true,
       isCopied: false,
     }))
-}
-
-/** Asks the network whether the key is on the roll. */
-async function lookUp(state: EnrolmentState, key: VoterKey): Promise<void> {
-  try {
-    state.status = await fetchKeyStatus(state, key)
-  } catch (error) {
-    state.failure = error
-  }
-  redrawStart(state)
 }
 
 /**

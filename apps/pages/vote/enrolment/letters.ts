@@ -20,17 +20,10 @@ import {
 /** Asks the network whether letters can be exchanged now, and redraws the start screen. */
 export async function refreshLetters(state: EnrolmentState): Promise<void> {
   state.letters = { kind: 'asking' }
-  state.letters = await readLetters(state).catch((error: unknown) => ({ kind: 'unknown', error }) as const)
+  state.letters = await loadClient(state.session)
+    .then(async (client) => summariseExchanges(await client.exchanges(state.election.uuid), state.exchange))
+    .catch((error: unknown) => ({ kind: 'unknown', error }) as const)
   redrawStart(state)
-}
-
-async function readLetters({
-  session,
-  election,
-  exchange,
-}: EnrolmentState): Promise<LettersState | undefined> {
-  const client = await loadClient(session)
-  return summariseExchanges(await client.exchanges(election.uuid), exchange)
 }
 
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>

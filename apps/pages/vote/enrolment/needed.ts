@@ -24,8 +24,12 @@ export function needsEnrolment(
   site: Pick<SiteSettings, 'enrolment'> | undefined,
   election: Election,
 ): boolean {
-  const isBeforeEnd = isBeforeCount(election)
-  return (site?.enrolment !== undefined && isBeforeEnd) || hasKey(election.uuid)
+  if (site?.enrolment !== undefined && isBeforeCount(election)) return true
+  try {
+    return localStorage.getItem(KEYS_NAME)?.includes(`"${election.uuid}"`) === true
+  } catch {
+    return false
+  }
 }
 
 /**
@@ -49,14 +53,6 @@ export function removesKey({ key, oldValue, newValue }: StorageEvent): boolean {
   const countKeys = (text: string | null): number => (JSON.parse(text ?? '[]') as readonly unknown[]).length
   try {
     return key === KEYS_NAME && countKeys(newValue) < countKeys(oldValue)
-  } catch {
-    return false
-  }
-}
-
-function hasKey(election: string): boolean {
-  try {
-    return localStorage.getItem(KEYS_NAME)?.includes(`"${election}"`) === true
   } catch {
     return false
   }

@@ -3,16 +3,18 @@
  * election has such a question.
  */
 import type { Question } from '../../../../client/pages.ts'
-// This import is only for the bundler. The page's entry script shares some code with the client. Without this
-// import, the bundler would split that shared code into more files.
-import '../../parts/errors.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import { commonTexts, type PageTranslation } from '../../parts/translation.ts'
+import { encodeTicks } from '../choices.ts'
+import { background } from '../screens/parts.ts'
 import { createGradesKind } from './grades.ts'
 import type { MethodOf, QuestionRenderer, QuestionRenderers } from './kind.ts'
 import { createListsKind } from './lists.ts'
-import { createApprovalKind, createPointsKind } from './points.ts'
+import { createPointsKind } from './points.ts'
 import { createRankingKind } from './ranking.ts'
+// This import is only for the bundler. The page's entry script shares some code with the client. Without this
+// import, the bundler would split that shared code into more files.
+import '../../parts/errors.ts'
 
 const refusal = (): string => commonTexts().errors['upgrade-needed']
 
@@ -35,7 +37,11 @@ export async function openKinds(
     ranking: createRankingKind(texts),
     grades: createGradesKind(texts, methodOf),
     points: createPointsKind(texts, methodOf),
-    approval: createApprovalKind(texts),
+    approval: {
+      hint: () => texts().approve,
+      below: () => background(texts().answersPublic),
+      numbers: encodeTicks,
+    },
     unknown: UNKNOWN,
   }
 

@@ -124,8 +124,15 @@ export function drawDeviceTest(session: VoterSession, papers: readonly VoterSess
 
 function drawTestParts(session: VoterSession): readonly [commitment: HTMLElement, opener: HTMLElement] {
   const texts = session.texts()
+  const openBallot = async (): Promise<void> => {
+    const ballot = await prepareVoterBallot(session)
+    const file = ballot.challenge()
+    // Discard the ballot, because a ballot that was opened for the test must never be cast.
+    session.memory.prepared = undefined
+    session.frame.show(() => drawTested(session, file, ballot.commitment))
+  }
   const commitment = exactLine(texts.testPreparing)
-  const open = button(texts.openBallot, () => openBallot(session), { class: 'secondary', disabled: true })
+  const open = button(texts.openBallot, openBallot, { class: 'secondary', disabled: true })
   prepareVoterBallot(session).then(
     (ballot) => {
       commitment.textContent = ballot.commitment
@@ -137,14 +144,6 @@ function drawTestParts(session: VoterSession): readonly [commitment: HTMLElement
   )
 
   return [commitment, paragraph(open)]
-}
-
-async function openBallot(session: VoterSession): Promise<void> {
-  const ballot = await prepareVoterBallot(session)
-  const file = ballot.challenge()
-  // Discard the ballot, because a ballot that was opened for the test must never be cast.
-  session.memory.prepared = undefined
-  session.frame.show(() => drawTested(session, file, ballot.commitment))
 }
 
 function drawTested(session: VoterSession, file: string, commitment: string): PageScreen {

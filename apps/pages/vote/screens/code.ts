@@ -28,13 +28,6 @@ const FIELD = 'code'
 /** Matches the sample of a voting code in a hint's text. */
 const CODE_FORM = /(X{5}-X{6}-X{5}-X{6})/
 
-/** Marks up a hint, so that its sample of a voting code stays on one line and reads from left to right. */
-function drawHint(text: string): readonly ElementChild[] {
-  return text
-    .split(CODE_FORM)
-    .map((part) => (CODE_FORM.test(part) ? element('span', { class: 'form', dir: 'ltr' }, part) : part))
-}
-
 /**
  * Returns the label, hint and field for a voting code. The field turns off automatic capitals, spell checking
  * and autocorrection. If the label is the screen's heading, only the summary above it shows the mistake.
@@ -70,10 +63,14 @@ export function drawCodeField(
     },
   })
   field.value = memory.typed
+  // The sample of a voting code stays on one line, and reads from left to right.
+  const parts = hint
+    .split(CODE_FORM)
+    .map((part) => (CODE_FORM.test(part) ? element('span', { class: 'form', dir: 'ltr' }, part) : part))
 
   return [
     label,
-    element('p', { id: 'code-hint', class: 'hint' }, drawHint(hint)),
+    element('p', { id: 'code-hint', class: 'hint' }, parts),
     isRepeated && mistakeLine(mistake),
     field,
   ]

@@ -73,16 +73,14 @@ export function drawRules(
 
 /** Returns the lines of all papers, each line once. */
 async function fetchAllLines(papers: readonly VoterSession[]): Promise<CustodyLines> {
-  const linesByPaper = await mapAsync(papers, fetchLines)
+  const linesByPaper = await mapAsync(papers, (paper): Promise<CustodyLines> => {
+    fetchCustody(paper)
+    return paper.memory.custody!.then(
+      (lines) => lines(),
+      () => ({ dangers: [paper.texts().custodyUnknown], facts: [] }),
+    )
+  })
   const once = (kind: keyof CustodyLines): readonly string[] =>
     unique(linesByPaper.flatMap((lines) => lines[kind]))
   return { dangers: once('dangers'), facts: once('facts') }
-}
-
-function fetchLines(session: VoterSession): Promise<CustodyLines> {
-  fetchCustody(session)
-  return session.memory.custody!.then(
-    (lines) => lines(),
-    () => ({ dangers: [session.texts().custodyUnknown], facts: [] }),
-  )
 }

@@ -65,6 +65,11 @@ export function drawDone(session: VoterSession, stored: ArrivedBallot): PageScre
     receipt !== undefined &&
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
 
+  const remove = async (): Promise<void> => {
+    removeReceipt(session, election.uuid)
+    await session.begin(election.uuid)
+    session.frame.say(session.texts().removed)
+  }
   const state = stateOf(finding)
   const counts = state === 'counts'
   const isVoting = counts && takesBallots(answer?.election ?? election)
@@ -103,7 +108,7 @@ export function drawDone(session: VoterSession, stored: ArrivedBallot): PageScre
         texts.shared,
         isOpenOrAwaitingCount(election) && [voting?.keyWarning, paragraph(texts.linkStays)],
         paragraph(texts.sharedHelp),
-        paragraph(button(texts.remove, () => remove(session), SECONDARY)),
+        paragraph(button(texts.remove, remove, SECONDARY)),
       ),
       // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
       // opens the page's address again.
@@ -149,11 +154,4 @@ export async function refreshDone(session: VoterSession): Promise<void> {
 
 function stateOf({ isNew, answer }: Finding): BallotState | undefined {
   return isNew ? 'counts' : answer?.state
-}
-
-async function remove(session: VoterSession): Promise<void> {
-  const { uuid } = electionOf(session)
-  removeReceipt(session, uuid)
-  await session.begin(uuid)
-  session.frame.say(session.texts().removed)
 }

@@ -12,7 +12,7 @@ import { loadScripts } from '../reading.ts'
 import { admit } from '../screens/code.ts'
 import { fetchCustody } from '../screens/custody.ts'
 import { plainButtonLine } from '../screens/parts.ts'
-import { admittedMemory, type SeriesGuide, type VoterSession, type VoteStep } from '../session.ts'
+import { admittedMemory, type VoterSession, type VoteStep } from '../session.ts'
 import { translateAs } from './parts.ts'
 import type { PaperForm, SeriesContext, VoterProgress } from './state.ts'
 
@@ -79,13 +79,6 @@ async function openForm(
 /** Returns the forms whose ballots have not arrived. */
 export function remainingForms({ forms }: VoterProgress): readonly PaperForm[] {
   return forms.filter(({ outcome }) => outcome?.kind !== 'arrived')
-}
-
-/** See `SeriesGuide.forms`. */
-export function listForms({ progress }: SeriesContext): ReturnType<SeriesGuide['forms']> {
-  return (progress?.forms ?? []).flatMap(({ view, isSkipped, outcome }) =>
-    isSkipped || outcome?.kind === 'arrived' ? [] : { choices: view.memory.choices, casting: outcome },
-  )
 }
 
 export function findForm(progress: VoterProgress, uuid: string | undefined): PaperForm | undefined {

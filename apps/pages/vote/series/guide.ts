@@ -14,6 +14,7 @@ import {
 } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
+import { notice } from '../../parts/notices.ts'
 import { IDLE_MS } from '../forgetting.ts'
 import { addCount, addEndScripts } from '../reading.ts'
 import { drawQuestion } from '../screens/question.ts'
@@ -25,13 +26,13 @@ import {
   type VoterSession,
   type VoteStep,
 } from '../session.ts'
-import { choosePossibleStep, drawOnPaper, fillIn, findForm, listForms } from './forms.ts'
+import { choosePossibleStep, drawOnPaper, fillIn, findForm } from './forms.ts'
 import { follow, steer } from './meeting.ts'
 import { drawMeetingOverview, drawPapersOverview } from './overview.ts'
 import { translateAs } from './parts.ts'
 import { resume, sendStored } from './resume.ts'
 import { drawPapersReview } from './review.ts'
-import { drawMeeting, drawOnMotion, drawPanels } from './screens.ts'
+import { drawMeeting, drawOnMotion } from './screens.ts'
 import { drawSending } from './sending.ts'
 import {
   canVote,
@@ -68,8 +69,11 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
       return session.enrolments?.open({ ...leading, uuid: id, seriesId: id, name, series: first.series! })
     },
     drawMeeting: () => (isMeeting ? drawMeeting(context, !isBeforeClosing(member)) : undefined),
-    drawPanels: () => drawPanels(context),
-    forms: () => listForms(context),
+    drawPanels: () => [session.ownBallots.of(id, session.owner) && notice('know', texts().resume)],
+    forms: () =>
+      (context.progress?.forms ?? []).flatMap(({ view, isSkipped, outcome }) =>
+        isSkipped || outcome?.kind === 'arrived' ? [] : { choices: view.memory.choices, casting: outcome },
+      ),
     admit: (code, isGone) => admit(context, code, isGone),
     resume: (step) => resume(context, step),
     possible: (step) => (isMeeting ? undefined : choosePossibleStep(context, step)),
@@ -101,10 +105,6 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
     },
     stop: () => stop(context),
   }
-}
-
-function hasMotions({ series }: Election): boolean {
-  return series?.kind === 'meeting'
 }
 
 function draw(context: SeriesContext, step: VoteStep, ordinary: () => PageScreen): PageScreen {
@@ -233,4 +233,8 @@ function selectLeading(listed: readonly ListedElection[], id: string): readonly 
   const members = listed.filter(({ seriesId }) => seriesId === id)
   const leading = PRECEDENCE.find((status) => members.some((member) => member.status === status))
   return members.filter(({ status }) => status === leading)
+}
+
+function hasMotions({ series }: Election): boolean {
+  return series?.kind === 'meeting'
 }

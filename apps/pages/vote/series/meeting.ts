@@ -5,13 +5,7 @@ import { hasResult, takesBallots } from '../../../../core/ledger/record/status.t
 import { codeOf, errorText } from '../../parts/errors.ts'
 import { notice } from '../../parts/notices.ts'
 import { addCount } from '../reading.ts'
-import {
-  electionsOf,
-  findNextMotion,
-  type SeriesContext,
-  type VerdictOf,
-  type VoterProgress,
-} from './state.ts'
+import { electionsOf, isDue, type SeriesContext, type VerdictOf, type VoterProgress } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
 /** Follows the meeting until it ends or the page forgets the voting code. */
@@ -71,7 +65,7 @@ export function steer(context: SeriesContext, progress: VoterProgress): void {
   const current = progress.papers?.find(({ election }) => election.uuid === session.election?.uuid)
   if (session.memory.isAdmitted && current !== undefined && !takesBallots(current.election))
     leave(context, progress)
-  const next = findNextMotion(progress)
+  const next = progress.papers?.find((paper) => isDue(paper) && !progress.passed.has(paper.election.uuid))
   if (next !== undefined && session.step.name === 'done') void enter(context, progress, next)
 }
 

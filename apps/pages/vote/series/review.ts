@@ -1,5 +1,5 @@
 /** The one review of all ballot papers, with the button that casts them. */
-import { button, type ElementChild, paragraph, styled } from '../../parts/element.ts'
+import { button, paragraph, styled } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import {
   drawDeviceTest,
@@ -14,7 +14,7 @@ import { actions } from '../screens/parts.ts'
 import { questionOf, remainingForms } from './forms.ts'
 import { drawPaperSection, drawSharedFirst, ofPaper, splitShared, translateAs } from './parts.ts'
 import { castForms } from './sending.ts'
-import { electionsOf, type PaperForm, type SeriesContext, storedBallot, type VoterProgress } from './state.ts'
+import { electionsOf, type SeriesContext, storedBallot, type VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
 
 /** Shows the choices on all papers. A sentence that is true of all of them stands once. */
@@ -32,7 +32,13 @@ export function drawPapersReview(context: SeriesContext, progress: VoterProgress
     const { election, view } = form
     const index = filled.indexOf(form)
     translateAs([election])
-    if (form.isSkipped) return drawPaperSection(election, drawSkipped(context, form))
+    if (form.isSkipped)
+      return drawPaperSection(
+        election,
+        paragraph(texts.skipped({ hasBallot: view.memory.standing === 'voted' })),
+        storedBallot(context, election)?.sent !== undefined && paragraph(texts.unconfirmed),
+        paragraph(button(texts.fillIn, () => session.go(questionOf(form)), ofPaper('vote', election))),
+      )
     const paperLines = [...notes.own[index]!, ...effects.own[index]!]
     // The frame moves ranked notices, but these must stay under the name of their paper.
     for (const line of paperLines) if (line instanceof HTMLElement) line.removeAttribute('data-rank')
@@ -74,14 +80,4 @@ export function drawPapersReview(context: SeriesContext, progress: VoterProgress
       ),
     ],
   }
-}
-
-function drawSkipped(context: SeriesContext, form: PaperForm): readonly ElementChild[] {
-  const { election, view } = form
-  const texts = context.texts()
-  return [
-    paragraph(texts.skipped({ hasBallot: view.memory.standing === 'voted' })),
-    storedBallot(context, election)?.sent !== undefined && paragraph(texts.unconfirmed),
-    paragraph(button(texts.fillIn, () => context.session.go(questionOf(form)), ofPaper('vote', election))),
-  ]
 }

@@ -31,11 +31,6 @@ export function drawMeeting(
   ]
 }
 
-/** Tells a voter who comes back to this device how to reach the remaining papers and the receipts. */
-export function drawPanels({ session, texts, id }: SeriesContext): readonly ElementChild[] {
-  return [session.ownBallots.of(id, session.owner) && notice('know', texts().resume)]
-}
-
 /** Adds the name of the meeting to a screen of a motion, and a way out. */
 export function drawOnMotion(
   context: SeriesContext,

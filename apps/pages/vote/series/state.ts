@@ -118,7 +118,3 @@ export function createProgress(code: string | undefined): VoterProgress {
     verdicts: new Map(),
   }
 }
-
-export function findNextMotion({ papers, passed }: VoterProgress): OwnPaper | undefined {
-  return papers?.find((paper) => isDue(paper) && !passed.has(paper.election.uuid))
-}

@@ -76,7 +76,7 @@ describe('an audit on several threads', () => {
       count: 1,
       ended: Promise.resolve(),
       checkRoll: () => {},
-      examine: (task) => void claimBallots(task),
+      examine: (task) => void claimBallots(task).next(),
       makeHints: () => assert.fail('an audit makes no hints'),
       stop: () => {
         stopped += 1

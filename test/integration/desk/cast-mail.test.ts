@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { replaceFile } from '../../../apps/office/base/files/read-write.ts'
 import { isOtherThanMaker } from '../../../apps/office/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../../apps/office/mail/limits.ts'
+import { memberFor } from '../../../client/group/member.ts'
 import {
   countPapers,
   openPapers,
@@ -265,7 +266,7 @@ describe('the e-mail that a ballot counts in your name', () => {
       'registrar 3',
     ])
     const may = (name: string): boolean =>
-      isOtherThanMaker([recordOf(chain, uuid)], keyOf(name), keyOf('registrar 1'))
+      isOtherThanMaker([memberFor(recordOf(chain, uuid))], keyOf(name), keyOf('registrar 1'))
     assert.deepEqual(['registrar 1', 'registrar 9', 'registrar 2'].map(may), [false, false, true])
   })
 })

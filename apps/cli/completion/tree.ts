@@ -68,10 +68,8 @@ function describeOption(option: Option): CompletedOption {
 function describeValue(name: string, { argChoices, variadic }: Option | Argument): CompletedValue {
   // A tab character is a choice of `--separator`, but shells cannot offer it.
   const choices = (argChoices ?? []).filter((choice) => !/\s/.test(choice))
-  const value = { name, choices, isVariadic: variadic }
-  if (choices.length > 0) return { ...value, kind: 'choice' }
-  if (FILE.test(name)) return { ...value, kind: 'file' }
-  return { ...value, kind: DIRECTORY.test(name) ? 'directory' : 'text' }
+  const path = FILE.test(name) ? 'file' : DIRECTORY.test(name) ? 'directory' : 'text'
+  return { name, choices, isVariadic: variadic, kind: choices.length > 0 ? 'choice' : path }
 }
 
 /** Quotes a text for bash and zsh. */

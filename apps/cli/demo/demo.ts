@@ -13,8 +13,6 @@ import { toHex } from '../../../core/base/bytes.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { compareArchives } from '../../../core/election/archive/compare.ts'
-import type { QuestionOutcome } from '../../../core/election/audit/report.ts'
-import type { AnyResult } from '../../../core/election/formats/tally-json.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { listAuditFiles } from '../../office/audit/fetch-archive.ts'
 import { writeAuditFiles } from '../../office/audit/sidecar-files.ts'
@@ -60,15 +58,18 @@ const RECEIPT_NAME = 'receipt.json'
 interface DemoOutcome {
   readonly stage: DemoStage
   readonly member: CertifiedMember
-  readonly result: AnyResult
-  readonly expected: AnyResult
+
   readonly archive: Uint8Array
-  readonly trustees: string
+
   readonly faults: readonly string[]
 }
 
 export async function runDemo(options: DemoOptions, context: CommandContext): Promise<void> {
-  const election = await loadDemoElection(options.election, context)
+  const { election: file } = options
+  const election =
+    file === undefined
+      ? DEFAULT_DEMO_ELECTION
+      : ofFile(file, readDemoElection(await loadStructured(file, context)))
   await withDirectory(options, (directory) => runNetwork(options, context, directory, election))
 }
 
@@ -96,11 +97,13 @@ async function runNetwork(
     const peers = testnet.nodes.map(({ address }) => address)
     outcome = await withClient(testnet, peers, context, async (connection) => {
       const stage = { context, directory, election, connection, testnet }
-      const random = createVoters(voters, election.questions, election.weights, systemRandom)
-      const outcome = await runElection({ ...stage, voters: random })
+      const outcome = await runElection({
+        ...stage,
+        voters: createVoters(voters, election.questions, election.weights, systemRandom),
+      })
       if (!open) return outcome
 
-      const summary = await auditAndReport(outcome, context)
+      const summary = await auditAndReport(outcome)
       const next = file === undefined ? DEFAULT_OPEN_ELECTION : election
       await holdOpenElection({ ...stage, election: next }, minutes, (open) =>
         context.end({ ...summary, open }),
@@ -112,13 +115,13 @@ async function runNetwork(
   }
 
   if (open) return
-  const summary = await auditAndReport(outcome, context)
-  suggestNextSteps(outcome, context)
+  const summary = await auditAndReport(outcome)
+  suggestNextSteps(outcome)
   context.end(summary)
 }
 
 async function runElection(stage: DemoStage): Promise<DemoOutcome> {
-  const { connection, directory, voters, election } = stage
+  const { context, connection, directory } = stage
   const slowness = await awaitNetwork(stage)
   const { draft, voting } = await holdInTime(stage, { slowness }, async (draft) => {
     const { election, issued } = await prepareElection(stage, draft.uuid)
@@ -128,52 +131,54 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
   await writeNewFile(join(directory, 'half-way.bel'), voting.halfWay, 0o644)
 
   const member = await awaitResult(stage, draft)
-  const { archive } = await withRetries(stage.context, () => connection.client.export(draft.uuid))
+  const { archive } = await withRetries(context, () => connection.client.export(draft.uuid))
   const path = join(directory, ARCHIVE_NAME)
   await writeNewFile(path, archive, 0o644)
   await writeAuditFiles(path, listAuditFiles(member))
 
-  const expected = countInTheClear(election.questions, voters)
-  const { result } = describeResult(member)
   const lost = compareArchives(voting.halfWay, archive)
   const isExtended = lost.ok && lost.value.length === 0
-  const isProved = verifyReceipt(voting.receipt, connection.trust).ok
+
   const faults = compact([
-    !isSameResult(result, expected) && 'the result differs from what the voters chose',
     member.ballots !== voting.cast && `${member.ballots} of ${voting.cast} ballots were final at closing`,
     !isExtended && 'the final archive does not extend the one taken half-way',
-    !isProved && 'the receipt that a voter asked for is not valid',
+    !verifyReceipt(voting.receipt, connection.trust).ok && 'the receipt that a voter asked for is not valid',
   ])
 
-  const trustees = `${thresholdText(member)} can decrypt; ${decryptersOf(member).join(', ')} did`
-  return { stage, member, result, expected, archive, trustees, faults }
+  return { stage, member, archive, faults }
 }
 
 /**
  * Audits the archive, prints the result, and returns the output for `--json`. Fails with `demo-failed` if a
  * check fails.
  */
-async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Promise<object> {
-  const { stage, member, result, expected } = outcome
-  const { voters, directory, testnet } = stage
+async function auditAndReport(outcome: DemoOutcome): Promise<object> {
+  const { stage, member } = outcome
+  const { context, voters, directory, testnet, election } = stage
+  const expected = countInTheClear(election.questions, voters)
+  const { result, text } = describeResult(member)
+  const isExpected = isSameResult(result, expected)
   context.progress('auditing the archive')
   const audit = await runTimedAudit(outcome.archive, context, undefined, undefined, listAuditFiles(member))
-  const hasSameResult = isSameResult(auditedResult(audit.report.outcomes), result)
+  const audited = audit.report.outcomes.map((question) =>
+    question.type === 'Lists' ? (question.votes ?? []).flat() : (question.votes ?? []),
+  )
   const faults = compact([
+    !isExpected && 'the result differs from what the voters chose',
     ...outcome.faults,
     !audit.report.ok && 'the archive fails the audit',
-    !hasSameResult && 'the result in the archive differs from the one on the ledger',
+    !isSameResult(audited, result) && 'the result in the archive differs from the one on the ledger',
   ])
 
   const archive = join(directory, ARCHIVE_NAME)
-  const count = isSameResult(result, expected) ? 'is the same' : context.stress('differs')
+  const count = isExpected ? 'is the same' : context.stress('differs')
   context.say(
-    describeResult(member).text,
+    text,
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
     '',
     `${voters.length} voters cast ${member.ballots} ballots; ` +
       `the last ballot of each counts. The count in the clear ${count}.`,
-    `The key: ${outcome.trustees}.`,
+    `The key: ${thresholdText(member)} can decrypt; ${decryptersOf(member).join(', ')} did.`,
     `The archive: ${relativePath(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
   )
 
@@ -195,9 +200,8 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   throw new OfficeError('demo-failed', `${faults.join('; ')}; the logs and the archive are in ${directory}`)
 }
 
-function suggestNextSteps({ member, stage }: DemoOutcome, context: CommandContext): void {
-  const { directory, testnet } = stage
-  const home = relativePath(testnet.nodes[0]?.home ?? '')
+function suggestNextSteps({ member, stage: { context, directory, testnet } }: DemoOutcome): void {
+  const home = relativePath(testnet.nodes[0]!.home)
   context.say(
     '',
     atTerminal('Next, vote in your browser, and watch the count:', '  psephos demo --open'),
@@ -214,24 +218,16 @@ function suggestNextSteps({ member, stage }: DemoOutcome, context: CommandContex
       'While it runs, ask it for the result:',
       shell`  psephos election result ${member.uuid} --home ${home}`,
     ),
-    ...pathAdvice(),
   )
-}
 
-/** After `npm run demo` in a checkout, says how to get the command `psephos`. */
-function pathAdvice(): readonly string[] {
+  // After `npm run demo` in a checkout, say how to get the command `psephos`.
   const { npm_package_name: name, npm_lifecycle_event: script } = process.env
-  if (name !== 'psephos' || script !== 'demo') return []
-  return ['If psephos is not installed, first type:', shell`  export PATH=${resolve('bin')}:"$PATH"`]
+  if (name === 'psephos' && script === 'demo')
+    context.say('If psephos is not installed, first type:', shell`  export PATH=${resolve('bin')}:"$PATH"`)
 }
 
 function relativePath(path: string): string {
   return relative(process.cwd(), path) || '.'
-}
-
-async function loadDemoElection(path: string | undefined, context: CommandContext): Promise<DemoElection> {
-  if (path === undefined) return DEFAULT_DEMO_ELECTION
-  return ofFile(path, readDemoElection(await loadStructured(path, context)))
 }
 
 /**
@@ -246,12 +242,10 @@ async function withDirectory(
 
   const directory = await mkdtemp(join(tmpdir(), 'psephos-demo-'))
   const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
-  try {
-    await use(directory)
-  } catch (error) {
+  await use(directory).catch(async (error: unknown) => {
     if (isFailure(error, 'interrupted')) await remove()
     throw error
-  }
+  })
   await remove()
 }
 
@@ -262,11 +256,4 @@ async function makeFreshDirectory(out: string): Promise<string> {
     await makePrivateDirectory(run)
     if ((await readdir(run)).length === 0) return run
   }
-}
-
-/** Returns the vote counts that the audit found, in the same format as the ledger's. */
-function auditedResult(outcomes: readonly QuestionOutcome[]): AnyResult {
-  return outcomes.map((outcome) =>
-    outcome.type === 'Lists' ? (outcome.votes ?? []).flat() : (outcome.votes ?? []),
-  )
 }

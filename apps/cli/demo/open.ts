@@ -8,7 +8,6 @@ import { letterLink } from '../../../client/voting/letter-link.ts'
 import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { credentialSecret } from '../../../core/election/voters/credentials.ts'
 import { takesBallots } from '../../../core/ledger/record/status.ts'
-import type { ElectionDraft } from '../../../core/ledger/types.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { isFailure } from '../../office/base/error.ts'
 import { clockTime } from '../../office/base/format/local-time.ts'
@@ -16,7 +15,6 @@ import { count } from '../../office/base/format/text.ts'
 import { describeResult } from '../../office/voting/rehearsal.ts'
 import { untilAborted } from '../abort.ts'
 import { openBrowser } from '../browser.ts'
-import type { CommandContext } from '../context.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
 import { awaitNetwork, awaitStep, type DemoStage, pause, sendWithRetries } from './stage.ts'
 import { awaitResult } from './story.ts'
@@ -54,24 +52,56 @@ export async function holdOpenElection(
   const { context, testnet, election } = surroundings
   const voters = createVoters(VISITORS + NEIGHBOURS, election.questions, election.weights, systemRandom)
   const stage = { ...surroundings, voters }
-  const [page = ''] = testnet.nodes.flatMap(({ pages = [] }) => pages)
+  const page = testnet.nodes[0]!.pages!
 
   context.show('another election, for you: people can vote in it with a browser')
   const slowness = await awaitNetwork(stage)
-  const held = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
+  const {
+    draft,
+    election: frozen,
+    issued,
+  } = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
     const prepared = await prepareElection(stage, draft.uuid)
     await awaitStep(stage, draft.uuid, takesBallots, draft.opensAt)
     return { draft, ...prepared }
   })
 
-  const { uuid, closesAt } = held.draft
-  const voting = held.issued.slice(0, VISITORS).map(({ credential }) => letterLink(page, uuid, credential))
+  const { uuid, closesAt } = draft
+  const voting = issued.slice(0, VISITORS).map(({ credential }) => letterLink(page, uuid, credential))
   const results = writeLink({ page: 'results', id: uuid }, page)
   onOpen({ election: uuid, closesAt: new Date(closesAt).toISOString(), voting, results })
 
+  // The simulated voters vote one after the other. If one fails, the next one still tries.
+  const castNeighboursBallots = async (): Promise<void> => {
+    const pauseMs = (NEIGHBOURS_UNTIL * (closesAt - Date.now())) / NEIGHBOURS
+    for (const [i, { choices }] of voters.entries()) {
+      if (i < VISITORS || Date.now() >= closesAt) continue
+      await pause(context, pauseMs)
+      const secret = credentialSecret(uuid, issued[i]!.credential)
+      const ballot = createAnyBallot(frozen, secret, choices[0], systemRandom)
+      await sendWithRetries(stage, [{ kind: 'ballot', ballot }]).catch((error: unknown) => {
+        if (!context.signal().aborted) context.warn(`a neighbour could not vote: ${String(error)}`)
+      })
+    }
+  }
+
   try {
-    await printInvitation(voting, results, closesAt, minutes, context)
-    const [counted] = await Promise.all([awaitResult(stage, held.draft), castNeighboursBallots(stage, held)])
+    const [firstLink = '', ...others] = voting
+    const time = clockTime(closesAt).slice(11, 16)
+    const hasOpened = !context.isJson && (await openBrowser(firstLink))
+    const instruction = hasOpened ? 'It opens this address' : 'Open this address'
+    context.say(
+      `\nVote in your browser until ${time}, for ${count(minutes, 'minute')}. ` +
+        `${instruction}, which has your voting code:`,
+      `\n  ${firstLink}`,
+      '\nWatch it being counted:',
+      `\n  ${results}`,
+      `\nMore voting codes, to vote for others on this machine:\n`,
+      ...others.map((link) => `  ${link}`),
+      `\n${NEIGHBOURS} neighbours vote, too. The election ends at its set time. Ctrl+C ends the demo.\n`,
+    )
+
+    const [counted] = await Promise.all([awaitResult(stage, draft), castNeighboursBallots()])
     context.say(
       describeResult(counted).text,
       `\nThe same result, and its recount in your browser:\n\n  ${results}\n`,
@@ -80,52 +110,5 @@ export async function holdOpenElection(
     await untilAborted(context.signal())
   } catch (error) {
     if (!isFailure(error, 'interrupted')) throw error
-  }
-}
-
-async function printInvitation(
-  [firstLink = '', ...others]: readonly string[],
-  results: string,
-  closesAt: number,
-  minutes: number,
-  context: CommandContext,
-): Promise<void> {
-  const time = clockTime(closesAt).slice(11, 16)
-  const hasOpened = !context.isJson && (await openBrowser(firstLink))
-  const instruction = hasOpened ? 'It opens this address' : 'Open this address'
-  context.say(
-    `\nVote in your browser until ${time}, for ${count(minutes, 'minute')}. ` +
-      `${instruction}, which has your voting code:`,
-    `\n  ${firstLink}`,
-    '\nWatch it being counted:',
-    `\n  ${results}`,
-    `\nMore voting codes, to vote for others on this machine:\n`,
-    ...others.map((link) => `  ${link}`),
-    `\n${NEIGHBOURS} neighbours vote, too. The election ends at its set time. Ctrl+C ends the demo.\n`,
-  )
-}
-
-/**
- * Casts the simulated voters' ballots one after the other. If casting a ballot fails, warns and continues
- * with the next.
- */
-async function castNeighboursBallots(
-  stage: DemoStage,
-  {
-    draft: { uuid, closesAt },
-    election,
-    issued,
-  }: Awaited<ReturnType<typeof prepareElection>> & { readonly draft: ElectionDraft },
-): Promise<void> {
-  const { context, voters } = stage
-  const pauseMs = (NEIGHBOURS_UNTIL * (closesAt - Date.now())) / NEIGHBOURS
-  for (const [i, { choices }] of voters.entries()) {
-    if (i < VISITORS || Date.now() >= closesAt) continue
-    await pause(context, pauseMs)
-    const secret = credentialSecret(uuid, issued[i]?.credential ?? '')
-    const ballot = createAnyBallot(election, secret, choices[0], systemRandom)
-    await sendWithRetries(stage, [{ kind: 'ballot', ballot }]).catch((error: unknown) => {
-      if (!context.signal().aborted) context.warn(`a neighbour could not vote: ${String(error)}`)
-    })
   }
 }

@@ -5,7 +5,7 @@
  */
 import { quorum } from '../../../consensus/quorum.ts'
 import { multiply } from '../../../core/crypto/group.ts'
-import { type Random, randomScalar } from '../../../core/crypto/random.ts'
+import { randomScalar } from '../../../core/crypto/random.ts'
 import { createAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { verifyAnyBallots } from '../../../core/election/ballots/verify-ballot.ts'
 import { createTrusteeKey } from '../../../core/election/dkg/trustee-keys.ts'
@@ -13,6 +13,7 @@ import { createAnyElection } from '../../../core/election/formats/election-json.
 import type { AnyQuestion } from '../../../core/election/question-types.ts'
 import { createUuid } from '../../../core/election/setup/election.ts'
 import { createCredential, credentialSecret } from '../../../core/election/voters/credentials.ts'
+import { systemRandom } from '../../../node/system/random.ts'
 import type { RandomChoice } from '../../office/base/random-choice.ts'
 
 /**
@@ -41,14 +42,10 @@ const SAMPLE_BALLOTS = 4
 const SAMPLE_MULTIPLICATIONS = 8
 
 /** Measures the cost of a ballot, in a throw-away election with the same questions. */
-export function measureBallot(
-  questions: readonly AnyQuestion[],
-  choice: RandomChoice,
-  random: Random,
-): BallotCost {
-  const uuid = createUuid(random)
-  const { publicKey } = createTrusteeKey(randomScalar(random), random)
-  const scalar = randomScalar(random)
+export function measureBallot(questions: readonly AnyQuestion[], choice: RandomChoice): BallotCost {
+  const uuid = createUuid(systemRandom)
+  const scalar = randomScalar(systemRandom)
+  const { publicKey } = createTrusteeKey(scalar, systemRandom)
   const election = createAnyElection({ name: 'measure', description: '', publicKey, questions, uuid })
 
   const begin = performance.now()
@@ -56,7 +53,12 @@ export function measureBallot(
   const cost = { createMs: 0, verifyMs: 0, multiplyMs: 0 }
   for (let i = 0; i < SAMPLE_BALLOTS || performance.now() - begin < SAMPLE_MS; i++) {
     const start = cpuMs()
-    const ballot = createAnyBallot(election, credentialSecret(uuid, createCredential(random)), choice, random)
+    const ballot = createAnyBallot(
+      election,
+      credentialSecret(uuid, createCredential(systemRandom)),
+      choice,
+      systemRandom,
+    )
     const created = cpuMs()
     verifyAnyBallots(election, [ballot])
     const verified = cpuMs()

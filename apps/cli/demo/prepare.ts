@@ -58,7 +58,7 @@ export async function holdInTime<T>(
   hold: (draft: ElectionDraft) => Promise<T>,
 ): Promise<T> {
   const { context, connection, testnet, election, voters } = stage
-  const cost = measureBallot(election.questions, voters[0]?.choices[0] ?? [], systemRandom)
+  const cost = measureBallot(election.questions, voters[0]?.choices[0] ?? [])
   const ballots = sumOf(voters, ({ choices }) => choices.length)
   const cores = availableParallelism()
   const planned = planTimes({ validators: testnet.nodes.length, voters: voters.length, ballots, cores }, cost)
@@ -94,7 +94,7 @@ async function draftElection(
     description: election.description,
     questions: election.questions,
     administratorName: party.name,
-    credentialAuthorityName: genesis.registrars[0]?.name ?? 'registrar',
+    credentialAuthorityName: genesis.registrars[0]!.name,
     registrars: genesis.registrars.map(({ publicKey }) => publicKey),
     registrarThreshold: 1,
     mandatoryTrustees: [],
@@ -124,7 +124,11 @@ export async function prepareElection(
   stage: DemoStage,
   uuid: string,
 ): Promise<{ readonly election: AnyElection; readonly issued: readonly IssuedCredential[] }> {
-  const [issued] = await Promise.all([publishVoters(stage, uuid), awaitKey(stage, uuid)])
+  const { context } = stage
+  const ceremony = awaitStep(stage, uuid, watchCeremony(context.progress)).then((read) =>
+    context.show(`ceremony: the key is made; ${thresholdText(read)} can decrypt`),
+  )
+  const [issued] = await Promise.all([publishVoters(stage, uuid), ceremony])
   const frozen = await awaitStep(stage, uuid, (state) => !isDraft(state) && !hasEndedWithoutResult(state))
   const { election } = ballotTargetOf(frozen) ?? {}
   if (election === undefined) throw new OfficeError('untrusted-answer', 'a frozen election without its key')
@@ -140,16 +144,9 @@ async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly I
   await writeNewFile(rollPath, publicCredentialsJson(entries, stage.election.weights !== undefined), 0o644)
 
   const roll = await readRoll(rollPath)
-  const { party, privateKey } = await loadRegistrar(stage)
-  const sender = { ...connection, key: { publicKey: party.publicKey, privateKey }, timeoutS: STEP_TIMEOUT_S }
+  const sender = { ...connection, key: await loadRegistrar(stage), timeoutS: STEP_TIMEOUT_S }
   await publishRoll(sender, uuid, roll)
   await signRoll(sender, uuid, roll)
   context.show(`roll: ${voters.length} credentials published and signed`)
   return issued
-}
-
-async function awaitKey(stage: DemoStage, uuid: string): Promise<void> {
-  const { context } = stage
-  const read = await awaitStep(stage, uuid, watchCeremony(context.progress))
-  context.show(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
 }

@@ -83,17 +83,14 @@ export function readDemoElection(json: unknown): Result<DemoElection, CodedError
   const { name, description, weights } = parsed.data
   const ruled = readRuled(parsed.data)
   if (!ruled.ok) return refuse('election-invalid', ruled.error.detail)
-  if (weights !== false && ruled.value.questions.some(isNumbers))
+  const { questions, rules } = ruled.value
+  if (weights && questions.some(isNumbers))
     return refuse(
       'election-invalid',
       'with rankings or grades, every voter has one vote: leave out the weights',
     )
 
-  if (
-    ruled.value.rules?.questions.some(
-      (rule) => 'ballot' in rule || 'spending' in rule || 'categories' in rule,
-    )
-  )
+  if (rules?.questions.some((rule) => 'ballot' in rule || 'spending' in rule || 'categories' in rule))
     return refuse(
       'election-invalid',
       "the demo's voters only tick projects: leave out ballot, spending and categories",

@@ -10,7 +10,7 @@ import { clamp } from '../../../core/base/collections.ts'
 import { decodeStatus } from '../../../network/messages/blocks.ts'
 import { interrupted, isFailure, OfficeError } from '../../office/base/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
-import { loadPartyKey } from '../../office/network/session.ts'
+import { loadPartyKey, type SigningKey } from '../../office/network/session.ts'
 import { send } from '../../office/network/transactions.ts'
 import type { CommandContext } from '../context.ts'
 import type { Testnet, TestnetNode } from '../founding/testnet.ts'
@@ -72,8 +72,13 @@ export function sendWithRetries(
   return withRetries(context, () => send(connection, transactions))
 }
 
-export function loadRegistrar({ testnet }: DemoStage): ReturnType<typeof loadPartyKey> {
-  return loadPartyKey(testnet.registrarKeys[0]!, testnet.genesis.registrars, 'registrar')
+export async function loadRegistrar({ testnet }: DemoStage): Promise<SigningKey> {
+  const { party, privateKey } = await loadPartyKey(
+    testnet.registrarKeys[0]!,
+    testnet.genesis.registrars,
+    'registrar',
+  )
+  return { publicKey: party.publicKey, privateKey }
 }
 
 export function seconds(ms: number): string {
@@ -122,7 +127,7 @@ export async function reachHeight(
 ): Promise<number> {
   const deadline = performance.now() + STEP_TIMEOUT_S * 1000
   for (;;) {
-    const reached = await fetchHeight(connection, address)
+    const reached = await fetchHeight(connection, address).catch(() => 0)
     if (reached >= height) return reached
     if (performance.now() > deadline)
       throw new OfficeError('daemon-failed', `${name} finalised nothing in ${STEP_TIMEOUT_S} s; see its log`)
@@ -130,15 +135,11 @@ export async function reachHeight(
   }
 }
 
+/** Rejects while the daemon is still starting. */
 async function fetchHeight({ transport }: NetworkConnection, address: string): Promise<number> {
-  try {
-    const peer = await transport.dial(address)
-    for await (const chunk of transport.request(peer, 'status', new Uint8Array(0))) {
-      const status = decodeStatus(chunk)
-      if (status.ok) return status.value.height
-    }
-  } catch {
-    // The daemon is still starting.
+  for await (const chunk of transport.request(await transport.dial(address), 'status', new Uint8Array(0))) {
+    const status = decodeStatus(chunk)
+    if (status.ok) return status.value.height
   }
   return 0
 }

@@ -37,6 +37,7 @@ import {
   sendWithRetries,
   withRetries,
 } from './stage.ts'
+import type { DemoVoter } from './voters.ts'
 
 export interface DemoVoting {
   readonly cast: number
@@ -59,43 +60,58 @@ export async function castBallots(
   election: AnyElection,
   issued: readonly IssuedCredential[],
 ): Promise<DemoVoting> {
-  const { context, connection, voters } = stage
-  const { client } = connection
+  const { context, voters } = stage
+  const { client } = stage.connection
   const { uuid } = draft
   const total = sumOf(voters, ({ choices }) => choices.length)
 
+  /** Makes the first (0) or second (1) ballots of these voters. */
+  const prepareBallots = async (
+    round: 0 | 1,
+    casters: readonly DemoVoter[],
+  ): Promise<readonly Prepared[]> => {
+    const ballots: Prepared[] = []
+    for (const [voter, { choices }] of casters.entries()) {
+      const choice = choices[round]
+      if (choice === undefined) continue
+      const secret = credentialSecret(uuid, issued[voter]!.credential)
+      ballots.push({ voter, secret, ballot: createAnyBallot(election, secret, choice, systemRandom) })
+      await pause(context, 0)
+    }
+    return ballots
+  }
+
   // The last voter votes as a real voter does, and gets a receipt. The other voters' ballots are prepared
   // beforehand and submitted in batches.
-  const last = voters.length - 1
-  const first = await prepareBallots(stage, election, issued, 0, last)
-  const again = await prepareBallots(stage, election, issued, 1, voters.length)
+  const first = await prepareBallots(0, voters.slice(0, -1))
+  const again = await prepareBallots(1, voters)
 
   await awaitStep(stage, uuid, (state) => !isUpcoming(state), draft.opensAt)
   context.show('open: ballots are accepted')
   await submitBallots(
     stage,
     uuid,
-    first.map(({ transaction }) => transaction),
+    first.map(({ ballot }) => ({ kind: 'ballot', ballot })),
     0,
     total,
   )
 
-  const choice = voters[last]?.choices[0] ?? []
   const prepared = await withRetries(context, () =>
-    client.prepare(uuid, issued[last]?.credential ?? '', choice),
+    client.prepare(uuid, issued[first.length]!.credential, voters.at(-1)!.choices[0]),
   )
   const { receipt, tracker } = await withRetries(context, async () => {
     const leftMs = draft.closesAt - Date.now()
     if (leftMs <= 0) throw new OfficeError('not-open', 'the election closed before a ballot was final')
-    return await prepared.cast(leftMs)
+    return prepared.cast(leftMs)
   })
   context.show(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
 
   const { archive } = await withRetries(context, () => client.export(uuid))
-  const firstIds = [...first.map(({ transaction }) => ballotId(transaction.ballot)), fromBase64(tracker)!]
-  const further = again.map(({ voter, secret, transaction }) => ({
-    ...transaction,
-    replacement: signReplacement(transaction.ballot, firstIds[voter]!, secret, systemRandom),
+  const firstIds = [...first.map(({ ballot }) => ballotId(ballot)), fromBase64(tracker)!]
+  const further = again.map(({ voter, secret, ballot }) => ({
+    kind: 'ballot' as const,
+    ballot,
+    replacement: signReplacement(ballot, firstIds[voter]!, secret, systemRandom),
   }))
   await submitBallots(stage, uuid, further, first.length + 1, total)
   return { cast: total, halfWay: archive, receipt }
@@ -105,7 +121,18 @@ export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promi
   const { context } = stage
   context.progress(`closing in ${seconds(draft.closesAt - Date.now())} s`)
   const ended = await awaitStep(stage, draft.uuid, (state) => !isBeforeClosing(state), draft.closesAt)
-  if (awaitsCount(ended)) await releaseCount(stage, ended)
+  // The count waits if the network stood still, as it does while a laptop sleeps.
+  if (awaitsCount(ended)) {
+    context.show('tally: the network stood still over the closing, so the registrar releases the count')
+    const { publicKey, privateKey } = await loadRegistrar(stage)
+    const body = {
+      kind: 'request',
+      registrar: publicKey,
+      request: buildRelease(ended),
+      isRetraction: false,
+    } as const
+    await sendWithRetries(stage, [signTransaction(stage.connection.trust.networkId, body, privateKey)])
+  }
 
   const closed = await awaitStep(stage, draft.uuid, isDecryptingOrTallied)
   const isMixed = draft.questions.some(isNumbers)
@@ -119,15 +146,6 @@ export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promi
   return tallied
 }
 
-/** Releases a count that waits because the network stood still, as it does while a laptop sleeps. */
-async function releaseCount(stage: DemoStage, read: CertifiedMember): Promise<void> {
-  stage.context.show('tally: the network stood still over the closing, so the registrar releases the count')
-  const { party, privateKey } = await loadRegistrar(stage)
-  const request = buildRelease(read)
-  const body = { kind: 'request', registrar: party.publicKey, request, isRetraction: false } as const
-  await sendWithRetries(stage, [signTransaction(stage.connection.trust.networkId, body, privateKey)])
-}
-
 export function decryptersOf(read: CertifiedMember): readonly string[] {
   return trusteeViews(read).flatMap(({ name, hasDecrypted }) => (hasDecrypted ? [name] : []))
 }
@@ -135,30 +153,7 @@ export function decryptersOf(read: CertifiedMember): readonly string[] {
 interface Prepared {
   readonly voter: number
   readonly secret: bigint
-  readonly transaction: TransactionOf<'ballot'>
-}
-
-/**
- * Makes ballots for the voters whose index is below `upTo`. `round` selects each voter's first ballot (0) or
- * second ballot (1).
- */
-async function prepareBallots(
-  { context, voters }: DemoStage,
-  election: AnyElection,
-  issued: readonly IssuedCredential[],
-  round: 0 | 1,
-  upTo: number,
-): Promise<readonly Prepared[]> {
-  const ballots: Prepared[] = []
-  for (const [i, { choices }] of voters.slice(0, upTo).entries()) {
-    const choice = choices[round]
-    if (choice === undefined) continue
-    const secret = credentialSecret(election.uuid, issued[i]?.credential ?? '')
-    const ballot = createAnyBallot(election, secret, choice, systemRandom)
-    ballots.push({ voter: i, secret, transaction: { kind: 'ballot', ballot } })
-    await pause(context, 0)
-  }
-  return ballots
+  readonly ballot: TransactionOf<'ballot'>['ballot']
 }
 
 async function submitBallots(
@@ -184,10 +179,12 @@ async function submitBallots(
 
   for (;;) {
     const turnout = await fetchTurnout()
-    const final = turnout.ballots
-    if (final >= before + ballots.length) return
+    if (turnout.ballots >= before + ballots.length) return
     if (!isBeforeClosing(turnout))
-      throw new OfficeError('not-open', `the election closed with ${final} of ${total} ballots final`)
+      throw new OfficeError(
+        'not-open',
+        `the election closed with ${turnout.ballots} of ${total} ballots final`,
+      )
     await pause(context, LOOK_INTERVAL_MS)
   }
 }

@@ -28,26 +28,15 @@ interface OpenDesk {
 }
 
 export async function runDesk(
-  folder: string | undefined,
+  typedFolder: string | undefined,
   options: DeskCommand,
   context: CommandContext,
 ): Promise<void> {
   const signal = context.signal()
-  const { port } = options
-  if (options.background) return announceDesk(await openInBackground(folder, port, context), options, context)
+  const { port, open, background } = options
+  const own = background ? undefined : await startDesk({ folder: typedFolder, port })
+  const { url, folder, isOther } = own ?? (await openInBackground(typedFolder, port, context))
 
-  const desk = await startDesk({ folder, port })
-  await announceDesk(desk, options, context)
-  if (!desk.isOther) await Promise.race([untilAborted(signal), desk.closed])
-  await desk.stop()
-}
-
-/** Prints how to use the desk, and opens it in the browser if asked to. */
-async function announceDesk(
-  { url, folder, isOther }: OpenDesk,
-  { open, background }: DeskCommand,
-  context: CommandContext,
-): Promise<void> {
   const isShown = open && (await openBrowser(lockFileOf(folder)))
   const state = isOther ? 'is open already' : 'is open'
   const ending = background || isOther ? 'The button "Close the desk" closes it.' : 'Ctrl+C closes the desk.'
@@ -61,6 +50,9 @@ async function announceDesk(
     `Your work is in ${folder}. ${ending}`,
   )
   context.end({ ready: true, url, folder, isOther })
+
+  if (own && !isOther) await Promise.race([untilAborted(signal), own.closed])
+  await own?.stop()
 }
 
 /** Opens the desk in a separate process, which outlives this one. */

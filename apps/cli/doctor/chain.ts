@@ -8,7 +8,7 @@ import type { Genesis } from '../../../core/ledger/types.ts'
 import { withClient } from '../../office/network/connection.ts'
 import { isTooOld, versionIn } from '../../office/network/require-version.ts'
 import type { CommandContext } from '../context.ts'
-import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
+import { type CheckBasis, type DoctorResult, resultMakers, type Verdicts } from './check-results.ts'
 import { BLOCK_DELAY_MS } from './limits.ts'
 
 /**
@@ -27,8 +27,13 @@ export async function checkChain(
     const answer = await withClient(trust, addresses, quiet, ({ client }) => client.governance())
     const { validators, parameters } = amendedAt(trust.genesis, answer.amendments, answer.height + 1)
     const version = versionIn(answer)
-    const block = judgeBlock(answer, parameters.heartbeatMs, longestRestMs(version), basis)
-    return { findings: [block, judgeVersion(version, basis)], validators }
+    const block = judgeBlock(
+      answer,
+      parameters.heartbeatMs,
+      longestRestMs(version),
+      resultMakers('blocks', basis),
+    )
+    return { findings: [block, judgeVersion(version, resultMakers('protocol', basis))], validators }
   } catch (error) {
     const failure = resultMakers('blocks').fail(
       `the node gives no certified answer: ${reasonOf(error)}`,
@@ -42,10 +47,10 @@ function judgeBlock(
   { height, time }: { readonly height: number; readonly time: number },
   heartbeatMs: number,
   restMs: number,
-  basis: CheckBasis,
+  blocks: Verdicts,
 ): DoctorResult {
   const ageMs = Date.now() - time
-  const blocks = resultMakers('blocks', basis)
+
   if (ageMs < -BLOCK_DELAY_MS)
     return blocks.warn(
       `block ${height} is dated ${durationText(-ageMs)} ahead of this machine's clock`,
@@ -59,8 +64,7 @@ function judgeBlock(
   return blocks.fail(text, 'check the clock of this machine; psephos status says what the node waits for')
 }
 
-function judgeVersion(version: number, basis: CheckBasis): DoctorResult {
-  const protocol = resultMakers('protocol', basis)
+function judgeVersion(version: number, protocol: Verdicts): DoctorResult {
   const text = `the network has protocol version ${version}`
   if (version > NEWEST_VERSION) return protocol.warn(text, 'install a newer psephos on this machine')
   if (!isTooOld(version)) return protocol.ok(text)

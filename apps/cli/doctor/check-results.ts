@@ -38,7 +38,7 @@ export interface DoctorResult {
   readonly advice?: string
 }
 
-interface Verdicts {
+export interface Verdicts {
   ok(text: string): DoctorResult
   warn(text: string, advice: string): DoctorResult
   fail(text: string, advice: string): DoctorResult
@@ -93,10 +93,10 @@ export function resultsView(
   const labels = { ok: 'ok', warn: stress('warning'), fail: stress('failed'), 'not-checked': 'not checked' }
   const width = labels['not-checked'].length
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
-    const head = `${labels[state].padEnd(width)}  ${check.padEnd(width)}  `
+    const label = labels[state]
+    const head = `${label.padEnd(width)}  ${check.padEnd(width)}  `
     const source = basis === 'claimed' ? "the node's own word: " : ''
     const margin = ' '.repeat(isNarrow ? width + 2 : head.length)
-    const label = labels[state]
     const marked = state === 'not-checked' ? label : { state, text: label }
     return [
       [marked, `${head.slice(label.length)}${source}${isNarrow ? withoutPeerIds(text) : text}`],

@@ -5,8 +5,11 @@ import { unique } from '../../../core/base/lists.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/peers/addresses.ts'
 import { type PublicHome, readHome } from '../../../node/home/home.ts'
 import { loadHomeNote } from '../../../node/home/notes.ts'
+import { adviseOnConfinement, describeConfinement } from '../../../node/monitoring/health/confinement.ts'
+import type { OperatorTask, OperatorTaskCode } from '../../../node/monitoring/health/operator-tasks.ts'
 import { listRuntimeWarnings } from '../../../node/system/process/runtime-warnings.ts'
 import { OfficeError, usageError } from '../../office/base/error.ts'
+import { oneLine } from '../../office/base/format/text.ts'
 import { serverAddress } from '../../office/hosting/check.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -24,9 +27,8 @@ import {
 } from './check-results.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
 import { checkPeer, findPublishedAddresses } from './peer.ts'
-import { checkReach, isThisMachine, type Reachability } from './reach.ts'
+import { checkReach, isThisMachine } from './reach.ts'
 import { checkSite } from './site.ts'
-import { confinementResult, taskResults } from './tasks.ts'
 
 interface DoctorOptions {
   readonly network?: string
@@ -45,23 +47,6 @@ interface Target {
   readonly network: string | undefined
   /** Its multiaddrs, from `--peer` or from its settings. */
   readonly peers: readonly string[]
-}
-
-const NO_PAGES: Reachability = {
-  findings: [
-    resultMakers('name').notChecked('the node serves no pages', 'docs/guides/pages.md says how it can'),
-  ],
-  hosts: [],
-  isOpen: false,
-}
-
-const BEHIND_PROXY: Awaited<ReturnType<typeof checkPeer>> = {
-  findings: [
-    PORTS.notChecked(
-      'a proxy does not lead to its port for other nodes',
-      'repeat this on a machine without a proxy',
-    ),
-  ],
 }
 
 export async function runDoctor(
@@ -101,7 +86,7 @@ async function loadTarget(
     throw usageError('--peer takes a multiaddr, like /dns4/vote.athens.example/tcp/7000/p2p/12D3KooW...')
 
   const home = options.home === undefined ? undefined : await readHome(options.home)
-  const network = home === undefined ? typedId : toHex(home.networkId)
+  const network = home ? toHex(home.networkId) : typedId
   if (typedId !== undefined && typedId !== network)
     throw new OfficeError(
       'wrong-network',
@@ -117,39 +102,59 @@ async function loadTarget(
 }
 
 async function examineNode(
-  target: Target,
+  { address, home, network, peers }: Target,
   options: DoctorOptions,
   context: CommandContext,
 ): Promise<readonly DoctorResult[]> {
-  const { address, home, network } = target
-  const reach = address === undefined ? NO_PAGES : await checkReach(address)
-  const site = reach.isOpen ? await checkSite(address!, network, context) : undefined
-  const findings = [...reach.findings, ...(site?.findings ?? []), ...(home ? await checkHomeFiles(home) : [])]
-  const isHere = home !== undefined || reach.hosts.some(isThisMachine)
+  const reach = address === undefined ? undefined : await checkReach(address)
+  const site = reach?.isOpen ? await checkSite(address!, network, context) : undefined
+  const findings = [
+    ...(reach?.findings ?? [
+      resultMakers('name').notChecked('the node serves no pages', 'docs/guides/pages.md says how it can'),
+    ]),
+    ...(site?.findings ?? []),
+    ...(home ? await checkHomeFiles(home) : []),
+  ]
+  const hosts = reach?.hosts ?? []
+  const isHere = home !== undefined || hosts.some(isThisMachine)
+  const skipPort = (text: string, advice: string): unknown => findings.push(PORTS.notChecked(text, advice))
 
   const trust = home ?? site?.trust
-  let { peers } = target
   let report: StatusReport | undefined
   if (trust !== undefined) {
     const asked = site?.trust === undefined ? peers : [address!]
     const chain = await checkChain(trust, asked, network === undefined ? 'claimed' : 'certified', context)
-    const published = findPublishedAddresses(chain.validators, home?.peerId, reach.hosts, address)
+    const published = findPublishedAddresses(chain.validators, home?.peerId, hosts, address)
     if (options.peer === undefined && published.length > 0) peers = published
-    const isCutOff = reach.isProxied && !isHere && options.peer === undefined
-    const peer = isCutOff ? BEHIND_PROXY : await checkPeer(trust, peers, isHere, context)
-    findings.push(...chain.findings, ...peer.findings)
-    report = peer.report
-  } else findings.push(PORTS.notChecked('its port for other nodes is unknown', 'mend the pages first'))
+    findings.push(...chain.findings)
+    if (reach?.isProxied && !isHere && options.peer === undefined)
+      skipPort(
+        'a proxy does not lead to its port for other nodes',
+        'repeat this on a machine without a proxy',
+      )
+    else if (peers.length === 0)
+      skipPort('its address for other nodes is unknown', 'give its multiaddr with --peer')
+    else {
+      const peer = await checkPeer(trust, peers, isHere, context)
+      findings.push(...peer.findings)
+      report = peer.report
+    }
+  } else skipPort('its port for other nodes is unknown', 'mend the pages first')
 
   const isProtocolTold = hasFinding(findings, 'protocol', 'warn')
   const { tasks, webServer } = await consultHome(report, home)
   findings.push(...taskResults(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))
-  if (home && webServer && !tasks.some(({ code }) => code === 'confinement'))
-    findings.push(confinementResult(webServer, home.directory))
-  if (isHere)
+  if (home && webServer && !tasks.some(({ code }) => code === 'confinement')) {
+    // Without that task, the result is no warning, even if the web server is not confined.
+    const { ok, notChecked } = resultMakers('health', 'claimed')
+    const text = `the web server is ${describeConfinement(webServer)}`
     findings.push(
-      PORTS.notChecked("the node's machine cannot see its firewall", 'repeat this on another machine'),
+      webServer.isConfined
+        ? ok(text)
+        : notChecked(text, adviseOnConfinement(webServer, home.directory).advice),
     )
+  }
+  if (isHere) skipPort("the node's machine cannot see its firewall", 'repeat this on another machine')
 
   const owner = {
     network: trust ? toHex(trust.networkId) : network,
@@ -157,4 +162,21 @@ async function examineNode(
     noted: home && (await loadHomeNote(home.directory, 'backup'))?.good?.place,
   }
   return [...findings, await checkBackup(options.backup, owner, context)]
+}
+
+/** The tasks that the command sees in the home's files. It has only the node's word for the others. */
+const SEEN: readonly OperatorTaskCode[] = ['decryption', 'damage', 'restart', 'certificate', 'backup']
+
+function taskResults(tasks: readonly OperatorTask[]): readonly DoctorResult[] {
+  return tasks.flatMap(({ code, urgency, text, command }) => {
+    // The check `protocol` has its own results for this one.
+    if (code === 'release') return []
+    const basis = SEEN.includes(code) ? 'seen' : 'claimed'
+    const instead =
+      code === 'certificate'
+        ? "the node's log has each attempt to get one"
+        : 'psephos status shows if it lasts'
+    const advice = command.startsWith('psephos doctor') ? instead : oneLine(command)
+    return [resultMakers('health', basis)[urgency === 'now' ? 'fail' : 'warn'](text, advice)]
+  })
 }

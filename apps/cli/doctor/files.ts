@@ -23,18 +23,15 @@ const MAKE_BACKUP = 'make a new one with psephos backup, and keep it on another 
 
 /** Reports the home's damaged files, and a failed renewal of its certificate. */
 export async function checkHomeFiles(home: PublicHome): Promise<readonly DoctorResult[]> {
-  return [...(await checkFiles(home)), ...(await checkRenewal(home))]
-}
-
-async function checkFiles({ directory }: PublicHome): Promise<readonly DoctorResult[]> {
+  const { directory } = home
   const health = resultMakers('health')
-  try {
-    const advice = shell`stop the node, and run psephos repair --home ${directory}`
-    const { faults } = await inspectHomeFiles(directory)
-    return faults.map(({ kind, what }) => health[kind === 'missing-key' ? 'warn' : 'fail'](what, advice))
-  } catch (error) {
-    return [health.notChecked(`its files: ${reasonOf(error)}`, "run this as the node's user")]
-  }
+  const advice = shell`stop the node, and run psephos repair --home ${directory}`
+  const files = await inspectHomeFiles(directory).then(
+    ({ faults }) =>
+      faults.map(({ kind, what }) => health[kind === 'missing-key' ? 'warn' : 'fail'](what, advice)),
+    (error: unknown) => [health.notChecked(`its files: ${reasonOf(error)}`, "run this as the node's user")],
+  )
+  return [...files, ...(await checkRenewal(home))]
 }
 
 /** Reports the last failed attempt to get a certificate by ACME, unless a later attempt has succeeded. */
@@ -69,39 +66,33 @@ export async function checkBackup(
   owner: Owner,
   context: CommandContext,
 ): Promise<DoctorResult> {
-  if (directory === undefined && owner.noted !== undefined)
-    return BACKUP.notChecked('the last good one was not read again', shell`add --backup ${owner.noted}`)
   if (directory === undefined)
-    return BACKUP.notChecked('backups cannot be seen from outside', 'name the newest one with --backup')
+    return owner.noted === undefined
+      ? BACKUP.notChecked('backups cannot be seen from outside', 'name the newest one with --backup')
+      : BACKUP.notChecked('the last good one was not read again', shell`add --backup ${owner.noted}`)
 
   try {
     const manifest = await loadBackupManifest(directory)
     await requireSound(directory, manifest, context)
     const peerId = (await readFile(peerIdPath(directory), 'utf8').catch(ignoreError))?.trim()
-    return judgeBackup(manifest, peerId, owner)
+
+    const { name, network, height, madeAt } = manifest
+    const isOwnerKnown = peerId !== undefined && owner.peerId !== undefined
+    if (isOwnerKnown && peerId !== owner.peerId)
+      return BACKUP.fail(`it is of another node, ${name}`, MAKE_BACKUP)
+    if (network === null) return BACKUP.warn('it was made before the node had a network', MAKE_BACKUP)
+    if (network !== (owner.network ?? network)) return BACKUP.fail('it is of another network', MAKE_BACKUP)
+
+    const ageMs = Math.max(0, Date.now() - Date.parse(madeAt))
+    const text = `it is ${durationText(ageMs)} old, ends with block ${height}, and was read back whole`
+    if (ageMs > BACKUP_AGE_MS) return BACKUP.warn(text, MAKE_BACKUP)
+    if (!isOwnerKnown) return BACKUP.notChecked(`${text}, but it may be of another node`, 'give --home')
+    return BACKUP.ok(text)
   } catch (error) {
     if (error instanceof NodeError && error.code === 'disk-full')
       return BACKUP.notChecked(`${tmpdir()} has no room for a copy of it`, 'set TMPDIR to a larger disk')
     return BACKUP.fail(reasonOf(error), MAKE_BACKUP)
   }
-}
-
-function judgeBackup(
-  { name, network, height, madeAt }: BackupManifest,
-  peerId: string | undefined,
-  owner: Owner,
-): DoctorResult {
-  const isOwnerKnown = peerId !== undefined && owner.peerId !== undefined
-  if (isOwnerKnown && peerId !== owner.peerId)
-    return BACKUP.fail(`it is of another node, ${name}`, MAKE_BACKUP)
-  if (network === null) return BACKUP.warn('it was made before the node had a network', MAKE_BACKUP)
-  if (network !== (owner.network ?? network)) return BACKUP.fail('it is of another network', MAKE_BACKUP)
-
-  const ageMs = Math.max(0, Date.now() - Date.parse(madeAt))
-  const text = `it is ${durationText(ageMs)} old, ends with block ${height}, and was read back whole`
-  if (ageMs > BACKUP_AGE_MS) return BACKUP.warn(text, MAKE_BACKUP)
-  if (!isOwnerKnown) return BACKUP.notChecked(`${text}, but it may be of another node`, 'give --home')
-  return BACKUP.ok(text)
 }
 
 /** Restores a backup into a temporary directory, and discards it. */

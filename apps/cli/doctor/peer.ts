@@ -1,6 +1,7 @@
 /** Connects to a node as other nodes do, and judges its report, which comes without proofs. */
 
 import type { TrustRoot } from '../../../client/types.ts'
+import { collect, compact } from '../../../core/base/lists.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import { listValidatorPageUrls } from '../../../network/page-addresses.ts'
@@ -63,18 +64,15 @@ export async function checkPeer(
   isHere: boolean,
   context: CommandContext,
 ): Promise<{ readonly findings: readonly DoctorResult[]; readonly report?: StatusReport }> {
-  if (addresses.length === 0)
-    return {
-      findings: [
-        PORTS.notChecked('its address for other nodes is unknown', 'give its multiaddr with --peer'),
-      ],
-    }
-
   const ports: DoctorResult[] = []
   let timed: TimedReport | undefined
   for (const address of addresses)
     try {
-      timed = await fetchTimedReport(trust, address, context)
+      timed = await withClient(trust, [address], context, async ({ transport }) => {
+        const peer = await transport.dial(address)
+        const askedAt = Date.now()
+        return { askedAt, report: await fetchReport(transport, peer), answeredAt: Date.now() }
+      })
       ports.push(PORTS.ok(`the node answers at ${address}`))
     } catch (error) {
       const advice =
@@ -87,15 +85,21 @@ export async function checkPeer(
 
   const { report, askedAt, answeredAt } = timed
   const clock = isHere ? checkNtp(await fetchNtpState()) : checkClock(report.now, askedAt, answeredAt)
-  return { findings: [...ports, clock, ...judgeUpgrade(report), ...judgeHealth(report)], report }
-}
-
-function fetchTimedReport(trust: TrustRoot, address: string, context: CommandContext): Promise<TimedReport> {
-  return withClient(trust, [address], context, async ({ transport }) => {
-    const peer = await transport.dial(address)
-    const askedAt = Date.now()
-    return { askedAt, report: await fetchReport(transport, peer), answeredAt: Date.now() }
-  })
+  const { upgrade } = report.protocol
+  const stop =
+    upgrade &&
+    !upgrade.isKnown &&
+    resultMakers('protocol', 'claimed').fail(
+      `it stops before block ${upgrade.from}, because it lacks protocol version ${upgrade.version}`,
+      'install a newer release on the node before then',
+    )
+  const problems = collect(report.checks, ({ name, state, advice = '' }) =>
+    state === 'ok'
+      ? undefined
+      : HEALTH[state](`${name}: ${advice}`, 'psephos status on its machine says more'),
+  )
+  if (problems.length === 0) problems.push(HEALTH.ok('the running process reports no fault'))
+  return { findings: compact([...ports, clock, stop, ...problems.slice(0, LISTED_ERRORS_MAX)]), report }
 }
 
 /** Judges this machine's clock by the system's word, because the node shares that clock. */
@@ -120,19 +124,4 @@ export function checkClock(nodeTime: number, askedAt: number, answeredAt: number
   if (leastMs > HIGH_CLOCK_OFFSET_MS) return CLOCK.warn(text, advice)
   if (mostMs > MAX_CLOCK_LEAD_MS) return CLOCK.notChecked('the answer took too long to tell', 'try again')
   return CLOCK.ok(`its clock is within ${formatShortDuration(mostMs)} of this machine's`)
-}
-
-function judgeUpgrade({ protocol: { upgrade } }: StatusReport): readonly DoctorResult[] {
-  if (upgrade === undefined || upgrade.isKnown) return []
-  const text = `it stops before block ${upgrade.from}, because it lacks protocol version ${upgrade.version}`
-  return [resultMakers('protocol', 'claimed').fail(text, 'install a newer release on the node before then')]
-}
-
-function judgeHealth({ checks }: StatusReport): readonly DoctorResult[] {
-  const problems = checks.flatMap(({ name, state, advice = '' }) =>
-    state === 'ok' ? [] : [HEALTH[state](`${name}: ${advice}`, 'psephos status on its machine says more')],
-  )
-  return problems.length > 0
-    ? problems.slice(0, LISTED_ERRORS_MAX)
-    : [HEALTH.ok('the running process reports no fault')]
 }

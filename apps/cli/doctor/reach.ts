@@ -4,7 +4,7 @@ import { lookup } from 'node:dns/promises'
 import { once } from 'node:events'
 import { connect, isIP, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
-import { connect as connectTls, type TLSSocket } from 'node:tls'
+import { connect as connectTls } from 'node:tls'
 import { collect, mapAsync, unique } from '../../../core/base/lists.ts'
 import { durationText } from '../../../core/base/text.ts'
 import { loadFailureExplainer } from '../../../network/hosts/libp2p-transport.ts'
@@ -37,12 +37,12 @@ export async function checkReach(address: string): Promise<Reachability> {
   const allIps = unique(records.map((record) => record.address))
   const ips = allIps.slice(0, ADDRESSES_MAX)
 
-  const named = judgeName(name, allIps)
-  const tried = await mapAsync(ips, (ip) => checkIp(new URL(address), ip))
-  const findings = [named, ...tried.flatMap((result) => result.findings)]
+  const url = new URL(address)
+  const tried = await mapAsync(ips, (ip) => checkIp(url, name, ip))
+  const findings = [judgeName(name, allIps), ...tried.flatMap((result) => result.findings)]
   const direct = { findings, hosts: [name, ...ips], isOpen: tried.some(({ isOpen }) => isOpen) }
 
-  return hasFinding(findings, 'ports', 'ok') ? direct : checkThroughProxy(new URL(address), direct)
+  return hasFinding(findings, 'ports', 'ok') ? direct : checkThroughProxy(url, direct)
 }
 
 async function checkThroughProxy(url: URL, direct: Reachability): Promise<Reachability> {
@@ -85,17 +85,27 @@ function judgeName(name: string, ips: readonly string[]): DoctorResult {
   return NAME.ok(`${name} leads to ${ips.join(', ')}`)
 }
 
-async function checkIp(url: URL, ip: string): Promise<Omit<Reachability, 'hosts'>> {
+async function checkIp(url: URL, name: string, ip: string): Promise<Omit<Reachability, 'hosts'>> {
   const hasTls = url.protocol === 'https:'
   const port = Number(url.port || (hasTls ? 443 : 80))
   const fault = await probePort(ip, port)
   if (fault !== undefined) return { findings: [judgeClosedPort(ip, port, fault)], isOpen: false }
 
   const certificate = hasTls
-    ? await checkCertificate(hostnameOfUrl(url.href), ip, port)
+    ? await checkCertificate(name, ip, port)
     : CERTIFICATE.notChecked('the address has no TLS', 'set pages.acme or pages.certificate for real voters')
-  const plain = port === 443 ? [await checkPlainPort(ip)] : []
-  const findings = [PORTS.ok(`port ${port} of ${ip} is open`), ...plain, certificate]
+  const findings = [PORTS.ok(`port ${port} of ${ip} is open`), certificate]
+  if (port === 443) {
+    const closed = await probePort(ip, 80)
+    findings.push(
+      closed === undefined
+        ? PORTS.ok(`port 80 of ${ip} is open`)
+        : PORTS.warn(
+            `port 80 of ${ip} is closed (${closed})`,
+            'open it if the certificate comes by pages.acme',
+          ),
+    )
+  }
   return { findings, isOpen: certificate.state !== 'fail' }
 }
 
@@ -106,12 +116,6 @@ function judgeClosedPort(ip: string, port: number, fault: string): DoctorResult 
     `port ${port} of ${ip} is closed (${fault})`,
     "start the node; check pages.listen, the firewall, and that this is the server's address",
   )
-}
-
-async function checkPlainPort(ip: string): Promise<DoctorResult> {
-  const fault = await probePort(ip, 80)
-  if (fault === undefined) return PORTS.ok(`port 80 of ${ip} is open`)
-  return PORTS.warn(`port 80 of ${ip} is closed (${fault})`, 'open it if the certificate comes by pages.acme')
 }
 
 function probePort(host: string, port: number): Promise<string | undefined> {
@@ -157,17 +161,13 @@ async function checkCertificate(name: string, ip: string, port: number): Promise
       const [, text, advice] = TLS_FAULTS.find(([code]) => code.test(fault))!
       return CERTIFICATE.fail(`${ip} ${text} (${fault})`, advice)
     }
-    return checkExpiry(socket, ip)
+    const { validFrom, validTo } = socket.getPeerX509Certificate()!
+    const served = { beginsAt: Date.parse(validFrom), expiresAt: Date.parse(validTo) }
+    const leftMs = served.expiresAt - Date.now()
+    const text = `${ip} has a certificate that this machine trusts; it expires in ${durationText(leftMs)}`
+    const isOverdue = rateTlsRenewalUrgency(served, Date.now()) !== undefined
+    return isOverdue ? CERTIFICATE.warn(text, `renew it; ${SEE_LOG}`) : CERTIFICATE.ok(text)
   } finally {
     socket.destroy()
   }
-}
-
-function checkExpiry(socket: TLSSocket, host: string): DoctorResult {
-  const { validFrom, validTo } = socket.getPeerX509Certificate()!
-  const served = { beginsAt: Date.parse(validFrom), expiresAt: Date.parse(validTo) }
-  const leftMs = served.expiresAt - Date.now()
-  const text = `${host} has a certificate that this machine trusts; it expires in ${durationText(leftMs)}`
-  const isOverdue = rateTlsRenewalUrgency(served, Date.now()) !== undefined
-  return isOverdue ? CERTIFICATE.warn(text, `renew it; ${SEE_LOG}`) : CERTIFICATE.ok(text)
 }

@@ -26,13 +26,13 @@ export async function checkRequests(
   signal: AbortSignal,
 ): Promise<DoctorResult> {
   const voter = encodeVoterRequest({ uuid: NO_ELECTION, credential: makeFiller(32), wantsOffices: false })
-  const large: Probe = ['a large ballot', 'cast', makeFiller(LARGE_BALLOT_BYTES)]
+
   const probes: readonly Probe[] = [
     ['the request for an election', 'election', encodeUuid(NO_ELECTION)],
     ['the check of a voting code', 'voter', voter],
     ['the wait for a change', 'watch', makeFiller(32)],
     ['a ballot', 'cast', makeFiller(SMALL_BALLOT_BYTES)],
-    large,
+    ['a large ballot', 'cast', makeFiller(LARGE_BALLOT_BYTES)],
   ]
 
   let status = 0
@@ -45,13 +45,12 @@ export async function checkRequests(
   const transport = createHttpTransport(networkId, send, await loadFailureExplainer())
   const peer = await transport.dial(address)
 
-  for (const probe of probes) {
-    const [name, protocol, request] = probe
+  for (const [name, protocol, request] of probes) {
     try {
       for await (const _ of transport.request(peer, protocol, request, signal));
     } catch (error) {
       if (status === 200 && error instanceof NetworkError && error.code === 'refused') continue
-      const finding = probe === large || status === 503 ? PAGES.warn : PAGES.fail
+      const finding = request.length === LARGE_BALLOT_BYTES || status === 503 ? PAGES.warn : PAGES.fail
       return finding(`${name} gets no answer from the node (${reasonOf(error)})`, adviceFor(status))
     }
   }

@@ -32,8 +32,11 @@ export async function checkSite(
   if (server.site === undefined) return { findings: pages }
 
   const id = server.site.network
-  const trust = await fetchTrust(address, signal)
-  if (trust === undefined || toHex(trust.networkId) !== id) {
+  const file = (
+    await fetchPageFile(new URL(GENESIS_FILE, address), GENESIS_BYTES_MAX, signal).catch(ignoreError)
+  )?.content
+  const genesis = file && parseGenesis(file)
+  if (!file || !genesis?.ok || toHex(networkIdOf(file)) !== id) {
     const advice = "give the address of the node's own pages, and use the node's release of psephos"
     return { findings: [...pages, NETWORK.fail('the server sends no usable genesis file', advice)] }
   }
@@ -47,16 +50,9 @@ export async function checkSite(
     expectedId === undefined
       ? NETWORK.notChecked(text, 'give the published id with --network')
       : NETWORK.ok(text)
+  const trust = { genesis: genesis.value, networkId: networkIdOf(file) }
   const requests = await checkRequests(address, trust.networkId, signal)
   return { findings: [...pages, requests, network], trust }
-}
-
-async function fetchTrust(address: string, signal: AbortSignal): Promise<TrustRoot | undefined> {
-  const url = new URL(GENESIS_FILE, address)
-  const file = (await fetchPageFile(url, GENESIS_BYTES_MAX, signal).catch(ignoreError))?.content
-  if (file === undefined) return undefined
-  const genesis = parseGenesis(file)
-  return genesis.ok ? { genesis: genesis.value, networkId: networkIdOf(file) } : undefined
 }
 
 function judgePages({ unreachable, differences }: ServerReport, release: string): readonly DoctorResult[] {

@@ -204,9 +204,9 @@ yet. If others may have seen a key, a passphrase does not make it safe again.`)
 }
 
 function defineRotation(keys: Command): void {
-  const define = (name: string): Command =>
+  const define = (name: string, description: string): Command =>
     keys
-      .command(name)
+      .subcommand(name, description)
       .home("the node's home")
       .option(
         '--peer <address...>',
@@ -215,8 +215,7 @@ function defineRotation(keys: Command): void {
       .passphrase('of the keys in the home')
       .signs()
 
-  define('rotate')
-    .description('give a running institution new keys, in its home and at its address')
+  define('rotate', 'give a running institution new keys, in its home and at its address')
     .option('--backup <folder>', 'the folder for the backup (default: that of setup, or of the last backup)')
     .number('--at <height>', 'after a theft: the height from which the old keys make no election key', {
       max: HEIGHT_MAX,
@@ -231,10 +230,10 @@ effect, run it again. Without a terminal or --yes, it only previews. The node's 
     .examples('psephos keys rotate --home ./home')
     .runs(async () => (await import('./rotate.ts')).runKeysRotate)
 
-  define('retire')
-    .description(
-      'destroy the keys that a rotation has replaced, or has never used, if no election needs them',
-    )
+  define(
+    'retire',
+    'destroy the keys that a rotation has replaced, or has never used, if no election needs them',
+  )
     .option('--give-up <uuid...>', 'elections that the network lacks, and that will never be held')
     .examples('psephos keys retire --home ./home')
     .runs(async () => (await import('./retire.ts')).runKeysRetire)

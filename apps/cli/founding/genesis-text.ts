@@ -6,9 +6,9 @@
 import { maxFaulty, quorum } from '../../../consensus/quorum.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
-import { NOTICE_BLOCKS } from '../../../core/ledger/limits.ts'
+import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
 import { longestRestMs } from '../../../core/ledger/protocol-version.ts'
-import type { Genesis, Parameters, Party } from '../../../core/ledger/types.ts'
+import type { Genesis, Party } from '../../../core/ledger/types.ts'
 import { idText, indent, pairs, table } from '../../office/base/format/text.ts'
 import type { Wording } from '../../office/base/format/wording.ts'
 import { joinLines } from '../../office/base/lists.ts'
@@ -24,20 +24,27 @@ export function genesisText(genesis: Genesis, networkId: Uint8Array, wording: Wo
 }
 
 export function membersText(genesis: Genesis, { time }: Wording): string {
-  const { validators, administrators, registrars, trustees } = genesis
+  const { validators, administrators, registrars, trustees, parameters, protocolVersion } = genesis
+  const { blockIntervalMs, heartbeatMs, roundTimeoutMs, roundTimeoutStepMs, roundTimeoutCapMs } = parameters
+  const seconds = (ms: number): string => `${ms / 1000} s`
+  const idleMs = Math.max(heartbeatMs, longestRestMs(protocolVersion))
   const n = validators.length
-  const f = maxFaulty(n)
-  const tolerated = f === 0 ? 'none' : f
+  const tolerated = maxFaulty(n) || 'none'
 
-  return [
+  return joinLines(
     pairs([
       ['network', genesis.network],
-      ['begins', `${time(genesis.time)}, with protocol version ${genesis.protocolVersion ?? 1}`],
+      ['begins', `${time(genesis.time)}, with protocol version ${protocolVersion ?? 1}`],
       ['validators', `${n}, of which ${quorum(n)} decide; ${tolerated} may be down or dishonest`],
       ['trustees', `${thresholdText(trustees, quorum)} decrypt, unless a draft says otherwise`],
       ['administrators', names(administrators).join(', ')],
       ['registrars', `${thresholdText(registrars, majority)} sign a roll, unless a draft says otherwise`],
-      ...parameterRows(genesis.parameters, longestRestMs(genesis.protocolVersion)),
+      ['blocks', `at least ${seconds(blockIntervalMs)} apart, and one every ${seconds(idleMs)} at rest`],
+      [
+        'rounds',
+        `a proposer has ${seconds(roundTimeoutMs)}, each next one ${seconds(roundTimeoutStepMs)} more, up to ${seconds(roundTimeoutCapMs)}`,
+      ],
+      ['decisions', `take effect at least ${noticeBlocks(genesis)} blocks later`],
     ]),
     '',
     table([
@@ -47,22 +54,7 @@ export function membersText(genesis: Genesis, { time }: Wording): string {
         ...addresses.slice(1).map((address) => ['', '', address]),
       ]),
     ]),
-  ].join('\n')
-}
-
-function parameterRows(parameters: Parameters, restMs: number): readonly (readonly [string, string])[] {
-  const { blockIntervalMs, heartbeatMs, roundTimeoutMs, roundTimeoutStepMs, roundTimeoutCapMs } = parameters
-  const seconds = (ms: number): string => `${ms / 1000} s`
-  const idleMs = Math.max(heartbeatMs, restMs)
-  return [
-    ['blocks', `at least ${seconds(blockIntervalMs)} apart, and one every ${seconds(idleMs)} at rest`],
-    [
-      'rounds',
-      `a proposer has ${seconds(roundTimeoutMs)}, ` +
-        `each next one ${seconds(roundTimeoutStepMs)} more, up to ${seconds(roundTimeoutCapMs)}`,
-    ],
-    ['decisions', `take effect at least ${parameters.noticeBlocks ?? NOTICE_BLOCKS} blocks later`],
-  ]
+  )
 }
 
 const majority = (count: number): number => Math.floor(count / 2) + 1
@@ -93,6 +85,6 @@ export function genesisJson(genesis: Genesis, networkId: Uint8Array): object {
     administrators: names(administrators),
     registrars: names(registrars),
     trustees: names(trustees),
-    parameters: { ...parameters, noticeBlocks: parameters.noticeBlocks ?? NOTICE_BLOCKS },
+    parameters: { ...parameters, noticeBlocks: noticeBlocks(genesis) },
   }
 }

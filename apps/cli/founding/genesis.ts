@@ -46,33 +46,32 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
   const cardFile = join(home, 'card.json')
   const homeText = `The home of ${name} is ${home}. It has the keys of its validator and its trustee.`
   const joining = shell`  psephos genesis join --home ${home} genesis.json`
-  const forPerson = atTerminal(
-    homeText,
-    'These keys cannot be made again. Copy them with psephos backup, and keep the passphrase in another place.',
-    'To join a network that is already running, see psephos help governance',
-    '',
-    `To found one, send ${cardFile} to the other founders; it holds no secret. One of you makes the genesis ` +
-      'file from all cards, with psephos genesis create. Then each of you joins:',
-    joining,
+  context.say(
+    atTerminal(
+      homeText,
+      'These keys cannot be made again. Copy them with psephos backup, and keep the passphrase in another place.',
+      'To join a network that is already running, see psephos help governance',
+      '',
+      `To found one, send ${cardFile} to the other founders; it holds no secret. One of you makes the genesis ` +
+        'file from all cards, with psephos genesis create. Then each of you joins:',
+      joining,
+    ),
+    inPipe(
+      `${homeText} Its card, ${cardFile}:`,
+      '',
+      { verbatim: JSON.stringify(card, null, 2) },
+      '',
+      'These keys cannot be made again. Keep a copy of them, and keep the passphrase in another place:',
+      shell`  psephos backup --home ${home} --out DIR`,
+      '',
+      'Send the card to the other founders; it holds no secret. ' +
+        'Once all cards are there, one of you makes the genesis file:',
+      '  psephos genesis create --name NETWORK --card FILE ... --administrator FILE ... --registrar FILE ...',
+      'and each of you joins with it:',
+      joining,
+      'If the network is already running, its validators decide whether you join: psephos governance --help',
+    ),
   )
-
-  const forScripts = inPipe(
-    `${homeText} Its card, ${cardFile}:`,
-    '',
-    { verbatim: JSON.stringify(card, null, 2) },
-    '',
-    'These keys cannot be made again. Keep a copy of them, and keep the passphrase in another place:',
-    shell`  psephos backup --home ${home} --out DIR`,
-    '',
-    'Send the card to the other founders; it holds no secret. ' +
-      'Once all cards are there, one of you makes the genesis file:',
-    '  psephos genesis create --name NETWORK --card FILE ... --administrator FILE ... --registrar FILE ...',
-    'and each of you joins with it:',
-    joining,
-    'If the network is already running, its validators decide whether you join: psephos governance --help',
-  )
-
-  context.say(forPerson, forScripts)
   context.end({ home, card, cardFile, encrypted: protection !== undefined })
 }
 
@@ -111,7 +110,16 @@ export async function runGenesisCreate(
 ): Promise<void> {
   const cards: Card[] = []
   for (const [office, paths] of Object.entries({ validator: card, administrator, registrar }))
-    for (const path of paths) cards.push(await readCardOf(office, path))
+    for (const path of paths) {
+      const read = await readCard(path)
+      if (read.office !== office)
+        throw new OfficeError(
+          'card-misplaced',
+          `${path}: "${read.name}" is ${read.office}, not ${office}; give cards of institutions with ` +
+            '--card, of administrators with --administrator, and of registrars with --registrar',
+        )
+      cards.push(read)
+    }
   const genesis = orFail(foundNetwork(name, cards, Date.now(), { protocol }))
   const file = genesisFile(genesis)
   await writeNewFile(out, file, 0o644)
@@ -133,16 +141,6 @@ export async function runGenesisCreate(
 
 export async function readCard(path: string): Promise<Card> {
   return ofFile(path, decodeCard(await readInput(path, MAX_CARD_BYTES)))
-}
-
-async function readCardOf(office: string, path: string): Promise<Card> {
-  const card = await readCard(path)
-  if (card.office === office) return card
-  throw new OfficeError(
-    'card-misplaced',
-    `${path}: "${card.name}" is ${card.office}, not ${office}; give cards of institutions with ` +
-      '--card, of administrators with --administrator, and of registrars with --registrar',
-  )
 }
 
 export async function runGenesisShow(path: string, _options: object, context: CommandContext): Promise<void> {

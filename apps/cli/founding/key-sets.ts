@@ -93,8 +93,11 @@ export function isSameKey(first: Uint8Array | undefined, second: Uint8Array | un
 
 /** Gives the running node these sets in place of its present ones. Returns whether it has taken them. */
 export function handOver({ home, options }: OpenedKeySets, sets: readonly JudgedKeySet[]): Promise<boolean> {
-  const offered = sets.map(({ keys }) => keys)
-  return handOverKeySets(home, offered, Math.min(1000 * options.timeout, MAX_HAND_OVER_MS))
+  return handOverKeySets(
+    home,
+    sets.map(({ keys }) => keys),
+    Math.min(1000 * options.timeout, MAX_HAND_OVER_MS),
+  )
 }
 
 /** Lists the elections that need a trustee's key. `giveUp` has the ids of those that will never be held. */
@@ -117,4 +120,8 @@ export function requireNoCeremony(needs: readonly KeyNeed[], remedy: string): vo
     `the election ${ceremony.text}, and the old key could take no part after the change. Wait for it. ` +
       `If the keys must go all the same, ${remedy}`,
   )
+}
+
+export function unknownValidator(home: string): OfficeError {
+  return new OfficeError('unknown-validator', `${home} is not the home of a validator of this network`)
 }

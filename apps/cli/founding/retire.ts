@@ -44,8 +44,8 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
     for (const set of sets) {
       const reasons = await explainKeeping(set, opened)
       const name = `The keys of the validator ${toHex(set.validator ?? new Uint8Array()).slice(0, 12)}`
+      for (const text of reasons.length === 0 ? ['are not needed'] : reasons) lines.push(`${name} ${text}.`)
       if (reasons.length === 0) unneeded.push(set)
-      lines.push(...(reasons.length === 0 ? ['are not needed'] : reasons).map((text) => `${name} ${text}.`))
     }
 
     const end = (destroyed: number): void =>

@@ -14,15 +14,12 @@ import { toHex } from '../../../core/base/bytes.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
-import { publicKeyOf } from '../../../core/crypto/signatures.ts'
 import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
 import { applies } from '../../../core/ledger/protocol-version.ts'
 import { canTakeEffectEarly, type Measure, type OfficeChange } from '../../../core/ledger/state/measure.ts'
 import type { GenesisValidator, Party } from '../../../core/ledger/types.ts'
-import type { ValidatorCard } from '../../../node/home/card.ts'
 import { cardPath, homeKeyFiles } from '../../../node/home/home.ts'
 import { loadBackupFolder, loadHomeNote } from '../../../node/home/notes.ts'
-import { signCard } from '../../../node/keys/files/cards.ts'
 import { generateNodeKeys } from '../../../node/keys/files/key-files.ts'
 import { addKeySet } from '../../../node/keys/files/key-sets.ts'
 import { decodeKeystore } from '../../../node/keys/files/keystore.ts'
@@ -30,13 +27,13 @@ import type { KeySet } from '../../../node/keys/key-set.ts'
 import { MAX_KEY_SETS } from '../../../node/keys/limits.ts'
 import { readKeyFile } from '../../../node/keys/private-file.ts'
 import { createFirstMonthKey } from '../../../node/keys/trustee-months.ts'
-import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { backupHome } from '../../../node/offline/backup.ts'
 import { isInLastBackup } from '../../../node/offline/compare-backup.ts'
 import { formatDatedBackupName } from '../../../node/offline/rotation.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
 import { oneLine } from '../../office/base/format/text.ts'
+import { signValidatorCard } from '../../office/founding/founder-home.ts'
 import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { requireCurrentNetwork } from '../../office/network/require-version.ts'
 import type { CommandContext } from '../context.ts'
@@ -44,6 +41,7 @@ import {
   blocksText,
   changesIn,
   type GovernanceState,
+  isConvicted,
   outcomeText,
   overtakenLines,
 } from '../governance/decisions.ts'
@@ -63,6 +61,7 @@ import {
   type KeySetsOptions,
   type OpenedKeySets,
   requireNoCeremony,
+  unknownValidator,
   withKeySets,
 } from './key-sets.ts'
 
@@ -96,9 +95,11 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     }
 
     const newest = sets.at(-1)!
-    const isConvicted = state.convictions.some(({ validator }) => isSameKey(validator, seated?.validator))
     const signer = seated?.keys.validator &&
-      !isConvicted && { publicKey: seated.validator!, privateKey: seated.keys.validator }
+      !isConvicted(state, seated.validator!) && {
+        publicKey: seated.validator!,
+        privateKey: seated.keys.validator,
+      }
     const isJustDone = newest.number === seated?.number && Date.now() - newest.madeAt < SAME_ROTATION_MS
     if (signer && isJustDone && !options.again) {
       sayAdvice(
@@ -112,10 +113,37 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     const offices = findOffices(opened, seated, options.trustee || !signer)
     const isFresh = newest.standing.is === 'unused' && Date.now() - newest.madeAt < FRESH_KEYS_MS
     const next = isFresh ? newest : createKeySet(opened)
-    const measure = buildMeasure(listChanges(offices, next), state, options.at)
-    const folder = await findBackupFolder(options)
+    requireCurrentNetwork(state.read)
+    // The same node goes on, so no operator needs the exact height. The change then applies as early as it can.
+    const { at } = options
+    const intent = {
+      kind: 'offices',
+      changes: listChanges(offices, next),
+      ...(at === undefined && { isLatest: true as const }),
+    } as const
+    const measure = orFail(
+      scheduleMeasure(
+        intent,
+        at,
+        { ...state.read, overtakes: at !== undefined },
+        state.genesis.next,
+        'run this again then',
+      ),
+    )
+    const last = (await loadHomeNote(options.home, 'backup'))?.good?.place
+    const folder = options.backup ?? (await loadBackupFolder(options.home)) ?? (last && dirname(last))
+    if (folder === undefined)
+      throw usageError('the new keys need a backup: give --backup FOLDER, on another disk than the home')
     const preview = await previewRotation(opened, offices, measure, folder)
-    if (options.at === undefined) requireNoRival(offices, state)
+    // The first decision would end the other motion, whose keys and backup would be made in vain.
+    const isRival = ({ office, leaving }: OfficeChange): boolean =>
+      office === 'validator' && !isSameKey(leaving, offices.seat.publicKey)
+    if (at === undefined && state.read.governance.motions.flatMap(changesIn).some(isRival))
+      throw new OfficeError(
+        'motion-exists',
+        'only one validator can change at a time, and another change is proposed: see psephos governance list. ' +
+          'Run this again after it, or give --at if it is urgent',
+      )
     if (!(await context.agrees(preview.join('\n'), 'Change the keys?'))) {
       sayDeclined(context, 'Nothing was changed.', 'To do it')
       return context.end({ step: 'preview', changed: false })
@@ -126,7 +154,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     await backUpKeySet(opened, next.number, folder)
 
     if (!signer) return askOthersToPropose(cardPath(home.directory, next.number), context)
-    const wish = { measure, timing: options.at === undefined ? 'latest' : 'exact' } as const
+    const wish = { measure, timing: at === undefined ? 'latest' : 'exact' } as const
     const { state: after } = await pursue(opened.connection, signer, state, wish, options)
     reportPending(opened, judgeByOwnMotions(next, after, opened, seated), after, true)
   })
@@ -169,31 +197,14 @@ function findOffices(
   const seat =
     validators.find(({ publicKey }) => isSameKey(publicKey, seated?.validator)) ??
     validators.find((validator) => isListedAt(validator, home.peerId))
-  if (seat === undefined || sets[0]?.validator === undefined)
-    throw new OfficeError(
-      'unknown-validator',
-      `${home.directory} is not the home of a validator of this network`,
-    )
+  if (seat === undefined || sets[0]?.validator === undefined) throw unknownValidator(home.directory)
   if (!isListedAt(seat, home.peerId))
     throw new OfficeError('measure-invalid', "the network lists another node's address for this validator")
 
   const held = trustees.find(({ publicKey }) => sets.some(({ trustee }) => isSameKey(trustee, publicKey)))
   const trustee = held ?? (isByName ? trustees.find(({ name }) => name === seat.name) : undefined)
-  const isConvicted = state.convictions.some(({ validator }) => isSameKey(validator, seat.publicKey))
-  const isRoutine = held !== undefined && options.at === undefined && !isConvicted
+  const isRoutine = held !== undefined && options.at === undefined && !isConvicted(state, seat.publicKey)
   return { seat, trustee, isRotation: isRoutine && applies('rotations', state.read.governance.version) }
-}
-
-/** The first decision would end the other motion, whose keys and backup would be made in vain. */
-function requireNoRival({ seat }: Offices, { read }: GovernanceState): void {
-  const isRival = ({ office, leaving }: OfficeChange): boolean =>
-    office === 'validator' && !isSameKey(leaving, seat.publicKey)
-  if (read.governance.motions.flatMap(changesIn).some(isRival))
-    throw new OfficeError(
-      'motion-exists',
-      'only one validator can change at a time, and another change is proposed: see psephos governance list. ' +
-        'Run this again after it, or give --at if it is urgent',
-    )
 }
 
 function createKeySet({ home, state, sets }: OpenedKeySets): JudgedKeySet {
@@ -208,16 +219,7 @@ function createKeySet({ home, state, sets }: OpenedKeySets): JudgedKeySet {
 }
 
 async function saveKeySet({ home, ask }: OpenedKeySets, keys: KeySet, seat: GenesisValidator): Promise<void> {
-  const [validator, seed] = [keys.validator!, keys.trusteeSeed!]
-  const fields = {
-    office: 'validator',
-    name: seat.name,
-    publicKey: toHex(publicKeyOf(validator)),
-    trustee: toHex(deriveTrusteePublicKey(seed)),
-    addresses: seat.addresses,
-    made: new Date().toISOString(),
-  } as const
-  const card: ValidatorCard = signCard(fields, [validator, deriveTrusteeSigningKey(seed)])
+  const card = signValidatorCard(keys, seat.name, seat.addresses, Date.now())
 
   const keystore = decodeKeystore(await readKeyFile(homeKeyFiles(home.directory).network.path))
   const protection = keystore.ok ? { passphrase: await ask(), scryptN: keystore.value.kdf.n } : undefined
@@ -234,33 +236,6 @@ function listChanges({ seat, trustee, isRotation }: Offices, next: JudgedKeySet)
       ...(isRotation && { isRotation }),
     },
   ])
-}
-
-/** The same node goes on, so no operator needs the exact height. The change then applies as early as it can. */
-function buildMeasure(
-  changes: readonly OfficeChange[],
-  { read, genesis }: GovernanceState,
-  at: number | undefined,
-): Measure {
-  requireCurrentNetwork(read)
-  const intent = { kind: 'offices', changes, ...(at === undefined && { isLatest: true as const }) } as const
-  return orFail(
-    scheduleMeasure(
-      intent,
-      at,
-      { ...read, overtakes: at !== undefined },
-      genesis.next,
-      'run this again then',
-    ),
-  )
-}
-
-async function findBackupFolder({ home, backup }: RotateOptions): Promise<string> {
-  const last = (await loadHomeNote(home, 'backup'))?.good?.place
-  const folder = backup ?? (await loadBackupFolder(home)) ?? (last && dirname(last))
-  if (folder === undefined)
-    throw usageError('the new keys need a backup: give --backup FOLDER, on another disk than the home')
-  return folder
 }
 
 /** Describes the rotation. Refuses one that would shut the trustee out of a key ceremony, unless it is urgent. */
@@ -356,16 +331,17 @@ function reportPending(
 ): void {
   const measure = 'measure' in standing ? standing.measure : undefined
   const check = measure?.kind === 'offices' ? fingerprintOfChanges(measure.changes) : undefined
-  if (standing.is === 'proposed') {
+  const isProposed = standing.is === 'proposed'
+  if (isProposed)
     sayAdvice(context, outcomeText(standing.measure, state), `They call you for this fingerprint: ${check}`)
-  } else
+  else
     sayAdvice(
       context,
       `Decided: the node changes to its new keys${measure ? ` by height ${measure.from}` : ''}.`,
       shell`Keep it running. This shows what comes next: psephos status --home ${options.home}`,
     )
   context.end({
-    step: standing.is === 'proposed' ? 'proposed' : 'decided',
+    step: isProposed ? 'proposed' : 'decided',
     changed,
     check,
     validator: toHex(validator!),

@@ -7,7 +7,7 @@ import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { takesBallots } from '../../../core/ledger/record/status.ts'
 import { genesisPath, homeKeyFiles, pathExists, settingsPath } from '../../../node/home/home.ts'
-import { loadKey, memoizePassphraseProvider } from '../../../node/keys/files/key-files.ts'
+import { loadKey } from '../../../node/keys/files/key-files.ts'
 import { isFailure, OfficeError, usageError } from '../../office/base/error.ts'
 import { count, table } from '../../office/base/format/text.ts'
 import { withClient } from '../../office/network/connection.ts'
@@ -110,10 +110,7 @@ async function reopenNetwork(
   if (options.pages === false && first.pages) throw contradiction('serves pages', '--no-pages')
 
   let passphrase: string | undefined
-  const ask = memoizePassphraseProvider(async () => {
-    passphrase = await context.passphrase(keysIn(directory))()
-    return passphrase
-  })
+  const ask = async (): Promise<string> => (passphrase ??= await context.passphrase(keysIn(directory))())
   for (const { path, purpose } of nodes.map(({ home }) => homeKeyFiles(home).network))
     if (passphrase === undefined) await loadKey(path, purpose, ask)
   if (passphrase === undefined && options.passphraseFile !== undefined)
@@ -218,43 +215,42 @@ async function describeNetwork(
       : 'All its keys are encrypted with the passphrase.'
 
   const subject = `A network of ${count(nodes.length, 'validator')} is in`
-  const brief = atTerminal(
-    `${subject} ${shortPath(directory)}.`,
-    keys,
-    'Start it, with a sample election:',
-    startAdvice(testnet, ['--sample', ...unlock]),
+  context.say(
+    atTerminal(
+      `${subject} ${shortPath(directory)}.`,
+      keys,
+      'Start it, with a sample election:',
+      startAdvice(testnet, ['--sample', ...unlock]),
+    ),
+    inPipe(
+      `${subject} ${directory} (network id ${toHex(networkId)}).`,
+      '',
+      table([
+        ['node', 'address'],
+        ...nodes.flatMap(({ home, address, http, websocket, pages }) =>
+          compact([
+            [home, address],
+            ['', `${http}/status`],
+            websocket !== undefined && ['', websocket],
+            pages !== undefined && ['', `${pages} (voters' page)`],
+          ]),
+        ),
+      ]),
+      '',
+      'Start all nodes:',
+      startAdvice(testnet, unlock),
+      'Or start each node in a terminal (or service) of its own:',
+      ...nodes.map(({ home }) => shell`  psephos start --home ${home} ${unlock}`),
+      ...(await sampleAdvice(testnet, unlock)),
+      'Or open a desk, connect it without an invitation, and import the two keys:',
+      shell`  psephos desk --open ${join(directory, 'desk')}`,
+      page === undefined ? `  genesis file: ${testnet.genesisPath}` : `  voting page: ${page}`,
+      `  network id: ${toHex(networkId)}`,
+      `  keys: ${testnet.administratorKey}, ${testnet.registrarKeys[0]}`,
+      '',
+      keys,
+    ),
   )
-
-  const full = inPipe(
-    `${subject} ${directory} (network id ${toHex(networkId)}).`,
-    '',
-    table([
-      ['node', 'address'],
-      ...nodes.flatMap(({ home, address, http, websocket, pages }) =>
-        compact([
-          [home, address],
-          ['', `${http}/status`],
-          websocket !== undefined && ['', websocket],
-          pages !== undefined && ['', `${pages} (voters' page)`],
-        ]),
-      ),
-    ]),
-    '',
-    'Start all nodes:',
-    startAdvice(testnet, unlock),
-    'Or start each node in a terminal (or service) of its own:',
-    ...nodes.map(({ home }) => shell`  psephos start --home ${home} ${unlock}`),
-    ...(await sampleAdvice(testnet, unlock)),
-    'Or open a desk, connect it without an invitation, and import the two keys:',
-    shell`  psephos desk --open ${join(directory, 'desk')}`,
-    page === undefined ? `  genesis file: ${testnet.genesisPath}` : `  voting page: ${page}`,
-    `  network id: ${toHex(networkId)}`,
-    `  keys: ${testnet.administratorKey}, ${testnet.registrarKeys[0]}`,
-    '',
-    keys,
-  )
-
-  context.say(brief, full)
   context.end(fieldsOf(testnet))
 }
 

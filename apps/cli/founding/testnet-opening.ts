@@ -6,7 +6,6 @@
  */
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
-import type { Client } from '../../../client/connection/client.ts'
 import { unlessUnknown } from '../../../client/error.ts'
 import { type Member, memberOf } from '../../../client/group/member.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/limits.ts'
@@ -40,13 +39,15 @@ export function openSample(
   context: CommandContext,
 ): Promise<Member> {
   const network = { home: join(directory, 'node-1'), timeout: SAMPLE_STEP_S }
-  const asRegistrar = { ...network, key: registrarKeys[0] ?? '' }
+  const asRegistrar = { ...network, key: registrarKeys[0]! }
   const letters = join(directory, 'letters')
   const roll = join(letters, 'roll.json')
   const quiet = (): CommandContext => quietContext(context, passphrase)
 
   return withNetwork(network, quiet(), async (connection) => {
     const { client } = connection
+    const waitUntil = async (isDone: (state: WithStatus) => boolean): Promise<Member> =>
+      memberOf(await client.waitFor(SAMPLE_ID, isDone, SAMPLE_STEP_S * 1000))
     // A node can prove no answer before its first block.
     for (const node of nodes) await reachHeight({ context, connection }, node, 1)
 
@@ -65,7 +66,7 @@ export function openSample(
       await runPublish(SAMPLE_ID, roll, asRegistrar, quiet())
 
     context.progress('the trustees are making its key')
-    const ready = await waitUntil(client, (state) => !isDraft(state))
+    const ready = await waitUntil((state) => !isDraft(state))
     if (isUpcoming(ready) && ready.awaitsOpening)
       await withOffice('registrar', asRegistrar, quiet(), (session) => {
         const requests = planRequests(
@@ -75,7 +76,7 @@ export function openSample(
         )
         return confirmAndSign(session, changePlan(requests), quiet())
       })
-    const opened = await waitUntil(client, (state) => !isUpcoming(state))
+    const opened = await waitUntil((state) => !isUpcoming(state))
     if (!takesBallots(opened)) return opened
 
     context.progress('Ben and Cy are voting')
@@ -95,10 +96,6 @@ const planByHand: typeof planPublication = (json, around) => {
   const closing = { earliest: around.now, latest: closesAt, reopenMs: 0, leastVoters: MIN_EARLY_VOTERS }
   const times = { opensAt: '+1d', closesAt: `+${SAMPLE_DAYS}d` }
   return planPublication({ ...fields, ...times }, { ...around, provisions: { opensByHand: true, closing } })
-}
-
-async function waitUntil(client: Client, isDone: (state: WithStatus) => boolean): Promise<Member> {
-  return memberOf(await client.waitFor(SAMPLE_ID, isDone, SAMPLE_STEP_S * 1000))
 }
 
 /** Returns the context of a command that prints nothing, and runs as with `--yes`. */

@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import type { Member } from '../../../client/group/member.ts'
 import { letterLink } from '../../../client/voting/letter-link.ts'
 import { shell } from '../../../core/base/shell.ts'
+import { jsonFileText } from '../../../core/base/text.ts'
 import { isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { pathExists } from '../../../node/home/home.ts'
 import { usageError } from '../../office/base/error.ts'
@@ -30,7 +31,7 @@ const QUESTION = {
   majority: 'more than 1/2 of valid votes',
 }
 
-function sampleDraft({ nodes }: Testnet): string {
+function sampleFiles({ directory, nodes }: Testnet): readonly (readonly [path: string, text: string])[] {
   // The key ceremony takes longer with more trustees, who all share this machine.
   const opensInS = Math.max(30, Math.ceil(nodes.length ** 2 / 2))
   const draft = {
@@ -45,13 +46,9 @@ function sampleDraft({ nodes }: Testnet): string {
     paper: false,
     leastBallots: 3,
   }
-  return `${JSON.stringify(draft, undefined, 2)}\n`
-}
-
-function sampleFiles(testnet: Testnet): readonly (readonly [path: string, text: string])[] {
   return [
-    [join(testnet.directory, 'election.json'), sampleDraft(testnet)],
-    [join(testnet.directory, 'voters.csv'), VOTERS],
+    [join(directory, 'election.json'), jsonFileText(draft)],
+    [join(directory, 'voters.csv'), VOTERS],
   ]
 }
 

@@ -6,9 +6,8 @@
 import { basename, join, resolve } from 'node:path'
 import { TESTNET_NOTICE_BLOCKS } from '../../../client/governance/intent.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
-import { compact, countFrom } from '../../../core/base/lists.ts'
+import { countFrom } from '../../../core/base/lists.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
-import { NEWEST_VERSION } from '../../../core/ledger/protocol-version.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import type { Card, OfficeCard } from '../../../node/home/card.ts'
 import { genesisPath, pathExists, readHome } from '../../../node/home/home.ts'
@@ -121,23 +120,29 @@ export async function createTestnet(
   const sites = options.pages
     ? ports.splice(-options.validators).map((port) => siteAt(`127.0.0.1:${port}`))
     : []
-  const created: { readonly node: TestnetNode; readonly card: Card }[] = []
+  const nodes: TestnetNode[] = []
+  const cards: Card[] = []
   for (let i = 0; i < options.validators; i++) {
-    const nodePorts = ports.filter((_, index) => index % options.validators === i)
+    const name = `node-${i + 1}`
+    const home = join(directory, name)
+    // The first port is for TCP, and the last for HTTP. If there are three, the middle one is for WebSockets.
+    const own = ports.filter((_, index) => index % options.validators === i)
+    const httpListen = `127.0.0.1:${own.pop()}`
+    const listen = own.map((port, k) => `/ip4/127.0.0.1/tcp/${port}${k === 0 ? '' : '/ws'}`)
     // The pages ask the other nodes, too.
     const pages = sites[i] && { pages: { listen: new URL(sites[i]!).host, hosts: sites.toSpliced(i, 1) } }
-    const settings = { logLevel, ...pages }
-    created.push(await createNode(join(directory, `node-${i + 1}`), nodePorts, settings, protection))
+    const settings = { name, listen, peers: [], verifierThreads: 1, httpListen, logLevel, ...pages }
+    const card = await createFounderHome(home, { settings, addresses: listen, now: Date.now() }, protection)
+    nodes.push(nodeOf(home, settings, card.addresses))
+    cards.push(card)
   }
-  const nodes = created.map(({ node }) => node)
-  const cards = created.map(({ card }) => card)
 
   const createKey = async (office: OfficeCard['office'], name: string): Promise<unknown> =>
     cards.push(await createOfficeKey(join(directory, `${name}.key`), { office, name }, protection))
   await createKey('administrator', 'administrator')
   for (let i = 1; i <= options.registrars; i++) await createKey('registrar', `registrar-${i}`)
 
-  const { protocol = NEWEST_VERSION } = options
+  const { protocol } = options
   const parameters = { ...DEFAULT_PARAMETERS, noticeBlocks: TESTNET_NOTICE_BLOCKS }
   const genesis = orFail(foundNetwork(options.name, cards, Date.now(), { parameters, protocol }))
   const file = genesisFile(genesis)
@@ -145,28 +150,6 @@ export async function createTestnet(
   for (const { home } of nodes) await joinNetwork(home, file)
 
   return testnetOf(directory, genesis, networkIdOf(file), nodes)
-}
-
-/**
- * Creates the home of a node. The first of `ports` is for TCP, and the last for HTTP. If there are three
- * ports, the middle one is for WebSockets.
- */
-async function createNode(
-  home: string,
-  ports: readonly number[],
-  more: Pick<NodeSettings, 'logLevel' | 'pages'>,
-  protection: KeyProtection | undefined,
-): Promise<{ readonly node: TestnetNode; readonly card: Card }> {
-  const name = basename(home)
-  const [port, webPort] = ports.slice(0, -1)
-  const httpListen = `127.0.0.1:${ports.at(-1)}`
-  const listen = compact([
-    `/ip4/127.0.0.1/tcp/${port}`,
-    webPort !== undefined && `/ip4/127.0.0.1/tcp/${webPort}/ws`,
-  ])
-  const settings = { name, listen, peers: [], verifierThreads: 1, httpListen, ...more }
-  const card = await createFounderHome(home, { settings, addresses: listen, now: Date.now() }, protection)
-  return { node: nodeOf(home, settings, card.addresses), card }
 }
 
 function nodeOf(

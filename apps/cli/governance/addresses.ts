@@ -5,17 +5,17 @@
  */
 
 import { equalBytes } from '../../../core/base/bytes.ts'
-import { collect } from '../../../core/base/lists.ts'
+import { collect, includesAny } from '../../../core/base/lists.ts'
 import type { Measure } from '../../../core/ledger/state/measure.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import { multiaddrToPageUrl } from '../../../network/page-addresses.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/peers/addresses.ts'
 import { OfficeError } from '../../office/base/error.ts'
+import { changesIn } from './decisions.ts'
 
 /** Returns one line for each address in a measure. */
 export function addressLines(measure: Measure): readonly string[] {
-  if (measure.kind !== 'offices') return []
-  return collect(measure.changes, ({ joining }) =>
+  return collect(changesIn({ measure }), ({ joining }) =>
     joining?.addresses.map((address) => `address of ${joining.name}: ${address}`),
   )
 }
@@ -33,8 +33,9 @@ export function findUnusableAddress(addresses: readonly string[]): string | unde
  * an existing validator, unless the new member replaces that validator.
  */
 export function requireUsableAddresses(measure: Measure, { validators }: Pick<Genesis, 'validators'>): void {
-  if (measure.kind !== 'offices') return
-  for (const { joining, leaving } of measure.changes) {
+  const peersOf = (addresses: readonly string[]): readonly string[] =>
+    selectDialableAddressesOfOnePeer(addresses).map(requirePeerIdInAddress)
+  for (const { joining, leaving } of changesIn({ measure })) {
     if (joining === undefined) continue
 
     const unusable = findUnusableAddress(joining.addresses)
@@ -45,14 +46,11 @@ export function requireUsableAddresses(measure: Measure, { validators }: Pick<Ge
           'each address needs a host, a TCP port and the same valid peer id; ask for a new card',
       )
 
-    const peers = selectDialableAddressesOfOnePeer(joining.addresses).map(requirePeerIdInAddress)
-    const owner = validators
-      .filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
-      .find(({ addresses }) =>
-        selectDialableAddressesOfOnePeer(addresses).some((address) =>
-          peers.includes(requirePeerIdInAddress(address)),
-        ),
-      )
+    const owner = validators.find(
+      ({ publicKey, addresses }) =>
+        !(leaving && equalBytes(publicKey, leaving)) &&
+        includesAny(peersOf(joining.addresses), peersOf(addresses)),
+    )
     if (owner !== undefined)
       throw new OfficeError(
         'measure-invalid',

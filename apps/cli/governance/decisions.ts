@@ -123,7 +123,7 @@ function listConvicted(state: GovernanceState) {
 type Decided = ReturnType<typeof decidedView>
 
 function decidedView({ measure, decided, isAccepted }: Amendment, state: GovernanceState) {
-  const changes = isAccepted || measure.kind !== 'offices' ? [] : measure.changes
+  const changes = isAccepted ? [] : changesIn({ measure })
   // A new validator must accept its seat before a deadline; otherwise the decision lapses.
   const joining = changes.find(({ office }) => office === 'validator')?.joining
   const awaits = joining && { name: joining.name, until: measure.from - SETTLED_AHEAD }
@@ -131,13 +131,12 @@ function decidedView({ measure, decided, isAccepted }: Amendment, state: Governa
 }
 
 function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceState) {
-  const { read, genesis, convictions } = state
-  const { keys } = read
-  const isConvicted = (key: Uint8Array): boolean =>
-    convictions.some(({ validator }) => equalBytes(validator, key))
+  const { read, genesis } = state
   const named = (hasApproved: boolean): readonly string[] =>
-    keys.flatMap((key, i) =>
-      approvals.includes(i) === hasApproved && !isConvicted(key) ? nameOf(genesis, 'validator', key) : [],
+    read.keys.flatMap((key, i) =>
+      approvals.includes(i) === hasApproved && !isConvicted(state, key)
+        ? nameOf(genesis, 'validator', key)
+        : [],
     )
 
   return {
@@ -156,23 +155,18 @@ function measureView(measure: Measure, state: GovernanceState) {
     from: measure.from,
     isLatest: canTakeEffectEarly(measure) || undefined,
     changes:
-      measure.kind === 'offices' ? measure.changes.map((change) => changeView(change, state)) : undefined,
-  }
-}
-
-function changeView(
-  { office, leaving, joining, isRotation }: OfficeChange,
-  { genesis }: GovernanceState,
-): object {
-  return {
-    office,
-    isRotation,
-    leaving: leaving && { name: nameOf(genesis, office, leaving), publicKey: toHex(leaving) },
-    joining: joining && {
-      name: joining.name,
-      publicKey: toHex(joining.publicKey),
-      addresses: joining.addresses.length > 0 ? joining.addresses : undefined,
-    },
+      measure.kind === 'offices'
+        ? measure.changes.map(({ office, leaving, joining, isRotation }) => ({
+            office,
+            isRotation,
+            leaving: leaving && { name: nameOf(state.genesis, office, leaving), publicKey: toHex(leaving) },
+            joining: joining && {
+              name: joining.name,
+              publicKey: toHex(joining.publicKey),
+              addresses: joining.addresses.length > 0 ? joining.addresses : undefined,
+            },
+          }))
+        : undefined,
   }
 }
 
@@ -182,7 +176,13 @@ export function measureText(measure: Measure, state: GovernanceState): string {
     case 'upgrade':
       return `protocol version ${measure.version}`
     case 'offices':
-      return officesText(measure.changes, state)
+      // Name each party only once, even if it joins or leaves several offices.
+      return [...groupBy(measure.changes, (change) => whoText(change, state))]
+        .map(
+          ([who, changes]) =>
+            `${who} as ${listText(changes.map(({ office }) => office))}${reasonText(changes, state)}`,
+        )
+        .join('; ')
     case 'parameters':
       return Object.entries(measure.values)
         .map(([name, value]) => `${name} ${value}`)
@@ -201,19 +201,6 @@ export function measureText(measure: Measure, state: GovernanceState): string {
     default:
       return unreachable(measure)
   }
-}
-
-/**
- * Describes who joins or leaves which office (validator, trustee and so on). Names each party only once, even
- * if it joins or leaves several offices.
- */
-function officesText(changes: readonly OfficeChange[], state: GovernanceState): string {
-  return [...groupBy(changes, (change) => whoText(change, state))]
-    .map(
-      ([who, ownChanges]) =>
-        `${who} as ${listText(ownChanges.map(({ office }) => office))}${reasonText(ownChanges, state)}`,
-    )
-    .join('; ')
 }
 
 function whoText({ office, leaving, joining }: OfficeChange, { genesis }: GovernanceState): string {
@@ -253,8 +240,17 @@ export function outcomeText(
 ): string {
   const { governance, amendments } = state.read
   const motion = governance.motions.find((open) => isSame(open.measure, measure))
-  if (motion !== undefined)
-    return `${waitingText(motion, state)}\n  ${approval ?? shell`psephos governance approve ${toHex(motion.id)} --home DIR`}`
+  if (motion !== undefined) {
+    const { measure: what, from, until, approved } = motionView(motion, state)
+    const missing = quorum(state.read.keys.length) - approved.length
+    const validatorsHave = missing === 1 ? 'One more validator has' : `${missing} more validators have`
+    return joinLines(
+      `Proposed: ${what}, ${whenText(motion.measure, state)}.`,
+      measure.kind === 'upgrade' && switchText(from, state),
+      `${validatorsHave} to approve it, ${deadlineText(until, state)}:`,
+      `  ${approval ?? shell`psephos governance approve ${toHex(motion.id)} --home DIR`}`,
+    )
+  }
 
   if (measure.kind === 'addresses')
     return (
@@ -284,15 +280,9 @@ function switchText(from: number, { genesis }: GovernanceState): string {
   return `That is about ${localTime(time)}, or earlier if the network is busy.`
 }
 
-function waitingText(motion: OpenMotion, state: GovernanceState): string {
-  const { measure, from, until, approved } = motionView(motion, state)
-  const missing = quorum(state.read.keys.length) - approved.length
-  const validatorsHave = missing === 1 ? 'One more validator has' : `${missing} more validators have`
-  return joinLines(
-    `Proposed: ${measure}, ${heightText(motion.measure)}, ${inTime(from, state)}.`,
-    motion.measure.kind === 'upgrade' && switchText(from, state),
-    `${validatorsHave} to approve it, ${deadlineText(until, state)}:`,
-  )
+/** Names the height of a measure, and says when it comes. */
+function whenText(measure: Measure, state: GovernanceState): string {
+  return `${heightText(measure)}, ${inTime(measure.from, state)}`
 }
 
 /** Names the last height for an act, and says when it comes. */
@@ -326,41 +316,34 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
       'Decided, and not in force yet:',
       listComing(state).map((amendment) => indent(comingText(amendment, state))),
     ),
-    ...listConvicted(state).map((conviction) => convictedText(conviction, home)),
+    ...listConvicted(state).map(({ name, contradictedAt, evidence, convictedAt }) =>
+      [
+        `${name} contradicted itself at height ${contradictedAt}: ` +
+          'it signed two conflicting statements, which an honest validator never does. The evidence is',
+        `transaction ${evidence} in block ${convictedAt}.`,
+        'Somebody else may have its key. It can no longer propose or approve decisions, ' +
+          'but it still votes on blocks until the others decide that it leaves:',
+        shell`  psephos governance propose leave --home ${home} ${lastArgument(name)}`,
+      ].join('\n'),
+    ),
     motions.length === 0 ? 'Nothing waits for approvals.' : 'Proposed, and waiting for approvals:',
     ...motions.map((openMotion) => indent(motionText(openMotion, state, home))),
   ].join('\n\n')
 }
 
 function comingText(amendment: Amendment, state: GovernanceState): string {
-  const { measure, from, decidedAt, awaits } = decidedView(amendment, state)
-  const when = `${heightText(amendment.measure)}, ${inTime(from, state)}`
-  const what = `${measure}, ${when}; decided at height ${decidedAt}`
+  const { measure, decidedAt, awaits } = decidedView(amendment, state)
+  const what = `${measure}, ${whenText(amendment.measure, state)}; decided at height ${decidedAt}`
   return awaits === undefined ? what : `${what}\n${indent(awaitsText(awaits, state))}`
-}
-
-function convictedText(
-  { name, contradictedAt, evidence, convictedAt }: ReturnType<typeof listConvicted>[number],
-  home: string,
-): string {
-  return [
-    `${name} contradicted itself at height ${contradictedAt}: ` +
-      'it signed two conflicting statements, which an honest validator never does. The evidence is',
-    `transaction ${evidence} in block ${convictedAt}.`,
-    'Somebody else may have its key. It can no longer propose or approve decisions, ' +
-      'but it still votes on blocks until the others decide that it leaves:',
-    shell`  psephos governance propose leave --home ${home} ${lastArgument(name)}`,
-  ].join('\n')
 }
 
 /** Describes everything that a validator agrees to when it approves the motion. */
 export function proposalLines(motion: OpenMotion, state: GovernanceState): readonly string[] {
   const { measure } = motion
-  const keys = changesIn(motion).flatMap(({ office, joining }) =>
-    joining ? `key of ${joining.name} as ${office}: ${toHex(joining.publicKey)}` : [],
-  )
   const details = [
-    ...keys,
+    ...changesIn(motion).flatMap(({ office, joining }) =>
+      joining ? `key of ${joining.name} as ${office}: ${toHex(joining.publicKey)}` : [],
+    ),
     ...addressLines(measure),
     ...overtakenLines(measure, state),
     ...noticeLines(measure, state),
@@ -407,4 +390,9 @@ function motionText(motion: OpenMotion, state: GovernanceState, home: string): s
     `  ${deadlineText(until, state)}:`,
     shell`  psephos governance approve ${id} --home ${home}`,
   ].join('\n')
+}
+
+/** Whether a validator has signed conflicting messages. */
+export function isConvicted({ convictions }: GovernanceState, key: Uint8Array): boolean {
+  return convictions.some(({ validator }) => equalBytes(validator, key))
 }

@@ -36,10 +36,8 @@ const UNCHECKED =
   'Only psephos 0.9 checks that'
 
 /** Shows the side effects of a measure, and at a terminal asks whether to go on. */
-export async function confirmEffects(
-  { connection, state, options, context }: ValidatorSession,
-  measure: Measure,
-): Promise<void> {
+export async function confirmEffects(session: ValidatorSession, measure: Measure): Promise<void> {
+  const { connection, state, context } = session
   if (measure.kind === 'removeFile') {
     // It cannot be undone, so a script needs `--yes`.
     context.progress('finding all elections that have this file')
@@ -61,8 +59,8 @@ export async function confirmEffects(
     orFail(checkOfficeLead(state.network, measure, state.read.height + 1))
     if (isTooOld(versionIn(state.read))) context.warn(UNCHECKED)
     else lines.push(...overtakenLines(measure, state))
-    const preview = await previewTolerance(measure, state, options, context)
-    const facts = [...preview.lines, ...(await listNeededKeys(connection, measure, state))]
+    const preview = await previewTolerance(measure, session)
+    const facts = [...preview.lines, ...(await listNeededKeys(measure, session))]
     if (facts.length > 0) context.show(...facts)
     if (preview.mayHalt) {
       context.warn(`the network may stop at height ${measure.from}, and then it cannot undo this change`)

@@ -17,26 +17,26 @@ import { pollUntil } from '../../office/network/transactions.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
-import { fetchKeyNeeds, requireNoCeremony } from '../founding/key-sets.ts'
+import { fetchKeyNeeds, requireNoCeremony, unknownValidator } from '../founding/key-sets.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { requireYes } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
+import { canPrompt } from '../setup/prompts.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import {
   blocksText,
   changesIn,
-  type GovernanceState,
   governanceJson,
   governanceText,
   outcomeText,
+  proposalLines,
   readGovernanceState,
 } from './decisions.ts'
 import { confirmEffects, type DecideOptions, type ValidatorSession } from './effects.ts'
 import { requireCallForNewKeys } from './new-keys.ts'
 import { findLeader, pursue, type Wish } from './pursue.ts'
 import { confirmUpgrade } from './releases.ts'
-import { requireMeant } from './short-id.ts'
 
 export async function runGovernanceList(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async (connection) => {
@@ -84,13 +84,25 @@ export async function runGovernanceApprove(
 
     const { measure } = namedMotion
     requireUsableAddresses(measure, state.decided)
-    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, namedMotion, connection.client, state, context)
+    const now = { ...session, state }
+    if (id.length < SAFE_ID_DIGITS) await requireMeant(id, namedMotion, now)
     else for (const line of addressLines(measure)) context.show(line)
     await requireCallForNewKeys(measure, state.genesis.next, options.check, context)
-    const now = { ...session, state }
+
     await requireHarmlessNewKeys(now, measure)
     await confirmEffects(now, measure)
-    await confirmDelay(measure, state, context)
+    const { from } = measure
+    const { height, next } = state.genesis
+    if (measure.kind !== 'upgrade' && from > defaultHeight(height, next)) {
+      const delay = blocksText(from - height, state)
+      context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
+      await requireYes(
+        context,
+        ['Nothing changes until then, and the network does not rest.'],
+        'Sign it with this delay?',
+        'nothing was signed. Propose the same with an earlier height',
+      )
+    }
     await sendMotion(now, { measure, timing: 'open' })
   })
 }
@@ -108,30 +120,6 @@ async function requireHarmlessNewKeys(session: ValidatorSession, measure: Measur
 }
 
 /**
- * Warns if a measure takes effect later than the default height. At a terminal, also asks the operator
- * whether to continue. Protocol upgrades skip this check.
- */
-async function confirmDelay(
-  measure: Measure,
-  state: GovernanceState,
-  context: CommandContext,
-): Promise<void> {
-  const { from } = measure
-  const { height, next } = state.genesis
-  if (measure.kind === 'upgrade' || from <= defaultHeight(height, next)) return
-
-  const delay = blocksText(from - height, state)
-  context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
-  const what = 'Nothing changes until then, and the network does not rest.'
-  await requireYes(
-    context,
-    [what],
-    'Sign it with this delay?',
-    'nothing was signed. Propose the same with an earlier height',
-  )
-}
-
-/**
  * Runs `use` with the validator key from the directory in `--home`. Fails if the key does not belong to a
  * certified validator of the network.
  */
@@ -144,10 +132,7 @@ export async function withValidator(
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
 
   const opened = await withHomePassphrase({ ...options, home }, context, (ask) => loadHomeWithKeys(home, ask))
-  const stranger = new OfficeError(
-    'unknown-validator',
-    `${home} is not the home of a validator of this network`,
-  )
+  const stranger = unknownValidator(home)
   const ownKeys = listKeySets(opened.keys).flatMap(({ validator: privateKey }) =>
     privateKey ? { publicKey: publicKeyOf(privateKey), privateKey } : [],
   )
@@ -171,4 +156,36 @@ export async function sendMotion(
   const { measure, decided, motion, state } = await pursue(connection, validator, seen, wish, options)
   sayAdvice(context, outcomeText(measure, state, options.approval, options.home))
   context.end({ motion: motion ? toHex(motion) : null, decided, ...governanceJson(state) })
+}
+
+/**
+ * Fails if the id prefix `digits` also matches another motion. Otherwise shows the motion and, at a terminal, asks
+ * the operator to confirm it.
+ *
+ * A cheating validator can craft a harmless motion and a harmful one whose ids have the same prefix. It lets the
+ * others read the harmless one, waits until that expires, and then proposes the harmful one. Expired motions leave
+ * the ledger's state, so this searches the blocks for them.
+ */
+async function requireMeant(
+  digits: string,
+  motion: OpenMotion,
+  { connection: { client }, state, context }: ValidatorSession,
+): Promise<void> {
+  const id = toHex(motion.id)
+  const upTo = Math.max(state.read.height, motion.height)
+  const alike = (await client.motionsLike(motion.id, upTo)).map(toHex)
+  if (alike.some((other) => other !== id && other.startsWith(digits)))
+    throw new OfficeError(
+      'unknown-motion',
+      `the chain has had another motion whose id begins with ${digits}, so a validator ` +
+        `may be cheating; read psephos governance list again, and give the whole id`,
+    )
+
+  const text = [`Motion ${id}:`, ...proposalLines(motion, state)].join('\n')
+  if (!canPrompt(context)) {
+    context.show(text)
+    context.warn('a validator can make two motions whose ids begin alike; next time, give the whole id')
+  } else if (!(await context.agrees(text, 'Is this the motion that you mean?'))) {
+    throw new OfficeError('interrupted', 'nothing was approved')
+  }
 }

@@ -1,18 +1,18 @@
 /** A thief of a validator's key can propose new keys for its node, too. So the others call before they approve. */
-import { concat, equalBytes, toHex, utf8 } from '../../../core/base/bytes.ts'
+import { concat, equalBytes, utf8 } from '../../../core/base/bytes.ts'
 import { sha256 } from '../../../core/crypto/hash.ts'
 import { encodeMeasure, type Measure, type OfficeChange } from '../../../core/ledger/state/measure.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import { oneLine } from '../../office/base/format/text.ts'
+import { formatFingerprint } from '../../office/founding/reply.ts'
 import type { CommandContext } from '../context.ts'
 import { requireDictated } from '../setup/prompts.ts'
 
 /** Returns eight groups of four digits that cover all that these changes say. */
 export function fingerprintOfChanges(changes: readonly OfficeChange[]): string {
-  const hash = sha256(
-    concat(utf8('psephos/new-keys/1'), encodeMeasure({ kind: 'offices', changes, from: 0 })),
+  return formatFingerprint(
+    sha256(concat(utf8('psephos/new-keys/1'), encodeMeasure({ kind: 'offices', changes, from: 0 }))),
   )
-  return toHex(hash.subarray(0, 16)).replace(/.{4}(?!$)/g, '$& ')
 }
 
 /** Asks for the fingerprint if a measure gives a validator's node new keys under the same peer id. */

@@ -9,7 +9,6 @@ import { listValidatorPageUrls, multiaddrToPageUrl } from '../../../network/page
 import type { Home } from '../../../node/keys/files/home-keys.ts'
 import { usageError } from '../../office/base/error.ts'
 import { withPeerId } from '../../office/founding/founder-home.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
 import { requireCurrentNetwork } from '../../office/network/require-version.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { requireReachable } from '../founding/genesis.ts'
@@ -26,8 +25,12 @@ export async function runProposeAddress(
   context: CommandContext,
 ): Promise<void> {
   await withValidator(options, context, async (session) => {
-    const { connection, validator, home } = session
-    const { read, genesis } = session.state
+    const {
+      connection,
+      validator,
+      home,
+      state: { read, genesis },
+    } = session
     const self = genesis.next.validators.find(({ publicKey }) => equalBytes(publicKey, validator.publicKey))!
     const addresses = chooseAddresses(typed, home, self)
     requireReachable(addresses, context, '')
@@ -41,8 +44,17 @@ export async function runProposeAddress(
       `The addresses of ${self.name}:`,
       ...labelled('before', self.addresses),
       ...labelled('new', addresses),
-      ...(await pageLines(self, addresses, connection)),
     ]
+    const [before] = listValidatorPageUrls([self])
+    if (before !== undefined && before !== listValidatorPageUrls([{ addresses }])[0]) {
+      const unfinished = (await connection.client.currentElections()).elections.filter(isBeforeCount)
+      preview.push(
+        `The pages leave ${before}. When the node restarts, letters and e-mails that lead there stop working,`,
+        'and so do the keys and ballots that voters have stored in their browsers.',
+        unfinished.length === 0 ? 'No election is unfinished.' : 'These elections are unfinished:',
+        ...unfinished.map(({ uuid, name }) => `  ${uuid}  ${name}`),
+      )
+    }
     await requireAgreement(preview, 'Publish these addresses?', context)
 
     // Read again, because the chain has grown while the operator read the preview.
@@ -71,21 +83,4 @@ function chooseAddresses(typed: readonly string[], home: Home, self: GenesisVali
 
 function labelled(label: string, addresses: readonly string[]): readonly string[] {
   return addresses.map((address, i) => `  ${(i === 0 ? label : '').padEnd(8)}${address}`)
-}
-
-/** Says what voters lose if the address of the pages changes. */
-async function pageLines(
-  self: GenesisValidator,
-  addresses: readonly string[],
-  { client }: NetworkConnection,
-): Promise<readonly string[]> {
-  const [before] = listValidatorPageUrls([self])
-  if (before === undefined || before === listValidatorPageUrls([{ addresses }])[0]) return []
-  const unfinished = (await client.currentElections()).elections.filter(isBeforeCount)
-  return [
-    `The pages leave ${before}. When the node restarts, letters and e-mails that lead there stop working,`,
-    'and so do the keys and ballots that voters have stored in their browsers.',
-    unfinished.length === 0 ? 'No election is unfinished.' : 'These elections are unfinished:',
-    ...unfinished.map(({ uuid, name }) => `  ${uuid}  ${name}`),
-  ]
 }

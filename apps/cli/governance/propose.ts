@@ -176,11 +176,11 @@ function requireNew(measure: Measure, { motions }: CertifiedGovernance['governan
   // removal for next year, and this error would tell the other validators to approve that motion.
   const same = motions.find(({ measure: open }) => open.from <= measure.from && isSameChange(open, measure))
   if (same === undefined) return
-  const id = toHex(same.id)
+
   throw new OfficeError(
     'motion-exists',
     `this is already proposed, ${heightText(same.measure)}; ` +
       'propose another height with --at, or approve it with ' +
-      shell`psephos governance approve ${id} --home DIR`,
+      shell`psephos governance approve ${toHex(same.id)} --home DIR`,
   )
 }

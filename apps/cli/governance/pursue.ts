@@ -17,7 +17,6 @@ import type { OpenMotion } from '../../../core/ledger/state/governance-ssz.ts'
 import { canTakeEffectEarly, type Measure } from '../../../core/ledger/state/measure.ts'
 import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
 import { atStep } from '../../../core/ledger/transactions/steps.ts'
-import type { Transaction } from '../../../core/ledger/transactions/transaction.ts'
 import { transactionId } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { isFailure, OfficeError } from '../../office/base/error.ts'
 import { POLL_INTERVAL_MS } from '../../office/base/limits.ts'
@@ -96,6 +95,9 @@ export async function pursue(
     if (next.read.height > state.read.height) state = next
     return state
   }
+  /** Returns a text that changes whenever the command must sign something else. */
+  const describeSituation = (now: GovernanceState): string =>
+    `${now.read.governance.decisions} ${findLeader(wish, seen, now)?.id ?? motionStep(now.read, now.read.height + 1)}`
   const until = performance.now() + timeout * 1000
   let motion: Uint8Array | undefined
   let proposed: Uint8Array | undefined
@@ -117,21 +119,34 @@ export async function pursue(
         `not final within ${timeout} s, but it may still become final; see psephos governance list`,
       )
 
-    const situation = describeSituation(wish, seen, state)
+    const situation = describeSituation(state)
     if (sent === situation) {
       await wait(POLL_INTERVAL_MS)
       continue
     }
 
-    const transaction = sign(connection, validator, leader ?? redate(wish, seen, state), state)
-    const needsNoApproval = wish.measure.kind === 'addresses' || quorum(state.read.keys.length) === 1
+    const { read } = state
+    const signer = { validator: validator.publicKey }
+    const unsigned = leader
+      ? ({ kind: 'approval', ...signer, motion: leader.id } as const)
+      : atStep(
+          {
+            kind: 'motion',
+            ...signer,
+            decisions: read.governance.decisions,
+            measure: redate(wish, seen, state),
+          } as const,
+          motionStep(read, read.height + 1),
+        )
+    const transaction = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
+    const needsNoApproval = wish.measure.kind === 'addresses' || quorum(read.keys.length) === 1
     if (leader === undefined) proposed = transactionId(transaction)
     if (needsNoApproval) motion ??= proposed
     try {
       await send(connection, [transaction])
       sent = situation
     } catch (error) {
-      const hasMoved = (now: GovernanceState): boolean => describeSituation(wish, seen, now) !== situation
+      const hasMoved = (now: GovernanceState): boolean => describeSituation(now) !== situation
       if (!isFailure(error) || !(hasMoved(await pollUntil(refresh, hasMoved)) || RACES.includes(error.code)))
         throw error
     }
@@ -158,12 +173,6 @@ function requireLeaderOrRoom(
   return leader
 }
 
-/** Returns a text that changes whenever the command must sign something else. */
-function describeSituation(wish: Wish, seen: GovernanceState, now: GovernanceState): string {
-  const { read } = now
-  return `${read.governance.decisions} ${findLeader(wish, seen, now)?.id ?? motionStep(read, read.height + 1)}`
-}
-
 /** Returns the measure that has fulfilled the wish since `seen`. The ledger sets some heights itself. */
 function findDecided(wish: Wish, seen: GovernanceState, now: GovernanceState): Measure | undefined {
   const { amendments, governance } = now.read
@@ -182,21 +191,4 @@ function findDecided(wish: Wish, seen: GovernanceState, now: GovernanceState): M
       decided > seen.read.height &&
       (isMoved ? isSameChange(measure, wished) : fits(measure, wish, seen, now)),
   )?.measure
-}
-
-function sign(
-  { trust }: NetworkConnection,
-  { publicKey: validator, privateKey }: SigningKey,
-  subject: OpenMotion | Measure,
-  { read }: GovernanceState,
-): Transaction {
-  const { decisions } = read.governance
-  const unsigned =
-    'id' in subject
-      ? ({ kind: 'approval', validator, motion: subject.id } as const)
-      : atStep(
-          { kind: 'motion', validator, decisions, measure: subject } as const,
-          motionStep(read, read.height + 1),
-        )
-  return signTransaction(trust.networkId, unsigned, privateKey)
 }

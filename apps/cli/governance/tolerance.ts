@@ -18,13 +18,11 @@ import {
   summariseTolerance,
 } from '../../../node/monitoring/tolerance/words.ts'
 import { oneLine } from '../../office/base/format/text.ts'
-import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { nameOf } from '../../office/network/party-names.ts'
 import { fetchMember } from '../../office/network/queries/members.ts'
-import type { CommandContext } from '../context.ts'
 import { withNode } from '../operating/ask-node.ts'
 import { fetchCheckedReport } from '../operating/report.ts'
-import type { GovernanceState } from './decisions.ts'
+import type { ValidatorSession } from './effects.ts'
 
 type Offices = Extract<Measure, { kind: 'offices' }>
 
@@ -37,17 +35,14 @@ export interface TolerancePreview {
 /** Asks the operator's node for its survey, and describes the network after a change of validators. */
 export async function previewTolerance(
   measure: Offices,
-  { network, read }: GovernanceState,
-  options: ConnectionOptions,
-  context: CommandContext,
+  { state: { network, read }, options, context }: ValidatorSession,
 ): Promise<TolerancePreview> {
   const changes = measure.changes.filter(({ office }) => office === 'validator')
   if (changes.length === 0) return { lines: [], mayHalt: false }
 
   let servers: readonly SurveyedServer[]
   try {
-    const { tolerance } = await withNode(options, context, (ask) => ask(fetchCheckedReport))
-    servers = tolerance.servers
+    servers = (await withNode(options, context, (ask) => ask(fetchCheckedReport))).tolerance.servers
   } catch (error) {
     // A validator that joins brings the vote by which the quorum may grow.
     return {
@@ -84,9 +79,8 @@ export function describeSeating(
 
 /** Names the unfinished elections that need the key of a leaving trustee. */
 export async function listNeededKeys(
-  { client }: NetworkConnection,
   measure: Offices,
-  { genesis }: GovernanceState,
+  { connection: { client }, state: { genesis } }: ValidatorSession,
 ): Promise<readonly string[]> {
   const leaving = measure.changes.flatMap((change) => (change.office === 'trustee' && change.leaving) || [])
   if (leaving.length === 0) return []
@@ -95,11 +89,12 @@ export async function listNeededKeys(
   for (const summary of (await client.currentElections(1)).elections) {
     if (hasEnded(summary)) continue
     const { uuid, title, trustees } = await fetchMember(client, summary.uuid)
-    for (const key of leaving.filter((key) => trustees.some(({ publicKey }) => equalBytes(publicKey, key))))
-      lines.push(
-        `The election "${oneLine(title)}" (${uuid}) needs the key of ` +
-          `${nameOf(genesis, 'trustee', key)}. That node must keep running until the count.`,
-      )
+    for (const key of leaving)
+      if (trustees.some(({ publicKey }) => equalBytes(publicKey, key)))
+        lines.push(
+          `The election "${oneLine(title)}" (${uuid}) needs the key of ` +
+            `${nameOf(genesis, 'trustee', key)}. That node must keep running until the count.`,
+        )
   }
   return lines
 }

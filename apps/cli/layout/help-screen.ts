@@ -4,7 +4,7 @@
  */
 
 import { Help, type Option } from 'commander'
-import { intersect, sortBy, unique, without } from '../../../core/base/lists.ts'
+import { collect, intersect, sortBy, unique, without } from '../../../core/base/lists.ts'
 import { COLUMNS_USUAL } from '../../../node/system/terminal/text.ts'
 import { fill, wordsIn } from '../../../node/system/terminal/wrap.ts'
 import { type Command, fullName } from '../command.ts'
@@ -45,7 +45,7 @@ export function helpScreen(command: Command, columns: number): string {
   const width = Math.min(columns, COLUMNS_USUAL)
   const sentence = command.description().replace(/^./, (first) => first.toUpperCase())
   const head = [...fill(wordsIn(sentence.replace(/(?<![.?])$/, '.')), width, 0), '']
-  if (command.parent === null) return textOf([...head, ...listGroups(command, width)])
+  if (command.parent === null) return [...head, ...listGroups(command, width), ''].join('\n')
 
   const examples = firstExamples(command).flatMap((example) => wrapCommand(example, width))
   const isGroup = command.commands.length > 0
@@ -53,11 +53,7 @@ export function helpScreen(command: Command, columns: number): string {
   const foot = ['', ...fill([isGroup ? 'Details:' : 'All options and details:', ` ${more}`], width, 2)]
   const room = LINES_MAX - head.length - examples.length - 1 - foot.length
   const body = isGroup ? listCommands(command, width, room) : listOptions(command, width, room)
-  return textOf([...head, ...examples, '', ...body, ...foot])
-}
-
-function textOf(lines: readonly string[]): string {
-  return `${lines.join('\n')}\n`
+  return [...head, ...examples, '', ...body, ...foot, ''].join('\n')
 }
 
 /** Returns the first example of a command. If the example before it names one of its files, returns both. */
@@ -136,7 +132,11 @@ function listOptions(command: Command, width: number, room: number): readonly st
   const draw = (options: readonly Option[]): readonly string[] => {
     const rows: readonly Row[] = [
       ...described.map(({ argument, term }): Row => [term, HELP.argumentDescription(argument)]),
-      ...intersect(ordered, options).map((option) => optionRow(command, option)),
+      ...intersect(ordered, options).map((option): Row => {
+        const variable =
+          option.long === '--home' && readsHomeVariable(command) ? ' (or set PSEPHOS_HOME)' : ''
+        return [optionTerm(option), HELP.optionDescription(option) + variable]
+      }),
     ]
     return [...fill(['Usage:', ...usage.map((part) => ` ${part}`)], width, 7), ...drawRows(rows, width)]
   }
@@ -151,23 +151,11 @@ function rankOptions(command: Command): readonly Option[] {
   const examples = command.exampleLines.filter((line) => isExampleOf(command, line))
   const [first = [], ...others] = examples.map((line) => line.split(' '))
   const optional = command.options.filter(({ hidden, mandatory }) => !hidden && !mandatory)
-  const plain = optional.filter(({ helpGroupHeading }) => helpGroupHeading === undefined)
-
-  const flags = [
-    ...first,
-    ...USUAL,
-    ...others.flat(),
-    ...without(
-      plain.map(({ long = '' }) => long),
-      RARE,
-    ),
-  ]
+  const plain = collect(optional, ({ long, helpGroupHeading }) =>
+    helpGroupHeading === undefined ? long : undefined,
+  )
+  const flags = [...first, ...USUAL, ...others.flat(), ...without(plain, RARE)]
   return unique(flags).flatMap((flag) => optional.filter(({ long }) => long === flag))
-}
-
-function optionRow(command: Command, option: Option): Row {
-  const hasVariable = option.long === '--home' && readsHomeVariable(command)
-  return [optionTerm(option), HELP.optionDescription(option) + (hasVariable ? ' (or set PSEPHOS_HOME)' : '')]
 }
 
 /** Writes an option's value in capitals, as examples and advice do. */

@@ -96,33 +96,29 @@ export function layOut(
     return hasColours ? colourWords(clean(span.text), span.state) : clean(span.text)
   }
 
-  return joinTexts(selectPassages('atTerminal', passages)).flatMap((passage) => {
-    if (typeof passage === 'string') return fitLines(printable(passage).split('\n'), columns)
-    if ('verbatim' in passage) return printable(passage.verbatim).split('\n')
-    if ('rows' in passage) {
-      const { rows } = passage
-      const cells = rows[0]!.map((_, i) => rows.map((row) => paint(row[i] ?? '', oneLine)))
-      return drawTable(
-        cells.map((column) => ({ cells: column, isRight: false })),
-        columns,
-      )
-    }
-    const text = passage.map((span) => paint(span, printable)).join('')
-    return fitLines(text.split('\n'), columns)
-  })
-}
-
-/** Joins neighbouring strings, because a table or a sentence can go on in the next one. */
-function joinTexts(passages: readonly Passage[]): readonly Passage[] {
+  // Join neighbouring strings, because a table or a sentence can go on in the next one.
   const joined: Passage[] = []
-  for (const passage of passages) {
+  for (const passage of selectPassages('atTerminal', passages)) {
     const isSequel = typeof passage === 'string' && typeof joined.at(-1) === 'string'
     joined.push(isSequel ? `${joined.pop()}\n${passage}` : passage)
   }
-  return joined
+
+  return joined.flatMap((passage) => {
+    if (typeof passage === 'string') return fitLines(printable(passage), columns)
+    if ('verbatim' in passage) return printable(passage.verbatim).split('\n')
+    if ('rows' in passage) {
+      const { rows } = passage
+      return drawTable(
+        rows[0]!.map((_, i) => ({ cells: rows.map((row) => paint(row[i] ?? '', oneLine)), isRight: false })),
+        columns,
+      )
+    }
+    return fitLines(passage.map((span) => paint(span, printable)).join(''), columns)
+  })
 }
 
-function fitLines(lines: readonly string[], columns: number): readonly string[] {
+function fitLines(text: string, columns: number): readonly string[] {
+  const lines = text.split('\n')
   const parts: (readonly string[])[] = []
   for (let at = 0; at < lines.length; at++) {
     const foundTable = findTable(lines, at)

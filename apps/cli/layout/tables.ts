@@ -4,7 +4,7 @@
  */
 
 import widthOf from 'fast-string-width'
-import { maxOf } from '../../../core/base/collections.ts'
+import { maxOf, sumOf } from '../../../core/base/collections.ts'
 import { tabulate } from '../../../core/base/lists.ts'
 import { wordsOf } from '../../../node/system/terminal/line-breaks.ts'
 import { blanksBefore, fill, wrapLine } from '../../../node/system/terminal/wrap.ts'
@@ -68,7 +68,13 @@ export function drawTable(table: readonly TerminalColumn[], room: number): reado
 }
 
 function drawGrid(table: readonly TerminalColumn[], room: number): readonly string[] {
-  const widths = fitWidths(table, room)
+  // Narrow the widest columns until the table fits, which it must do with the minimum widths.
+  const widths = table.map(({ cells }) => Math.min(room, widest(cells)))
+  const minima = totalOf(widths) > room ? table.map(minWidth) : []
+  while (totalOf(widths) > room) {
+    const spare = widths.map((width, i) => (width > minima[i]! ? width : 0))
+    widths[spare.indexOf(Math.max(...spare))]!--
+  }
   const [head = [], ...body] = table[0]!.cells.map((_, row) => {
     const cells = table.map(({ cells }, i) => wrapCell(cells[row]!, widths[i]!))
     return tabulate(
@@ -99,18 +105,6 @@ function drawLists(
   })
 }
 
-/** Narrows the widest columns until the table fits, which it must do with the minimum widths. */
-function fitWidths(table: readonly TerminalColumn[], room: number): readonly number[] {
-  const widths = table.map(({ cells }) => Math.min(room, widest(cells)))
-  if (totalOf(widths) <= room) return widths
-  const minima = table.map(minWidth)
-  while (totalOf(widths) > room) {
-    const spare = widths.map((width, i) => (width > minima[i]! ? width : 0))
-    widths[spare.indexOf(Math.max(...spare))]!--
-  }
-  return widths
-}
-
 function minWidth({ cells }: TerminalColumn): number {
   const words = cells.flatMap((cell) =>
     wordsOf(cell).map((word, i) =>
@@ -134,5 +128,5 @@ function widest(texts: readonly string[]): number {
 }
 
 function totalOf(widths: readonly number[]): number {
-  return widths.reduce((sum, width) => sum + GAP.length + width, -GAP.length)
+  return sumOf(widths) + GAP.length * (widths.length - 1)
 }

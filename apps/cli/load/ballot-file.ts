@@ -11,6 +11,7 @@
  */
 import { assert } from '../../../core/base/assert.ts'
 import { concat, concatAll, equalBytes, fromUtf8, utf8 } from '../../../core/base/bytes.ts'
+import { splitBytes } from '../../../core/base/collections.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../core/base/result.ts'
 import { isUuid } from '../../../core/election/setup/election.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
@@ -50,11 +51,22 @@ export async function* encodeBallotFile(
   count: number,
   batches: AsyncIterable<readonly OfferedTransaction[]> | Iterable<readonly OfferedTransaction[]>,
 ): AsyncGenerator<Uint8Array> {
+  const { networkId, uuid, electionHash } = purpose
+  assert(networkId.length === HASH_BYTES && electionHash.length === HASH_BYTES, 'ids have 32 bytes')
+  const name = utf8(uuid)
+  assert(name.length <= PREPARED_UUID_BYTES_MAX, 'a uuid is short')
+  yield concat(MAGIC, networkId, electionHash, encodeNumbers(count), Uint8Array.of(name.length), name)
+
   let written = 0
-  yield encodeHeader(purpose, count)
   for await (const batch of batches) {
     written += batch.length
-    yield concatAll(batch.map(frameBallot))
+    yield concatAll(
+      batch.flatMap(({ bytes, accelerator = new Uint8Array() }) => [
+        encodeNumbers(bytes.length, accelerator.length),
+        bytes,
+        accelerator,
+      ]),
+    )
   }
   assert(written === count, 'a file has as many ballots as its header says')
 }
@@ -63,14 +75,24 @@ export async function* encodeBallotFile(
 export function decodeBallotFile(
   bytes: Uint8Array,
 ): Result<PreparedBallots, CodedError<'ballots-malformed'>> {
-  const header = decodeHeader(bytes)
-  if (header === undefined) return malformed('it is not a file of prepared ballots')
-  const { purpose, count } = header
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+  const countAt = MAGIC.length + 2 * HASH_BYTES
+  let at = countAt + 5 + (bytes[countAt + 4] ?? 0)
+  const uuid = fromUtf8(bytes.subarray(countAt + 5, at))
+  if (
+    bytes.length < at ||
+    !equalBytes(bytes.subarray(0, MAGIC.length), MAGIC) ||
+    uuid === undefined ||
+    !isUuid(uuid)
+  )
+    return malformed('it is not a file of prepared ballots')
+
+  const [networkId, electionHash] = splitBytes(bytes.slice(MAGIC.length, countAt), HASH_BYTES)
+  const purpose = { networkId: networkId!, electionHash: electionHash!, uuid }
+  const count = view.getUint32(countAt, true)
   if (count > MAX_PREPARED_BALLOTS) return malformed(`${count} ballots, at most ${MAX_PREPARED_BALLOTS}`)
 
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
   const starts = new Float64Array(count)
-  let at = header.length
   for (let i = 0; i < count; i++) {
     const hasLengths = at + LENGTHS_BYTES <= bytes.length
     const length = hasLengths ? view.getUint32(at, true) : 0
@@ -81,8 +103,7 @@ export function decodeBallotFile(
       length > MAX_TRANSACTION_BYTES || acceleratorLength > MAX_ACCELERATOR_BYTES || end > bytes.length
     if (!hasLengths || isTooLong) return malformed(`ballot ${i + 1} of ${count} is cut off or too long`)
 
-    const ballot = bytes.subarray(middle - length, middle)
-    const problem = findProblem(ballot, purpose)
+    const problem = findProblem(bytes.subarray(middle - length, middle), purpose)
     if (problem !== undefined) return malformed(`ballot ${i + 1} of ${count}: ${problem}`)
     starts[i] = at
     at = end
@@ -126,38 +147,8 @@ function malformed(detail: string): Result<never, CodedError<'ballots-malformed'
   return refuse('ballots-malformed', detail)
 }
 
-function encodeHeader({ networkId, uuid, electionHash }: BallotTarget, count: number): Uint8Array {
-  assert(networkId.length === HASH_BYTES && electionHash.length === HASH_BYTES, 'ids have 32 bytes')
-  const name = utf8(uuid)
-  assert(name.length <= PREPARED_UUID_BYTES_MAX, 'a uuid is short')
-  const numbers = new Uint8Array(5)
-  new DataView(numbers.buffer).setUint32(0, count, true)
-  numbers[4] = name.length
-  return concat(MAGIC, networkId, electionHash, numbers, name)
-}
-
-function decodeHeader(
-  bytes: Uint8Array,
-): { readonly purpose: BallotTarget; readonly count: number; readonly length: number } | undefined {
-  const fixed = MAGIC.length + 2 * HASH_BYTES + 5
-  if (bytes.length < fixed || !equalBytes(bytes.subarray(0, MAGIC.length), MAGIC)) return undefined
-
-  const view = new DataView(bytes.buffer, bytes.byteOffset, fixed)
-  const length = fixed + view.getUint8(fixed - 1)
-  const uuid = fromUtf8(bytes.subarray(fixed, length))
-  if (bytes.length < length || uuid === undefined || !isUuid(uuid)) return undefined
-  const hash = (i: 0 | 1): Uint8Array =>
-    bytes.slice(MAGIC.length + i * HASH_BYTES, MAGIC.length + (i + 1) * HASH_BYTES)
-  return {
-    purpose: { networkId: hash(0), electionHash: hash(1), uuid },
-    count: view.getUint32(fixed - 5, true),
-    length,
-  }
-}
-
-function frameBallot({ bytes, accelerator = new Uint8Array() }: OfferedTransaction): Uint8Array {
-  const lengths = new DataView(new ArrayBuffer(LENGTHS_BYTES))
-  lengths.setUint32(0, bytes.length, true)
-  lengths.setUint32(4, accelerator.length, true)
-  return concat(new Uint8Array(lengths.buffer), bytes, accelerator)
+function encodeNumbers(...numbers: readonly number[]): Uint8Array {
+  const bytes = Buffer.alloc(4 * numbers.length)
+  for (const [i, number] of numbers.entries()) bytes.writeUInt32LE(number, 4 * i)
+  return bytes
 }

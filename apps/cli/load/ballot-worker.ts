@@ -14,8 +14,8 @@ export type CredentialBatch = readonly string[]
  */
 export type BallotBatch = readonly OfferedTransaction[]
 
+assert(parentPort !== null, 'this file is run as a thread')
 const port = parentPort
-assert(port !== null, 'this file is run as a thread')
 const makeBallot = createBallotMaker(workerData as Uint8Array)
 
 port.on('message', (credentials: CredentialBatch) =>

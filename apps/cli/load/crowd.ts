@@ -46,13 +46,6 @@ export function prepareBallot(election: AnyElection, offered: OfferedTransaction
   return { ...offered, uuid, credential, ballotId }
 }
 
-/** Returns how many files and sockets this process may open. */
-function openFilesMax(): number {
-  const { userLimits } = process.report.getReport() as { userLimits?: { open_files?: { soft: unknown } } }
-  const max = userLimits?.open_files?.soft
-  return typeof max === 'number' ? max : Number.POSITIVE_INFINITY
-}
-
 /**
  * Runs the load until all voters are done, or until `settle` seconds after the last one was due. If this process
  * cannot open more sockets, further voters begin later. Their time still counts from when they were due.
@@ -63,7 +56,9 @@ export async function runCrowd(
   onProgress: (due: number, done: number) => void,
 ): Promise<CrowdOutcome> {
   const { ballots, networkId, nodes, seconds, settle } = crowd
-  const atOnce = openFilesMax() / (nodes.length + 1)
+  const { userLimits } = process.report.getReport() as { userLimits?: { open_files?: { soft: unknown } } }
+  const openFilesMax = Number(userLimits?.open_files?.soft) || Number.POSITIVE_INFINITY
+  const atOnce = openFilesMax / (nodes.length + 1)
   const start = performance.now()
   const { schedule, from, to } = scheduleLoad(crowd, start)
   // The voters open the pages of all nodes in equal parts.
@@ -76,13 +71,17 @@ export async function runCrowd(
   const failed = new Map<string, number>()
   const times: number[] = []
   let [due, receipts, inWindow, requests, reportedAt] = [0, 0, 0, 0, start]
+  const dismiss = (device: SimulatedBrowser): void => {
+    devices.delete(device)
+    device.close()
+    requests += device.requests
+  }
   const visit = async (voter: number): Promise<void> => {
     const device = new SimulatedBrowser(crowd.deviceOf?.(voter))
     devices.add(device)
     const code = await crowd.vote(device, sites[voter % sites.length]!, ballots[voter]!)
-    if (!devices.delete(device)) return
-    device.close()
-    requests += device.requests
+    if (!devices.has(device)) return
+    dismiss(device)
     const now = performance.now()
     if (code !== 'final') return addTo(failed, code)
     receipts++
@@ -103,11 +102,7 @@ export async function runCrowd(
   const unbegun = signal.aborted ? 0 : schedule.total - due
   due += unbegun
   if (devices.size + unbegun > 0) addTo(failed, 'not-final-in-time', devices.size + unbegun)
-  for (const device of devices) {
-    requests += device.requests
-    device.close()
-  }
-  devices.clear()
+  devices.forEach(dismiss)
 
   return {
     voters: due,

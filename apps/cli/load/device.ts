@@ -75,7 +75,9 @@ export class SimulatedBrowser {
     const by = (send: (request: DeviceRequest) => void): Promise<DeviceResponse> =>
       new Promise((resolve) => send({ path: node.pathname + path, body, contentType, keepsReply, resolve }))
     const isForFiles = body === undefined || this.sendsCookies
-    const session = this.#freeSession(node, isForFiles)
+    const session = this.#open
+      .values()
+      .find((open) => open.node === node && open.isForFiles === isForFiles && open.session?.isFree())?.session
     let reply = session === undefined ? FAILED : await by((request) => session.send(request))
     // As browsers do, also try a new connection if the node has just closed an idle one.
     if (reply === FAILED && !this.isClosed)
@@ -88,13 +90,6 @@ export class SimulatedBrowser {
   close(): void {
     this.isClosed = true
     for (const { socket } of this.#open) socket.destroy()
-  }
-
-  #freeSession(node: URL, isForFiles: boolean): HttpSession | undefined {
-    for (const connection of this.#open)
-      if (connection.node === node && connection.isForFiles === isForFiles && connection.session?.isFree())
-        return connection.session
-    return undefined
   }
 
   #connect(node: URL, isForFiles: boolean, first: DeviceRequest): void {

@@ -35,10 +35,6 @@ export async function followBlocks(
   { client, clock, signal }: { readonly client: Client; readonly clock: Clock; readonly signal: AbortSignal },
   onBlock: (block: FinalisedBlock, noticedAt: number) => void,
 ): Promise<void> {
-  const quietAfter = ({ transactions }: FinalisedBlock): number =>
-    QUIET_SHARE *
-    computeBlockIntervalMs(transactions.length, { blockIntervalMs, heartbeatMs: Number.POSITIVE_INFINITY })
-
   const quiet = new Set<PeerName>()
   let peer: PeerName | undefined
   const onAsk = (asked: PeerName): void => {
@@ -63,6 +59,12 @@ export async function followBlocks(
       newsAt = noticedAt
     }
     const last = blocks.at(-1)
-    await sleep(clock, last === undefined ? lookMs : Math.max(lookMs, quietAfter(last)), signal)
+    const intervalMs = last
+      ? computeBlockIntervalMs(last.transactions.length, {
+          blockIntervalMs,
+          heartbeatMs: Number.POSITIVE_INFINITY,
+        })
+      : 0
+    await sleep(clock, Math.max(lookMs, QUIET_SHARE * intervalMs), signal)
   }
 }

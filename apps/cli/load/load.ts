@@ -11,12 +11,7 @@ import { OfficeError, ofFile } from '../../office/base/error.ts'
 import { readInput } from '../../office/base/files/read-write.ts'
 import { localTime } from '../../office/base/format/local-time.ts'
 import { pairs, table } from '../../office/base/format/text.ts'
-import {
-  type ConnectionOptions,
-  genesisPeers,
-  type NetworkConnection,
-  withClient,
-} from '../../office/network/connection.ts'
+import { type ConnectionOptions, genesisPeers, withClient } from '../../office/network/connection.ts'
 import { fetchMember } from '../../office/network/queries/members.ts'
 import { loadLibp2pNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -47,22 +42,27 @@ export async function runLoadRun(
   const { ballots, ...purpose } = await loadBallots(uuid, options)
   const { trust, peers, canDial } = await loadLibp2pNetwork(options, context)
 
-  const cast = async ({ client, transport }: NetworkConnection): Promise<LoadOutcome> => {
-    const member = await fetchMember(client, uuid)
-    const { next } = await client.genesis()
-    const { blockIntervalMs } = next.parameters
-    requirePurpose(purpose, member, trust.networkId, options)
-    const published = canDial ? genesisPeers(next).filter(canDial) : []
-    const takers = await reachTargets(transport, [...peers, ...published], context)
-    context.show(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
-    return runLoad(
-      { ...options, ballots },
-      { client, takers, height: member.height, blockIntervalMs },
-      { clock: steadyClock, signal },
-      (book, due) => context.progress(`load: ${due} due, ${book.settled()} final or refused`),
-    )
-  }
-  const outcome = await withClient(trust, peers, context, cast, { canDial })
+  const outcome = await withClient(
+    trust,
+    peers,
+    context,
+    async ({ client, transport }) => {
+      const member = await fetchMember(client, uuid)
+      const { next } = await client.genesis()
+      const { blockIntervalMs } = next.parameters
+      requirePurpose(purpose, member, trust.networkId, options)
+      const published = canDial ? genesisPeers(next).filter(canDial) : []
+      const takers = await reachTargets(transport, [...peers, ...published], context)
+      context.show(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
+      return runLoad(
+        { ...options, ballots },
+        { client, takers, height: member.height, blockIntervalMs },
+        { clock: steadyClock, signal },
+        (book, due) => context.progress(`load: ${due} due, ${book.settled()} final or refused`),
+      )
+    },
+    { canDial },
+  )
 
   if (signal.aborted)
     throw new OfficeError('interrupted', 'stopped on request; accepted ballots still become final')
@@ -95,7 +95,7 @@ export function requirePurpose(
   { ballots: path, warmUp, seconds }: LoadRunOptions,
 ): void {
   const expected = requireBallotTarget(member, networkId)
-  if (!equalBytes(purpose.networkId, expected.networkId))
+  if (!equalBytes(purpose.networkId, networkId))
     throw new OfficeError('wrong-network', `${path} is for network ${toHex(purpose.networkId)}`)
   if (!equalBytes(purpose.electionHash, expected.electionHash))
     throw new OfficeError(
@@ -128,6 +128,10 @@ function printOutcome(
 ): void {
   const busy = sumOf(shares, (share) => share.busy)
   const unanswered = sumOf(shares, (share) => share.unanswered)
+  const row = (name: string, { p50, p95, p99, max }: Percentiles): readonly (string | number)[] => [
+    name,
+    ...[p50, p95, p99, max].map((ms) => (ms === null ? '-' : Math.round(ms))),
+  ]
   context.say(
     pairs([
       ['offered', `${fates.offered} ballots, ${rate} a second`],
@@ -144,26 +148,24 @@ function printOutcome(
           'its end',
       ],
     ]),
-  )
-
-  const row = (name: string, { p50, p95, p99, max }: Percentiles): readonly (string | number)[] => [
-    name,
-    ...[p50, p95, p99, max].map((ms) => (ms === null ? '-' : Math.round(ms))),
-  ]
-  context.say(
     '',
     table([
       ['milliseconds to finality', 'p50', 'p95', 'p99', 'max'],
       row('from when it was due', window.fromDue),
       row('from handing it in', window.fromHandingIn),
     ]),
-  )
-  const columns = ['handedIn', 'taken', 'refused', 'busy', 'unanswered'] as const
-  context.say(
+
     '',
     table([
       ['peer', 'handed in', 'taken', 'refused', 'busy', 'unanswered'],
-      ...shares.map((share) => [share.peer, ...columns.map((column) => share[column])]),
+      ...shares.map((share) => [
+        share.peer,
+        share.handedIn,
+        share.taken,
+        share.refused,
+        share.busy,
+        share.unanswered,
+      ]),
     ]),
   )
 

@@ -127,7 +127,9 @@ export class PageSession {
         if (isOver) return
 
         const [outcomes, proof] = chunksOf(reply)
-        const answerCode = codeOf(reply, outcomes)
+        const decoded = outcomes && decodeOutcomes(outcomes)
+        const answerCode =
+          (decoded?.ok && decoded.value[0]?.code) || (isBusyStatus(reply.status) ? 'busy' : 'failed')
         const isOld = answerCode === 'known' && attempts === 1
         const code = isOld || proof === undefined ? answerCode : 'final'
         const end = isOld ? undefined : ENDS[code]
@@ -153,8 +155,7 @@ export class PageSession {
 
   /** Returns the nodes as the client orders them: the one that has shown the highest block comes first. */
   #inOrder(): URL[] {
-    const heightAt = (node: URL): number => this.#newest.get(node) ?? 0
-    return sortDescending(this.#site.nodes, heightAt)
+    return sortDescending(this.#site.nodes, (node) => this.#newest.get(node) ?? 0)
   }
 }
 
@@ -167,11 +168,6 @@ const ENDS: Readonly<Partial<Record<string, AttemptEnd>>> = {
   known: 'taken',
   busy: 'busy',
   failed: 'failed',
-}
-
-function codeOf({ status }: DeviceResponse, outcomes: Buffer | undefined): string {
-  const decoded = outcomes && decodeOutcomes(outcomes)
-  return (decoded?.ok && decoded.value[0]?.code) || (isBusyStatus(status) ? 'busy' : 'failed')
 }
 
 /** Returns the chunks of an answer (`network/http/frames.ts`); none if the node refused or did not answer. */

@@ -7,7 +7,6 @@ import type { Member } from '../../../client/group/member.ts'
 import { batchesOf } from '../../../core/base/collections.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { exchangeIn } from '../../../core/election/exchange/exchange.ts'
-import type { OfferedTransaction } from '../../../network/messages/transactions.ts'
 import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { runOnThreads } from '../../../node/system/threads/thread-pool.ts'
 import { OfficeError } from '../../office/base/error.ts'
@@ -40,13 +39,29 @@ export async function runLoadPrepare(
     const member = await fetchMember(client, uuid)
     return { member, purpose: requireBallotTarget(member, trust.networkId) }
   })
-  const credentials = await loadCredentials(options)
+  const read = await readBytesAs(options.credentials, CREDENTIALS_BYTES_MAX, readCredentials)
+  const total = options.count ?? Math.min(read.length, MAX_PREPARED_BALLOTS)
+  if (total > read.length)
+    throw new OfficeError(
+      'too-few-credentials',
+      `${options.credentials} has ${read.length} credentials, but ${total} ballots need one each; lower --count, or use ` +
+        'a file with more credentials',
+    )
+  const credentials = read.slice(0, total).map(({ credential }) => credential)
 
-  const total = credentials.length
   const began = performance.now()
-  const onProgress = (done: number): void => context.progress(`ballots: ${done} of ${total} made`)
-  const batches = withProgress(makeBallots(member, credentials), onProgress, signal)
-  await writeNewFileOf(out, encodeBallotFile(purpose, total, batches), 0o600)
+  async function* makeBatches(): AsyncGenerator<BallotBatch> {
+    let [done, reportedAt] = [0, began]
+    for await (const batch of makeBallots(member, credentials)) {
+      if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no file is left')
+      done += batch.length
+      yield batch
+      if (done < total && performance.now() - reportedAt < LOAD_PROGRESS_MS) continue
+      reportedAt = performance.now()
+      context.progress(`ballots: ${done} of ${total} made`)
+    }
+  }
+  await writeNewFileOf(out, encodeBallotFile(purpose, total, makeBatches()), 0o600)
   const seconds = (performance.now() - began) / 1000
 
   context.say(
@@ -77,37 +92,6 @@ export function requireBallotTarget(member: Member, networkId: Uint8Array): Ball
       `election ${uuid} is still in phase ${phase}; prepare ballots once it has its key and its roll`,
     )
   return { networkId, uuid, electionHash }
-}
-
-async function loadCredentials({ credentials: path, count }: LoadPrepareOptions): Promise<readonly string[]> {
-  const read = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
-  const available = read.length
-  const wanted = count ?? Math.min(available, MAX_PREPARED_BALLOTS)
-  if (wanted > available)
-    throw new OfficeError(
-      'too-few-credentials',
-      `${path} has ${available} credentials, but ${wanted} ballots need one each; lower --count, or use ` +
-        'a file with more credentials',
-    )
-  return read.slice(0, wanted).map(({ credential }) => credential)
-}
-
-async function* withProgress(
-  batches: AsyncIterable<readonly OfferedTransaction[]>,
-  onProgress: (done: number) => void,
-  signal: AbortSignal,
-): AsyncGenerator<readonly OfferedTransaction[]> {
-  let done = 0
-  let reportedAt = performance.now()
-  for await (const batch of batches) {
-    if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no file is left')
-    done += batch.length
-    yield batch
-    if (performance.now() - reportedAt < LOAD_PROGRESS_MS) continue
-    reportedAt = performance.now()
-    onProgress(done)
-  }
-  onProgress(done)
 }
 
 /**

@@ -67,7 +67,7 @@ export interface LoadRecorder {
    * Records a peer's answer about a ballot, and classifies the answer. After `busy`, the ballot must be
    * submitted again.
    */
-  answered(ballot: number, outcome: SubmitOutcome, at: number): PeerReception
+  answered(ballot: number, outcome: SubmitOutcome): PeerReception
   /**
    * Records that a request containing the ballot got no answer. The peer may still have accepted the ballot.
    */
@@ -84,7 +84,9 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
   assert(ballots.length >= total, 'there are as many ballots as are due')
   /** Maps a ballot's hash to its index, for the ballots that have been submitted but are not final yet. */
   const byHash = new Map<string, number>()
-  const [handedInAt, acceptedAt, finalAt] = [createTimes(total), createTimes(total), createTimes(total)]
+  const handedInAt = new Float64Array(total).fill(Number.NaN)
+  const finalAt = handedInAt.slice()
+  const isTaken = new Uint8Array(total)
   const isRefused = new Uint8Array(total)
   const isUnsure = new Uint8Array(total)
   const refused = new Map<string, number>()
@@ -99,11 +101,11 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
       handedInAt[i] = at
       byHash.set(sha256Hex(ballots.at(i)!.bytes), i)
     },
-    answered: (i, { code }, at) => {
+    answered: (i, { code }) => {
       // `known` means that the peer already has the ballot. Count it as accepted if an earlier request in
       // this load test might have delivered the ballot.
       if (code === 'accepted' || (code === 'known' && (isUnsure[i] === 1 || isFinal(i)))) {
-        if (Number.isNaN(acceptedAt[i]!)) acceptedAt[i] = at
+        isTaken[i] = 1
         return 'taken'
       }
       if (code === 'busy') return 'busy'
@@ -134,7 +136,7 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
     fates: () => {
       let [accepted, lost, untaken] = [0, 0, 0]
       for (let i = 0; i < total; i++) {
-        const isAccepted = !Number.isNaN(acceptedAt[i]!) || isFinal(i)
+        const isAccepted = isTaken[i] === 1 || isFinal(i)
         if (isAccepted) accepted++
         if (isAccepted && !isFinal(i)) lost++
         if (!isAccepted && isRefused[i] === 0) untaken++
@@ -172,10 +174,6 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
   }
 }
 
-function createTimes(count: number): Float64Array {
-  return new Float64Array(count).fill(Number.NaN)
-}
-
 /** When each ballot is due. Times are in milliseconds on the load test's clock. */
 export interface LoadSchedule {
   readonly total: number
@@ -211,6 +209,5 @@ export function computePercentiles(durations: readonly number[]): Percentiles {
  */
 export function percentile(values: readonly number[], share: number): number {
   const ascending = Float64Array.from(values).sort()
-  const index = Math.ceil(share * ascending.length) - 1
-  return ascending[clamp(index, 0, ascending.length - 1)] ?? Number.NaN
+  return ascending[clamp(Math.ceil(share * values.length) - 1, 0, values.length - 1)] ?? Number.NaN
 }

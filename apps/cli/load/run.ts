@@ -90,15 +90,14 @@ export async function runLoad(
     stop.abort()
   }
 
-  const following = followBlocks(
-    { from: height + 1, blockIntervalMs, lookMs: LOAD_POLL_MS },
-    { client, clock, signal: until },
-    book.noticed,
-  )
   try {
     const [shares] = await Promise.all([
       submitBallots({ ballots, schedule, takers, book }, { clock, signal: until }),
-      following,
+      followBlocks(
+        { from: height + 1, blockIntervalMs, lookMs: LOAD_POLL_MS },
+        { client, clock, signal: until },
+        book.noticed,
+      ),
       awaitEnd(),
     ])
     return { fates: book.fates(), window: book.window(from, to), shares, book }

@@ -46,14 +46,14 @@ export async function runLoadCrowd(
   const unanswered = new Map<string, number>()
   const onFailure = ({ href }: URL): void => addTo(unanswered, href)
   const crowd = { ...load, networkId, nodes, ballots, vote, deviceOf: () => ({ onFailure }) }
-  const outcome = await runCrowd(crowd, signal, (due, done) =>
-    context.progress(`load: ${due} voters have come, ${done} are done`),
+  const { voters, receipts, failed, receiptsPerSecond, fromDue, requestsPerVoter } = await runCrowd(
+    crowd,
+    signal,
+    (due, done) => context.progress(`load: ${due} voters have come, ${done} are done`),
   )
-  const next = shell`use --skip ${load.skip + outcome.voters} for the next run`
+  const next = shell`use --skip ${load.skip + voters} for the next run`
   if (signal.aborted)
     throw new OfficeError('interrupted', `stopped on request; accepted ballots still become final; ${next}`)
-
-  const { voters, receipts, failed, receiptsPerSecond, fromDue, requestsPerVoter } = outcome
 
   const times = Object.entries(fromDue).map(([name, ms]) => `${name} ${ms === null ? '-' : Math.round(ms)}`)
   context.say(

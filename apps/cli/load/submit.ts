@@ -77,8 +77,18 @@ export async function submitBallots(
   { ballots, schedule, takers, book }: LoadSubmitOptions,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
 ): Promise<readonly PeerSubmitCounts[]> {
-  const targets = takers.map(createTargetState)
-  const ready = new Waiting()
+  const targets = takers.map(
+    (taker): TargetState => ({
+      taker,
+      share: { peer: taker.name, handedIn: 0, taken: 0, refused: 0, busy: 0, unanswered: 0 },
+      underWay: 0,
+      restMs: LOAD_REST_MS,
+      restsUntil: 0,
+    }),
+  )
+  /** The ballots that are due. Those before `front` are taken, so that taking a batch does not move the others. */
+  const ready: number[] = []
+  let front = 0
   const resting: { readonly ballot: number; readonly until: number }[] = []
   let next = 0
   let turn = 0
@@ -102,9 +112,9 @@ export async function submitBallots(
     for (const ballot of batch) book.handedIn(ballot, clock.now())
     try {
       const outcomes = await taker.submit(batch.map((ballot) => ballots.at(ballot)!))
-      const at = clock.now()
+
       for (const [i, outcome] of outcomes.entries()) {
-        const reception = book.answered(batch[i]!, outcome, at)
+        const reception = book.answered(batch[i]!, outcome)
         share[reception]++
         if (reception === 'busy') retryLater(batch[i]!)
       }
@@ -121,6 +131,18 @@ export async function submitBallots(
       target.underWay--
     }
   }
+  const takeBatch = (): readonly number[] => {
+    const batch: number[] = []
+    for (let bytes = 0; front < ready.length && batch.length < LOAD_BATCH_BALLOTS;) {
+      const { bytes: encoded, accelerator } = ballots.at(ready[front]!)!
+      bytes += encoded.length + (accelerator?.length ?? 0)
+      if (batch.length > 0 && bytes > LOAD_BATCH_BYTES) break
+      batch.push(ready[front++]!)
+    }
+    // An empty queue therefore has the length 0.
+    if (2 * front > ready.length) front -= ready.splice(0, front).length
+    return batch
+  }
   const findFreeTarget = (): TargetState | undefined => {
     for (let i = 0; i < targets.length; i++) {
       const target = targets[(turn + i) % targets.length]!
@@ -134,12 +156,12 @@ export async function submitBallots(
   while (!signal.aborted) {
     const now = clock.now()
     // Queue the retries first, because they are older than the ballots that have just become due.
-    while (resting[0] !== undefined && resting[0].until <= now) ready.add(resting.shift()!.ballot)
-    for (const due = schedule.dueBy(now); next < due; next++) ready.add(next)
+    while (resting[0] !== undefined && resting[0].until <= now) ready.push(resting.shift()!.ballot)
+    for (const due = schedule.dueBy(now); next < due; next++) ready.push(next)
     while (ready.length > 0) {
       const target = findFreeTarget()
       if (target === undefined) break
-      void handIn(target, ready.take(ballots))
+      void handIn(target, takeBatch())
     }
     const isOver = next === schedule.total && ready.length === 0 && resting.length === 0
     if (isOver && targets.every(({ underWay }) => underWay === 0)) break
@@ -151,44 +173,6 @@ export async function submitBallots(
   return targets.map(({ share }) => ({ ...share }))
 }
 
-function createTargetState(taker: SubmitTarget): TargetState {
-  const share = { peer: taker.name, handedIn: 0, taken: 0, refused: 0, busy: 0, unanswered: 0 }
-  return { taker, share, underWay: 0, restMs: LOAD_REST_MS, restsUntil: 0 }
-}
-
-/**
- * A queue of ballots that are due. Taking ballots from its front does not copy the remaining ones each time.
- */
-class Waiting {
-  #ballots: number[] = []
-  #from = 0
-
-  get length(): number {
-    return this.#ballots.length - this.#from
-  }
-
-  add(ballot: number): void {
-    this.#ballots.push(ballot)
-  }
-
-  take(ballots: BallotList): readonly number[] {
-    const batch: number[] = []
-    for (let bytes = 0; this.length > 0 && batch.length < LOAD_BATCH_BALLOTS;) {
-      const ballot = this.#ballots[this.#from]!
-      const { bytes: encoded, accelerator } = ballots.at(ballot)!
-      bytes += encoded.length + (accelerator?.length ?? 0)
-      if (batch.length > 0 && bytes > LOAD_BATCH_BYTES) break
-      batch.push(ballot)
-      this.#from++
-    }
-    if (2 * this.#from > this.#ballots.length) {
-      this.#ballots = this.#ballots.slice(this.#from)
-      this.#from = 0
-    }
-    return batch
-  }
-}
-
 /** Connects to the addresses, and returns the peers that answer, without duplicates. */
 export async function reachTargets(
   transport: Transport,
@@ -197,13 +181,12 @@ export async function reachTargets(
 ): Promise<readonly SubmitTarget[]> {
   const names = new Set<string>()
   const failures = new Map<string, string>()
-  await mapAsync(unique(addresses), async (address) => {
-    try {
-      names.add(await transport.dial(address))
-    } catch (error) {
-      failures.set(address, reasonOf(error))
-    }
-  })
+  await mapAsync(unique(addresses), (address) =>
+    transport.dial(address).then<unknown, unknown>(
+      (name) => names.add(name),
+      (error: unknown) => failures.set(address, reasonOf(error)),
+    ),
+  )
   // A peer needs only one address that works.
   for (const [address, reason] of failures)
     if (!names.has(address.split('/p2p/').at(-1)!)) context.warn(`${address} gets no ballots: ${reason}`)

@@ -7,7 +7,6 @@ import type { TrustRoot } from '../../../client/types.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { reasonOf } from '../../../core/base/text.ts'
 import { isWebAddress } from '../../../network/http/requests.ts'
-import type { Transport } from '../../../network/types.ts'
 import { readHome } from '../../../node/home/home.ts'
 import { detectStartStopCommands } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/base/error.ts'
@@ -53,77 +52,60 @@ export async function withNode<T>(
   ) => Promise<T>,
 ): Promise<T> {
   const { trust, peers, ownPeers } = await loadLibp2pNetwork(options, context)
+  const { home } = options
   const isOwnNode = ownPeers.length > 0 && options.peer === undefined
-  if (!isOwnNode && options.home !== undefined && options.peer === undefined)
-    await requireNoNode(options.home)
-
-  const asked = isOwnNode ? ownPeers : peers
-  const isBrief = context.columns('stderr') !== undefined && !context.isJson
-  return withClient(trust, asked, context, ({ transport, client }) =>
-    use(
-      (fetch = fetchReport) =>
-        fetchFirstReport(fetch, transport, asked, isOwnNode ? options.home : undefined, isBrief),
-      trust,
-      client,
-    ),
-  )
-}
-
-/**
- * Fails if the home has listen addresses. It is called when the settings do not reveal the node's actual
- * address, for example because the port is random. Without this check, the command would show another node's
- * report as if it were this node's.
- */
-async function requireNoNode(home: string): Promise<void> {
-  const { listen } = (await readHome(home)).settings
-  if (listen.length > 0)
-    throw new OfficeError(
-      'no-peer',
-      `this command cannot find the address of the node of ${home} in its settings (listen: ` +
-        `${listen.join(', ')}); give the TCP address that the node printed when it was ready with --peer, ` +
-        'or set a fixed port in node.yaml',
-    )
-}
-
-/**
- * Returns the report of the first node that answers. `home` is set only when `addresses` belong to the node
- * in that home directory.
- */
-async function fetchFirstReport(
-  fetch: typeof fetchReport,
-  transport: Transport,
-  addresses: readonly string[],
-  home: string | undefined,
-  isBrief: boolean,
-): Promise<StatusReport> {
-  const reasons: string[] = []
-  for (const address of addresses) {
-    try {
-      if (isWebAddress(address))
-        throw new Error(`${address}: a node shows its status only at its multiaddr, which ends in /p2p/PEER`)
-      const peer = await transport.dial(address)
-      return await fetch(transport, peer)
-    } catch (error) {
-      reasons.push(reasonOf(error))
-    }
+  // The settings may not reveal the node's address, for example because its port is random. Without this check,
+  // the command would show another node's report as if it were this node's.
+  if (!isOwnNode && home !== undefined && options.peer === undefined) {
+    const { listen } = (await readHome(home)).settings
+    if (listen.length > 0)
+      throw new OfficeError(
+        'no-peer',
+        `this command cannot find the address of the node of ${home} in its settings (listen: ` +
+          `${listen.join(', ')}); give the TCP address that the node printed when it was ready with --peer, ` +
+          'or set a fixed port in node.yaml',
+      )
   }
 
+  const asked = isOwnNode ? ownPeers : peers
+  return withClient(trust, asked, context, ({ transport, client }) => {
+    const ask = async (fetch = fetchReport): Promise<StatusReport> => {
+      const reasons: string[] = []
+      for (const address of asked)
+        try {
+          if (isWebAddress(address))
+            throw new Error(
+              `${address}: a node shows its status only at its multiaddr, which ends in /p2p/PEER`,
+            )
+          return await fetch(transport, await transport.dial(address))
+        } catch (error) {
+          reasons.push(reasonOf(error))
+        }
+      throw new OfficeError('no-peer', explainSilence(reasons, isOwnNode ? home : undefined, context))
+    }
+    return use(ask, trust, client)
+  })
+}
+
+/** Says why no node has answered. `home` is set only if the command has asked the node of that home. */
+function explainSilence(
+  reasons: readonly string[],
+  home: string | undefined,
+  context: CommandContext,
+): string {
   const why = reasons.join('; ') || 'no address is known'
-  if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
+  if (home === undefined) return `no node answers: ${why}`
   const others = shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}`
   // The system refuses a connection to a stopped node at once, but accepts one for a frozen node.
   if (reasons.some((reason) => reason.includes('in time')))
-    throw new OfficeError(
-      'no-peer',
+    return (
       `the node of ${home} runs, but does not answer: ${why}. It may be overloaded or suspended. ` +
-        `Try again, and restart it if it stays silent. ${others}`,
+      `Try again, and restart it if it stays silent. ${others}`
     )
+
   const start = `To start it: ${detectStartStopCommands(home).start}`
+  const isBrief = context.columns('stderr') !== undefined && !context.isJson
   if (isBrief && reasons.every((reason) => reason.includes('the port is closed')))
-    throw new OfficeError('no-peer', `the node of ${home} is not running. ${start}`)
-  throw new OfficeError(
-    'no-peer',
-    `the node of ${home} does not answer: ${why}. ${others}; ` +
-      `the last line of the log says why it stopped. ${start}`,
-  )
+    return `the node of ${home} is not running. ${start}`
+  return `the node of ${home} does not answer: ${why}. ${others}; the last line of the log says why it stopped. ${start}`
 }

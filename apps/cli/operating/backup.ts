@@ -8,7 +8,6 @@ import { sumOf } from '../../../core/base/collections.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { megabytes } from '../../../core/base/text.ts'
 import { pathExists } from '../../../node/home/home.ts'
-import type { NodeSettings } from '../../../node/home/settings.ts'
 import type { PassphraseProvider } from '../../../node/keys/files/key-files.ts'
 import { STOP_THE_OLD } from '../../../node/offline/advice.ts'
 import { type Backup, backupHome } from '../../../node/offline/backup.ts'
@@ -42,9 +41,8 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
 
   // The nightly backup can only delete the copies that belong to its user.
   const isOwners = into !== undefined && (await canOwnerBackUp(home, into))
-  await (isOwners
-    ? asHomeOwner(home, () => makeBackup(options, context), options)
-    : makeBackup(options, context))
+  const make = (): Promise<void> => makeBackup(options, context)
+  await (isOwners ? asHomeOwner(home, make, options) : make())
 }
 
 async function makeBackup(options: BackupOptions, context: CommandContext): Promise<void> {
@@ -125,34 +123,28 @@ export async function runRestore(
   const { name, height, blockId, madeAt } = manifest
   const noChain = withoutChain ? 'without its chain' : 'before it had a chain'
   const when = context.isForPerson ? context.time(Date.parse(madeAt)) : madeAt
-  const lines = advice === undefined ? [JOINS] : [...advice.lines, '', ...advice.way]
+  const lines =
+    advice === undefined
+      ? ['It belongs to no network yet: psephos genesis join gives it the genesis file.']
+      : [...advice.lines, '', ...advice.way]
   sayAdvice(
     context,
     `${home} is the home of ${name} as it was at ${when}, ${height === 0 ? noChain : `height ${height}`}.`,
     ...(lines.includes(STOP_THE_OLD) ? lines : [STOP_THE_OLD, ...lines]),
   )
   for (const what of missingKeys) context.warn(`${what}: the card names it, but the backup never had it`)
-  for (const warning of await listMissingFiles(home, settings)) context.warn(warning)
+  for (const file of listFilesInSettings(settings)) {
+    const path = resolve(home, file)
+    const remedy =
+      file === settings.httpTokenFile
+        ? shell`make a new token with (umask 077; openssl rand -hex 16 > ${path})`
+        : 'copy it there'
+    if (!(await pathExists(path))) context.warn(`node.yaml names ${path}, which is missing here: ${remedy}`)
+  }
   if (newer)
     context.warn(`${newer} is newer. Restore that one if you can: it may have keys that this one lacks`)
   if (passphraseOption) context.warn(OLD_PASSPHRASE)
   context.end({ home, name, height, blockId, madeAt, vote, ...(advice && adviceFields(advice)) })
-}
-
-const JOINS = 'It belongs to no network yet: psephos genesis join gives it the genesis file.'
-
-/** Says which files the settings name that this machine lacks. */
-async function listMissingFiles(home: string, settings: NodeSettings): Promise<readonly string[]> {
-  const warnings: string[] = []
-  for (const file of listFilesInSettings(settings)) {
-    const path = resolve(home, file)
-    const advice =
-      file === settings.httpTokenFile
-        ? shell`make a new token with (umask 077; openssl rand -hex 16 > ${path})`
-        : 'copy it there'
-    if (!(await pathExists(path))) warnings.push(`node.yaml names ${path}, which is missing here: ${advice}`)
-  }
-  return warnings
 }
 
 function createByteReporter(context: CommandContext, what: string): (done: number, total: number) => void {

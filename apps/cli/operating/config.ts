@@ -1,5 +1,6 @@
 /** `psephos config check` and `psephos config show`: check and show a node's settings. */
 
+import { objectFrom } from '../../../core/base/collections.ts'
 import { present } from '../../../core/base/present.ts'
 import { isObject } from '../../../core/base/unknown.ts'
 import { settingsPath } from '../../../node/home/home.ts'
@@ -32,7 +33,7 @@ export async function runConfigCheck(
 ): Promise<void> {
   if ((typedFile === undefined) === (home === undefined)) throw usageError('give --home DIR, or a file')
 
-  const file = typedFile ?? settingsPath(home ?? '')
+  const file = typedFile ?? settingsPath(home!)
   const checked = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
   const faults = checked.faults.concat(home === undefined ? [] : await checkNamedFiles(home, checked))
 
@@ -71,13 +72,11 @@ async function checkNamedFiles(
   const roots = pages?.acme && (await loadAcmeRootCertificates(directory, pages.acme))
   if (roots?.ok === false) faults.push(faultAt(['pages', 'acme', 'trust'], roots.error.detail))
 
-  try {
-    await readHttpToken({ directory, settings })
-    return faults
-  } catch (error) {
+  await readHttpToken({ directory, settings }).catch((error: unknown) => {
     if (!(error instanceof NodeError)) throw error
-    return [faultAt(['httpTokenFile'], error.message), ...faults]
-  }
+    faults.unshift(faultAt(['httpTokenFile'], error.message))
+  })
+  return faults
 }
 
 /**
@@ -97,25 +96,20 @@ export async function runConfigShow(
     )
 
   const values = applyDefaultSettings(settings)
-  const shown = SETTING_NAMES.map((name) => ({
-    name,
-    value: values[name] ?? null,
-    isDefault: lineOf([name]) === undefined,
-    description: describeSetting(name),
-  }))
-
-  for (const { name, value, isDefault, description } of shown) {
-    const defaultMark = isDefault ? '  (default)' : ''
-    context.say(`${entryText(name, value)}${defaultMark}\n${indent(description)}`)
-  }
-  const byName = Object.fromEntries(shown.map(({ name, ...setting }) => [name, setting]))
-  context.end({ file, settings: byName })
+  const shown = objectFrom(SETTING_NAMES, (name) => {
+    const value = values[name] ?? null
+    const isDefault = lineOf([name]) === undefined
+    const description = describeSetting(name)
+    context.say(`${entryText(name, value)}${isDefault ? '  (default)' : ''}\n${indent(description)}`)
+    return { value, isDefault, description }
+  })
+  context.end({ file, settings: shown })
 }
 
 /** Formats a name with its value. The fields of an object get a line each. */
 function entryText(name: string, value: unknown): string {
-  if (Array.isArray(value)) return `${name}: ${value.length === 0 ? 'none' : value.join(' ')}`
-  if (!isObject(value)) return `${name}: ${value === null ? 'not set' : value}`
+  if (Array.isArray(value)) return `${name}: ${value.join(' ') || 'none'}`
+  if (!isObject(value)) return `${name}: ${value ?? 'not set'}`
   const fields = Object.entries(value).map(([field, inner]) => indent(entryText(field, inner)))
   return [`${name}:`, ...fields].join('\n')
 }

@@ -2,7 +2,7 @@
  * `psephos start --observe`: runs a full node that does not vote on blocks. It needs a genesis file and the
  * address of any node.
  */
-import { toHex } from '../../../core/base/bytes.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/genesis.ts'
 import { genesisPath, pathExists, settingsPath } from '../../../node/home/home.ts'
 import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
@@ -59,12 +59,15 @@ export async function openObserver(
         `there is no home at ${directory} yet; the first start needs --genesis FILE, ` +
           'and also --peer MULTIADDR if the genesis file has no addresses',
       )
-    await createHome(options, file)
+    ofFile(genesis!, parseGenesis(file))
+    const listen = options.listen ?? wildcardAddresses((await findFreePorts(1))[0]!).peers
+    const settings = { name: options.name ?? 'observer', listen, peers: peer, logLevel: 'info' as const }
+    await createObserverHome(directory, { genesisFile: file, settings }, systemRandom)
     context.show(`made ${directory} with a network key of its own: it has no vote`)
   }
 
   const home = await loadHomeWithKeys(directory, ask, 'network key')
-  if (file !== undefined && toHex(networkIdOf(file)) !== toHex(home.networkId))
+  if (file !== undefined && !equalBytes(networkIdOf(file), home.networkId))
     throw new NodeError(
       'wrong-network',
       `${directory} belongs to network ${toHex(home.networkId)}, but ${genesis} ` +
@@ -82,16 +85,4 @@ export async function openObserver(
   if (peers.size === 0 && home.genesis.validators.every(({ addresses }) => addresses.length === 0))
     throw new OfficeError('no-peer', 'the genesis file names no addresses: give that of any node with --peer')
   return home
-}
-
-async function createHome(options: ObserveOptions, genesisFile: Uint8Array): Promise<void> {
-  ofFile(options.genesis ?? '', parseGenesis(genesisFile))
-  const listen = options.listen ?? wildcardAddresses((await findFreePorts(1))[0]!).peers
-  const settings = {
-    name: options.name ?? 'observer',
-    listen,
-    peers: options.peer ?? [],
-    logLevel: 'info' as const,
-  }
-  await createObserverHome(options.home, { genesisFile, settings }, systemRandom)
 }

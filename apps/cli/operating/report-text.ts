@@ -4,7 +4,7 @@
  */
 
 import { proposerOf } from '../../../consensus/quorum.ts'
-import { without } from '../../../core/base/lists.ts'
+import { collect, compact, without } from '../../../core/base/lists.ts'
 import { durationText, listText } from '../../../core/base/text.ts'
 import { formatShortDuration } from '../../../node/monitoring/health/checks.ts'
 import { describeConfinement } from '../../../node/monitoring/health/confinement.ts'
@@ -33,12 +33,7 @@ export function reportText(
   webServer?: Confinement,
 ): string {
   const story = tellStory(report, tasks)
-  const peers = report.peers.map(({ id, height, addresses, ...release }) => [
-    id,
-    `${height ?? '?'}`,
-    releaseText(release),
-    addresses[0] ?? '',
-  ])
+
   return joinLines(
     `${subjectText(report)} is ${healthLine(report, story)}. ${doingText(report)}`,
     ...storyLines(story),
@@ -52,8 +47,14 @@ export function reportText(
     '',
     validatorsTable(report),
     ...detailLines(report, FOR_SCRIPTS),
-    ...tableSection(['peer', 'height', 'release', 'address'], peers),
+    ...tableSection(PEER_HEADINGS, peerRows(report)),
   )
+}
+
+export const PEER_HEADINGS: readonly string[] = ['peer', 'height', 'release', 'address']
+
+export function peerRows({ peers }: StatusReport): (readonly [string, string, string, string])[] {
+  return peers.map((peer) => [peer.id, `${peer.height ?? '?'}`, releaseText(peer), peer.addresses[0] ?? ''])
 }
 
 /** Lists the node's block, release, addresses and work. */
@@ -65,21 +66,21 @@ export function factRows(
   const addresses = report.addresses.join(' ')
   const proofs = proofsLine(report)
   const wait = waitText(report)
-  return [
+  return compact<readonly [string, string]>([
     ['height', `${report.height}, ${wording.time(report.blockTime)}`],
     ['block', report.blockId],
     ['state root', report.stateRoot],
     ['release', report.release],
     ['protocol', protocolText(report.protocol, wording)],
     wording.isForPerson ? ['proofs', `verified: ${proofs}`] : ['proofs verified', proofs],
-    ...(report.history ? [['history', historyLine(report.history)] as const] : []),
+    report.history && ['history', historyLine(report.history)],
     ['peer id', report.peerId],
     ['addresses', wording.isForPerson ? withoutPeerIds(addresses) : addresses],
-    ...(webServer ? [['web server', oneLine(describeConfinement(webServer))] as const] : []),
+    webServer && ['web server', oneLine(describeConfinement(webServer))],
     ['pool', mempoolText(report)],
-    ...(wait ? [['ballots wait', wait] as const] : []),
+    wait !== undefined && ['ballots wait', wait],
     ['elections', electionsLine(report)],
-  ]
+  ])
 }
 
 function tableSection(headings: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
@@ -88,16 +89,22 @@ function tableSection(headings: readonly string[], rows: readonly (readonly stri
 
 /** Describes rounds, failed dials, contradictions and waiting elections, each after an empty line. */
 export function detailLines(report: StatusReport, { time }: Wording): readonly string[] {
-  const [headings = [], ...rounds] = roundRows(report) ?? []
+  const [headings = [], ...rounds] = roundRows(report)
   const failures = report.validators.flatMap(({ name, dialFailures = [] }) =>
     dialFailures.map(({ address, reason }) => `No connection to ${name} at ${address}: ${reason}.`),
+  )
+  const contradictions = collect(
+    report.validators,
+    ({ name, contradiction: fault }) =>
+      fault &&
+      `${name} contradicted itself at height ${fault.height}, round ${fault.round} (two different statements of kind ${fault.kind}); on the chain since height ${fault.since}`,
   )
   const waiting = report.waitingElections.map(({ uuid, phase, waiting }) => [uuid, phase, waiting])
   const closed = report.closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, time(until)])
   return [
     ...tableSection(headings, rounds),
     ...headed('', failures),
-    ...headed('', report.validators.flatMap(contradictionLine)),
+    ...headed('', contradictions),
     ...tableSection(['election', 'phase', 'waits for its trustees'], waiting),
     ...tableSection(['closed election', 'its count waits because of', 'deadline'], closed),
   ]
@@ -122,7 +129,7 @@ export function taskLines(tasks: readonly OperatorTask[]): readonly string[] {
     const lines = tasks
       .filter((task) => task.urgency === urgency)
       .flatMap(({ text, command }) => [`  ${oneLine(text)}`, `    ${oneLine(command)}`])
-    return lines.length === 0 ? [] : [`To do ${urgency}:`, ...lines]
+    return headed(`To do ${urgency}:`, lines)
   })
 }
 
@@ -130,25 +137,20 @@ export function releaseText({ release = 'older', knownTo }: PeerRelease): string
   return knownTo === undefined ? '?' : `${release}, knows ${knownTo}`
 }
 
-function contradictionLine({ name, contradiction }: StatusReport['validators'][number]): readonly string[] {
-  if (contradiction === undefined) return []
-  const { kind, height, round, since } = contradiction
-  return [
-    `${name} contradicted itself at height ${height}, ` +
-      `round ${round} (two different statements of kind ${kind}); on the chain since height ${since}`,
-  ]
-}
-
 export function subjectText({ name, role, isTrustee }: StatusReport): string {
   return `${name} (${role}${isTrustee ? ' and trustee' : ''})`
 }
 
 /** Says where the node stands. */
-export function doingText({ now, blockTime, height, peers, clients }: StatusReport): string {
-  const age = Math.max(0, (now - blockTime) / 1000).toFixed(1)
+export function doingText(report: StatusReport): string {
+  const { height, peers, clients } = report
   const others = `${count(peers.length, 'peer')}${clients === 0 ? '' : ` and ${count(clients, 'client')}`}`
-  const block = height === 0 ? 'It has no block yet' : `Block ${height} is ${age} s old`
+  const block = height === 0 ? 'It has no block yet' : `Block ${height} is ${ageText(report)}`
   return `${block}. It is connected to ${others}.`
+}
+
+export function ageText({ now, blockTime }: StatusReport): string {
+  return `${Math.max(0, (now - blockTime) / 1000).toFixed(1)} s old`
 }
 
 export function storyLines({ title, reasons }: Story): readonly string[] {
@@ -158,34 +160,33 @@ export function storyLines({ title, reasons }: Story): readonly string[] {
 }
 
 /** Says when a validator was last heard. */
-export function agoText(agoMs: number | undefined): string {
+export function agoText({ pulseAgoMs, lastHeard }: StatusReport['validators'][number]): string {
+  const agoMs = pulseAgoMs ?? lastHeard?.agoMs
   return agoMs === undefined ? 'never' : `${(agoMs / 1000).toFixed(1)} s ago`
 }
 
 function validatorsTable({ validators }: StatusReport): string {
   return table([
     ['validator', 'last heard', 'with', 'its node stands at', 'release'],
-    ...validators.map(({ name, isSelf, state, lastHeard, pulseAgoMs, standsAt, ...release }) => {
+    ...validators.map((validator) => {
+      const { name, isSelf, state, lastHeard, pulseAgoMs, standsAt } = validator
       const vote = lastHeard && `${lastHeard.kind} of height ${lastHeard.height}, round ${lastHeard.round}`
       const mark = isSelf ? ' (this node)' : state === 'up' ? '' : ` (${PIPE_STATES[state]})`
       return [
         `${name}${mark}`,
-        isSelf && lastHeard === undefined ? '' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
+        isSelf && lastHeard === undefined ? '' : agoText(validator),
         pulseAgoMs === undefined ? (vote ?? '') : 'pulse',
         `${standsAt ?? ''}`,
-        releaseText(release),
+        releaseText(validator),
       ]
     }),
   ])
 }
 
 /** Returns the headings, and for each round its number, its proposer and the validators that voted. */
-export function roundRows({
-  consensus,
-  validators,
-}: StatusReport): readonly (readonly string[])[] | undefined {
+export function roundRows({ consensus, validators }: StatusReport): readonly (readonly string[])[] {
   const n = validators.length
-  if (consensus === undefined || consensus.rounds.length === 0 || n === 0) return undefined
+  if (consensus === undefined || consensus.rounds.length === 0 || n === 0) return []
 
   const name = (index: number): string => validators[index]?.name ?? `validator ${index}`
   const who = (voters: readonly number[]): string => {
@@ -229,12 +230,15 @@ function proofsLine({ proofsVerifiedTo, height, installedHeight }: StatusReport)
     : `up to height ${proofsVerifiedTo}${since && `,${since}`}; those of ${left} more certified blocks are being verified`
 }
 
-function historyLine(history: NonNullable<StatusReport['history']>): string {
-  const { missingBlocks, missingTo, missingElections } = history
-  const missing = [
-    ...(missingBlocks > 0 ? [`${count(missingBlocks, 'block')} up to height ${missingTo}`] : []),
-    ...(missingElections > 0 ? [`the rolls and boards of ${count(missingElections, 'ended election')}`] : []),
-  ]
+function historyLine({
+  missingBlocks,
+  missingTo,
+  missingElections,
+}: NonNullable<StatusReport['history']>): string {
+  const missing = compact([
+    missingBlocks > 0 && `${count(missingBlocks, 'block')} up to height ${missingTo}`,
+    missingElections > 0 && `the rolls and boards of ${count(missingElections, 'ended election')}`,
+  ])
   return missing.length === 0
     ? 'complete'
     : `cannot serve ${missing.join(' and ')} yet; keep older machines and backups until it is complete`

@@ -14,6 +14,8 @@ import {
   detailLines,
   doingText,
   factRows,
+  PEER_HEADINGS,
+  peerRows,
   releaseText,
   subjectText,
   taskLines,
@@ -26,11 +28,11 @@ export function reportView(
   nameOf: (peer: string) => string,
   webServer?: Confinement,
 ): readonly OutputPassage[] {
-  const peers = report.peers.map(({ id, height, addresses, ...release }) => [
+  const peers = peerRows(report).map(([id, height, release, address]) => [
     nameOf(id),
-    `${height ?? '?'}`,
-    releaseText(release),
-    withoutPeerIds(addresses[0] ?? ''),
+    height,
+    release,
+    withoutPeerIds(address),
   ])
 
   return [
@@ -39,9 +41,7 @@ export function reportView(
       ['network id', report.networkId],
       ...factRows(report, FOR_PERSON, webServer),
     ]),
-    ...(peers.length === 0
-      ? []
-      : ['', { rows: [['peer', 'height', 'release', 'address'], ...peers.sort()] }]),
+    ...(peers.length === 0 ? [] : ['', { rows: [PEER_HEADINGS, ...peers.sort()] }]),
     ...detailLines(report, FOR_PERSON),
     '',
     validatorsView(report),
@@ -68,16 +68,17 @@ export function sortByState({ validators }: StatusReport): StatusReport['validat
 }
 
 export function validatorsView(report: StatusReport): OutputPassage {
-  const rows = sortByState(report).map(
-    ({ name, isSelf, state, lastHeard, pulseAgoMs, standsAt, ...release }): readonly TextSpan[] => [
+  const rows = sortByState(report).map((validator): readonly TextSpan[] => {
+    const { name, isSelf, state, lastHeard, standsAt } = validator
+    return [
       name,
       { state: COLOURS[state], text: state.replace('-', ' ') },
-      isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
+      isSelf ? 'this node' : agoText(validator),
       isSelf || lastHeard === undefined ? '' : `${lastHeard.height}, round ${lastHeard.round}`,
       `${(isSelf ? report.height : standsAt) ?? ''}`,
-      releaseText(release),
-    ],
-  )
+      releaseText(validator),
+    ]
+  })
   return { rows: [['validator', 'state', 'last heard', 'last vote', 'height', 'release'], ...rows] }
 }
 

@@ -51,35 +51,31 @@ type Upgrade = NonNullable<StatusReport['protocol']['upgrade']>
  * JSON output unchanged.
  */
 const REPORT = z.looseObject({
-  ...fields<StatusReport>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
+  ...fields<StatusReport>(TEXT, 'name', 'release', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
   ...fields<StatusReport>(NUMBER, 'height', 'clients', 'proofsVerifiedTo'),
   now: TIME,
-  ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
-  release: TEXT,
-  isResting: FLAG,
+  ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp', 'isResting'),
   installedHeight: NUMBER.optional(),
   role: z.enum(['validator', 'observer']),
   addresses: listOf(TEXT),
   blockTime: TIME,
   peers: rowsOf({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional(), ...RELEASE }),
-  validators: listOf(
-    z.looseObject({
-      ...fields<Validator>(TEXT, 'name', 'publicKey'),
-      ...fields<Validator>(NUMBER, 'index', 'silentMs'),
-      isSelf: FLAG,
-      isSilent: FLAG,
-      ...RELEASE,
-      state: z.enum(['up', 'not-voting', 'down', 'unknown']),
-      pulseAgoMs: NUMBER.optional(),
-      standsAt: NUMBER.optional(),
-      dialFailures: rowsOf({ address: TEXT, reason: TEXT }).optional(),
-      lastHeard: partOf({
-        ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
-        kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
-      }),
-      contradiction: partOf({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }),
+  validators: rowsOf({
+    ...fields<Validator>(TEXT, 'name', 'publicKey'),
+    ...fields<Validator>(NUMBER, 'index', 'silentMs'),
+    isSelf: FLAG,
+    isSilent: FLAG,
+    ...RELEASE,
+    state: z.enum(['up', 'not-voting', 'down', 'unknown']),
+    pulseAgoMs: NUMBER.optional(),
+    standsAt: NUMBER.optional(),
+    dialFailures: rowsOf({ address: TEXT, reason: TEXT }).optional(),
+    lastHeard: partOf({
+      ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
+      kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
     }),
-  ),
+    contradiction: partOf({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }),
+  }),
   history: partOf(
     fields<NonNullable<StatusReport['history']>>(
       NUMBER,
@@ -187,7 +183,7 @@ const REPORT = z.looseObject({
  */
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
-export async function fetchReport(transport: Transport, peer: string): Promise<StatusReport> {
+export function fetchReport(transport: Transport, peer: string): Promise<StatusReport> {
   return receiveReport(transport.request(peer, 'diagnostics', new Uint8Array(0)))
 }
 

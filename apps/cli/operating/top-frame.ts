@@ -2,6 +2,7 @@
 
 import widthOf from 'fast-string-width'
 import { sumOf } from '../../../core/base/collections.ts'
+import { compact } from '../../../core/base/lists.ts'
 import type { OperatorTask } from '../../../node/monitoring/health/operator-tasks.ts'
 import { tellStory } from '../../../node/monitoring/health/story.ts'
 import { count, printable, table } from '../../office/base/format/text.ts'
@@ -10,6 +11,7 @@ import { TOP_COLUMNS } from '../limits.ts'
 import { headed } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 import {
+  ageText,
   agoText,
   electionsLine,
   healthLine,
@@ -79,12 +81,19 @@ export function pipeText(report: TopReport, trouble?: string): string {
   const story = tellStory(report, tasks)
   const head = [`${report.name} of ${report.network}: ${healthLine(report, story)}`, heightLine(report)]
   const rounds = roundRows(report)
+  const validators = sortByState(report).map((validator) => [
+    validator.name,
+    validator.isSelf ? 'this node' : agoText(validator),
+    `${validator.lastHeard?.height ?? ''}`,
+    `${validator.standsAt ?? ''}`,
+    PIPE_STATES[validator.state],
+  ])
   const sections = [
     trouble === undefined ? head : [`${trouble}; the values below are old`, ...head],
     trouble === undefined ? storyLines(story) : [],
     taskLines(tasks),
-    [...phaseLines(report), ...(rounds ? table(rounds).split('\n') : [])],
-    validatorLines(report),
+    [...phaseLines(report), ...(rounds.length > 0 ? table(rounds).split('\n') : [])],
+    table([['validator', 'last heard', 'signed', 'stands at', 'state'], ...validators]).split('\n'),
     [
       ...workloadLines(report),
       `checks: ${report.checks.map(({ name, state }) => `${name} ${state}`).join(', ')}`,
@@ -94,18 +103,18 @@ export function pipeText(report: TopReport, trouble?: string): string {
   return sections
     .flatMap((lines) => headed('', lines))
     .slice(1)
-    .flatMap((line) => wrap(printable(line), TOP_COLUMNS))
+    .flatMap((line) => wrap(printable(line)))
     .join('\n')
 }
 
-function heightLine({ height, now, blockTime, lastHeight }: StatusReport): string {
-  const age = Math.max(0, (now - blockTime) / 1000).toFixed(1)
+function heightLine(report: StatusReport): string {
+  const { height, lastHeight } = report
   const took =
     lastHeight === undefined
       ? ''
       : `; the last one took ${(lastHeight.tookMs / 1000).toFixed(2)} ` +
         `s and ${count(lastHeight.rounds, 'round')}`
-  return `height ${height}, ${age} s old${took}`
+  return `height ${height}, ${ageText(report)}${took}`
 }
 
 function phaseLines({ consensus, validators }: StatusReport): readonly string[] {
@@ -118,7 +127,7 @@ function phaseLines({ consensus, validators }: StatusReport): readonly string[] 
 
 /** Says who has voted in the newest rounds, in fewer lines than a table needs. */
 function recentRounds(report: StatusReport): readonly string[] {
-  const [[, , ...headings] = [], ...rows] = roundRows(report) ?? []
+  const [[, , ...headings] = [], ...rows] = roundRows(report)
   return rows.slice(-ROUNDS_MAX).map(([round, proposer, ...voters]) => {
     const votes = voters.flatMap((names, i) =>
       names === '' || names === '-' ? [] : [`${names} ${headings[i]}`],
@@ -127,39 +136,22 @@ function recentRounds(report: StatusReport): readonly string[] {
   })
 }
 
-function validatorLines(report: StatusReport): readonly string[] {
-  const rows = sortByState(report).map(({ name, isSelf, state, lastHeard, pulseAgoMs, standsAt }) => [
-    name,
-    isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
-    `${lastHeard?.height ?? ''}`,
-    `${standsAt ?? ''}`,
-    PIPE_STATES[state],
-  ])
-  return table([['validator', 'last heard', 'signed', 'stands at', 'state'], ...rows]).split('\n')
-}
-
 function workloadLines(report: StatusReport): readonly string[] {
   const { peers, clients } = report
   const wait = waitText(report)
-  return [
+  return compact([
     `pool: ${mempoolText(report)}; connected: ${count(peers.length, 'node')}, ${count(clients, 'client')}`,
-    ...(wait ? [`ballots wait: ${wait}`] : []),
+    wait && `ballots wait: ${wait}`,
     `elections: ${electionsLine(report)}`,
-  ]
+  ])
 }
 
 /** Wraps a line, between words if possible. A table's row is cut off instead. */
-function wrap(line: string, columns: number): readonly string[] {
+function wrap(line: string, columns = TOP_COLUMNS): readonly string[] {
   if (line.length <= columns) return [line]
   if (/\S {2}/.test(line)) return [`${line.slice(0, columns - 1)}…`]
 
-  const lines: string[] = []
-  let rest = line
-  while (rest.length > columns) {
-    const space = rest.lastIndexOf(' ', columns)
-    const end = space > 0 ? space : columns
-    lines.push(rest.slice(0, end))
-    rest = rest.slice(end).trimStart()
-  }
-  return [...lines, rest]
+  const space = line.lastIndexOf(' ', columns)
+  const end = space > 0 ? space : columns
+  return [line.slice(0, end), ...wrap(line.slice(end).trimStart())]
 }

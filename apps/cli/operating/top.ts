@@ -11,6 +11,7 @@ import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { withNode } from './ask-node.ts'
+import type { OpenScreen } from './screen.ts'
 import { loadTasks } from './status.ts'
 import { buildSections, drawFrame, pipeText, type TopReport } from './top-frame.ts'
 
@@ -21,11 +22,6 @@ export interface TopOptions extends ConnectionOptions {
 /** The keys that end `top`. In raw mode, Ctrl+C arrives as the character 0x03 instead of a signal. */
 const QUIT_KEYS: readonly string[] = ['q', 'Q', '\x03']
 
-interface Show {
-  readonly draw: (report: TopReport, trouble?: string) => void
-  readonly close: () => void
-}
-
 /**
  * Keeps refreshing the report until the user presses `q` or Ctrl+C, or a signal arrives. Fails only if the
  * node does not answer the first request.
@@ -33,62 +29,45 @@ interface Show {
 export async function runTop(options: TopOptions, context: CommandContext): Promise<void> {
   const quit = new AbortController()
   const signal = AbortSignal.any([context.signal(), quit.signal])
+  let report: TopReport
+  /** Why there is no newer report. */
+  let trouble: string | undefined
+  let screen: OpenScreen | undefined
+  const draw = (): void => {
+    if (screen) screen.draw(drawFrame(report, { ...screen.size(), hasColours: context.hasColours }, trouble))
+    else if (context.isForPerson)
+      sayAdvice(context, ...buildSections(report, trouble).flatMap((section) => [...section, '']))
+    else context.say(pipeText(report, trouble), '')
+  }
+  const onKey = (key: string): void => {
+    if (QUIT_KEYS.includes(key.charAt(0))) quit.abort()
+  }
+
   const last = await withNode(options, context, async (askReport) => {
     const ask = async (): Promise<TopReport> => {
-      const report = await askReport()
-      return { ...report, tasks: await loadTasks(report, options) }
+      const fresh = await askReport()
+      return { ...fresh, tasks: await loadTasks(fresh, options) }
     }
 
-    let report = await ask()
-    const show = options.once ? showAsText(context) : showLive(context, () => quit.abort())
-    try {
-      show.draw(report)
-      while (!options.once && (await wait(TOP_INTERVAL_MS, true, { signal }).catch(() => false))) {
-        try {
-          // The key `q` must not wait for the node's answer.
-          const next = await unlessAborted(ask(), signal)
-          if (next === undefined) break
-          report = next
-          show.draw(report)
-        } catch (error) {
-          // Keep the last report on screen, because the node may restart.
-          show.draw(report, reasonOf(error))
-        }
+    report = await ask()
+    if (!options.once && !context.isJson) screen = context.screen?.open(onKey, draw)
+    using _shown = { [Symbol.dispose]: () => screen?.close() }
+    draw()
+    while (!options.once && (await wait(TOP_INTERVAL_MS, true, { signal }).catch(() => false))) {
+      try {
+        // The key `q` must not wait for the node's answer.
+        const next = await unlessAborted(ask(), signal)
+        if (next === undefined) break
+        report = next
+        trouble = undefined
+      } catch (error) {
+        // Keep the last report on screen, because the node may restart.
+        trouble = reasonOf(error)
       }
-    } finally {
-      show.close()
+      draw()
     }
     return report
   })
 
   context.end(last)
-}
-
-function showAsText(context: CommandContext): Show {
-  const draw: Show['draw'] = (report, trouble) =>
-    context.isForPerson
-      ? sayAdvice(context, ...buildSections(report, trouble).flatMap((section) => [...section, '']))
-      : context.say(pipeText(report, trouble), '')
-  return { draw, close: () => undefined }
-}
-
-function showLive(context: CommandContext, quit: () => void): Show {
-  if (context.screen === undefined || context.isJson) return showAsText(context)
-
-  let shown: Parameters<Show['draw']> | undefined
-  const redraw = (): void => {
-    if (shown !== undefined)
-      screen.draw(drawFrame(shown[0], { ...screen.size(), hasColours: context.hasColours }, shown[1]))
-  }
-  const screen = context.screen.open((key) => {
-    if (QUIT_KEYS.some((quitKey) => key.startsWith(quitKey))) quit()
-  }, redraw)
-
-  return {
-    draw: (...args) => {
-      shown = args
-      redraw()
-    },
-    close: screen.close,
-  }
 }

@@ -1,18 +1,13 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
 import { fromHex } from '../../../core/base/bytes.ts'
-import { compact, mapAsync, unique } from '../../../core/base/lists.ts'
+import { compact, countDistinct, mapAsync, unique } from '../../../core/base/lists.ts'
 import { shorten } from '../../../node/system/terminal/wrap.ts'
 import { throttleProgress } from '../../office/base/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { count, idText, indent } from '../../office/base/format/text.ts'
 import type { Wording } from '../../office/base/format/wording.ts'
-import {
-  checkServer,
-  findContradictions,
-  type ServerReport,
-  serverAddress,
-} from '../../office/hosting/check.ts'
+import { checkServer, type ServerReport, serverAddress } from '../../office/hosting/check.ts'
 import { compareCheckpoints } from '../../office/hosting/checkpoints.ts'
 import { loadOwnRelease } from '../../office/hosting/release.ts'
 import type { CommandContext } from '../context.ts'
@@ -38,7 +33,13 @@ export async function runPagesCheck(
   )
 
   const servers = compareCheckpoints(reports)
-  const differences = findContradictions(servers)
+  // Comparing the network ids is enough, because an id is the hash of the genesis file.
+  const known = servers.filter(({ site }) => site)
+  const networks = known.map(({ address, site }) => `${address} has ${site!.network}`)
+  const differences =
+    countDistinct(known, ({ site }) => site!.network) < 2
+      ? []
+      : [`the servers are of different networks: ${networks.join('; ')}`]
   const bad = servers.filter((server) => server.unreachable !== undefined || server.differences.length > 0)
   const ok = bad.length === 0 && differences.length === 0
 
@@ -64,15 +65,12 @@ function serverText(server: ServerReport, release: string, { stress }: Wording):
   // If the server runs a different release, nearly all files differ, so do not list them.
   const isOther = differences.some(({ what }) => what === 'release')
   const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))
-  const lines = shown.flatMap(({ text, header }) =>
-    compact([
+  const lines = compact([
+    ...shown.flatMap(({ text, header }) => [
       `- ${text}`,
       header?.expected !== undefined && `    expected: ${shorten(header.expected, VALUE_LENGTH)}`,
       header?.found !== undefined && `    found:    ${shorten(header.found, VALUE_LENGTH)}`,
     ]),
-  )
-
-  const settings = compact([
     site && `network: ${site.network}\nasks:    ${site.hosts.join(', ')}`,
     site?.enrolment && `log-in:  ${site.enrolment.join(', ')}`,
     site?.office && `office:  ${Object.values(site.office).join(', ')}`,
@@ -82,5 +80,5 @@ function serverText(server: ServerReport, release: string, { stress }: Wording):
 
   const outcome =
     differences.length === 0 ? `sent this command the same pages as release ${release}` : stress('differs')
-  return [`${address}\n  ${outcome}`, ...[...lines, ...settings].map(indent)].join('\n')
+  return [`${address}\n  ${outcome}`, ...lines.map(indent)].join('\n')
 }

@@ -43,32 +43,44 @@ export async function runAdmit(
   typed: AdmitOptions,
   context: CommandContext,
 ): Promise<void> {
-  const approval = shell`psephos admit FILE --within ${typed.within} --home DIR\nSend them the file.`
-  const options = { ...typed, approval }
-  const cards = await loadCheckedCards(files, options, context)
-  await withValidator(options, context, async (session) => {
+  const { within, inPlaceOf, home } = typed
+  const approval = shell`psephos admit FILE --within ${within} --home DIR\nSend them the file.`
+  const cards = await loadCheckedCards(files, typed, context)
+  await withValidator({ ...typed, approval }, context, async (session) => {
     const { state, validator } = session
     const { read, genesis, decided } = state
     requireCurrentNetwork(read)
 
-    const missing = cards.filter((card) => !hasJoined(card, options.inPlaceOf, state))
+    const missing = cards.filter((card) => !hasJoined(card, inPlaceOf, state))
     if (missing.length === 0) {
       context.say(`"${cards[0]!.name}" is admitted already. psephos governance list shows what is to come.`)
       return context.end({ decided: true, changed: false })
     }
 
     for (const card of missing) refuseRemoved(card, state)
-    const changes = missing.flatMap((card) => buildChanges(card, options.inPlaceOf, decided))
-    const isEarly = !changes.some(removesHolder)
+    const changes = missing.flatMap((card) => {
+      orFail(checkAge(card, Date.now()))
+      const joining = orFail(buildJoining(card, inPlaceOf, decided))
+      return joining.kind === 'offices' ? joining.changes : []
+    })
+    // A holder that leaves signs nothing from then on, so the operators must know the exact height.
+    const isEarly = changes.every(({ leaving }) => !leaving || equalBytes(leaving, vacancy().publicKey))
     const intent = { kind: 'offices', changes, ...(isEarly && { isLatest: true as const }) } as const
-    const delay = delayBlocks(options.within, genesis.next, isEarly)
+    // If the admission cannot apply earlier, a lone validator leaves no time for approvals.
+    const { next } = genesis
+    const approving =
+      next.validators.length === 1 && !isEarly ? 0 : (within * 1000) / next.parameters.heartbeatMs
+    const delay = Math.max(Math.ceil(approving), ADMISSION_BLOCKS_MIN) + noticeBlocks(next)
     const wish = { measure: { ...intent, from: read.height + delay }, timing: 'latest' } as const
     const leader = findLeader(wish, state)
-    const again = `then run: ${commandLine(files, cards, options)}`
+    // The advice has the fingerprint that was compared, so that no second call is needed.
+    const command = files.reduce((line, file) => line + shell` ${file}`, 'then run: psephos admit')
+    const checks = ['--check', fingerprintOfCards(cards), ...optionArgs('--in-place-of', inPlaceOf)]
+    const again = command + shell` ${checks} --within ${within} --home ${home}`
     const measure =
       leader?.measure ??
       read.governance.motions.find((open) => isSameChange(open.measure, intent))?.measure ??
-      orFail(scheduleMeasure(intent, wish.measure.from, read, genesis.next, again))
+      orFail(scheduleMeasure(intent, wish.measure.from, read, next, again))
     requireUsableAddresses(measure, decided)
     const time = blocksText(measure.from - read.height, state)
     if (measure.from > wish.measure.from)
@@ -127,42 +139,13 @@ function refuseRemoved({ name, office, publicKey }: Card, { read }: GovernanceSt
     )
 }
 
-function buildChanges(card: Card, inPlaceOf: string | undefined, decided: Genesis): readonly OfficeChange[] {
-  orFail(checkAge(card, Date.now()))
-  const intent = orFail(buildJoining(card, inPlaceOf, decided))
-  return intent.kind === 'offices' ? intent.changes : []
-}
-
-/** A holder that leaves signs nothing from then on, so the operators must know the exact height. */
-function removesHolder({ leaving }: OfficeChange): boolean {
-  return leaving !== undefined && !equalBytes(leaving, vacancy().publicKey)
-}
-
-/**
- * Returns the number of blocks until an admission applies at the latest. If it cannot apply earlier, a lone
- * validator leaves no time for approvals.
- */
-function delayBlocks(withinS: number, members: Genesis, isEarly: boolean): number {
-  const isAtOnce = members.validators.length === 1 && !isEarly
-  const approving = isAtOnce ? 0 : (withinS * 1000) / members.parameters.heartbeatMs
-  return Math.max(Math.ceil(approving), ADMISSION_BLOCKS_MIN) + noticeBlocks(members)
-}
-
-/** Returns this command with the fingerprint that was compared, so that no second call is needed. */
-function commandLine(files: readonly string[], cards: readonly Card[], options: AdmitOptions): string {
-  const { inPlaceOf, within, home } = options
-  const command = files.reduce((line, file) => line + shell` ${file}`, 'psephos admit')
-  const checks = ['--check', fingerprintOfCards(cards), ...optionArgs('--in-place-of', inPlaceOf)]
-  return command + shell` ${checks} --within ${within} --home ${home}`
-}
-
 /** Says when an admission applies. `time` is the time until its height. */
 function whenText(measure: Measure, time: string, state: GovernanceState): string {
   const { read, genesis } = state
   if (measure.kind !== 'offices' || !canTakeEffectEarly(measure)) return `in about ${time}`
 
   const notice = noticeBlocks(genesis.next)
-  const accepted = measure.changes.some(({ office }) => office === 'validator')
+  const accepted = changesIn({ measure }).some(({ office }) => office === 'validator')
     ? ' and its node has accepted'
     : ''
   const ahead = findBlockingAmendmentHeight(read.amendments, measure)

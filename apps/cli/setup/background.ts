@@ -1,7 +1,7 @@
 /** Runs a node as a background process, on machines without systemd. Nothing restarts such a node. */
 
 import { spawn } from 'node:child_process'
-import { open, readFile } from 'node:fs/promises'
+import { open } from 'node:fs/promises'
 import { logPath, pidPath } from '../../../node/home/service.ts'
 import { OfficeError } from '../../office/base/error.ts'
 import { replaceFile } from '../../office/base/files/read-write.ts'
@@ -30,9 +30,4 @@ export async function startInBackground(
   if (ok) return asHomeOwner(home, () => replaceFile(pidPath(home), `${node.pid}\n`))
   const reason = error?.detail ?? `see ${logPath(home)}`
   throw new OfficeError('start-failed', `the node did not start: ${reason}. Then run psephos setup again`)
-}
-
-/** Returns the process id of the node that setup started last. */
-export async function loadLastPid(home: string): Promise<number | undefined> {
-  return readFile(pidPath(home), 'utf8').then(Number, () => undefined)
 }

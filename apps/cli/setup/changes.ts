@@ -42,9 +42,11 @@ export async function findDrift(
   const enters = !hasNetwork && (choices.way !== 'found' || (options.card !== undefined && hasId))
   const hasUnit = choices.service === 'systemd'
   const isRunning = hasNetwork && (await (hasUnit ? isActive(home) : isAnswering(home, context)))
-  const isEdited = hasNewSettings(plan) || token !== undefined
+  const isRewritten = hasNewSettings(plan)
+  const isEdited = isRewritten || token !== undefined
+  const willHaveNetwork = hasNetwork || enters
   // A new unit applies only from the next start.
-  const needsUnit = hasUnit && (hasNetwork || enters) && !(await isServiceInstalled(home, context.self))
+  const needsUnit = hasUnit && willHaveNetwork && !(await isServiceInstalled(home, context.self))
   const needsRestart = isRunning && (isEdited || needsUnit || (await listOutdatedSettings(home)).length > 0)
   const hasNewChoices = !isDeepStrictEqual(present(choices), stored)
   const isStored = await isPassphraseStored(home, choices.service, options)
@@ -52,12 +54,12 @@ export async function findDrift(
 
   const differs: Readonly<Record<SetupChange, boolean>> = {
     keys: before === undefined,
-    settings: hasNewSettings(plan) || hasNewChoices,
+    settings: isRewritten || hasNewChoices,
     token: token !== undefined,
     passphrase: !isStored,
     network: enters,
     service: needsUnit,
-    start: (hasNetwork || enters) && !isRunning && ['systemd', 'background'].includes(choices.service),
+    start: willHaveNetwork && !isRunning && ['systemd', 'background'].includes(choices.service),
     restart: hasUnit && (needsRestart || (isRunning && !isStored)),
     backup:
       choices.backup !== stored?.backup ||

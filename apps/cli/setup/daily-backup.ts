@@ -107,25 +107,23 @@ export async function arrangeBackup(
         setsBackup && (isNew || !(await areBackupsInstalled(home, folder, context.self, units)))
       await startBackups(home, folder, isChosen, context, units)
     } else if (setsBackup) await stopBackups(home, units)
-  } else if (folder !== undefined && isNew) await makeFirstBackup(home, folder, context)
+  } else if (folder !== undefined && isNew) {
+    // Without systemd, no timer makes the first backup.
+    context.progress('making the first backup')
+    const now = Date.now()
+    const out = join(folder, formatDatedBackupName(now))
+    const backUp = (): Promise<unknown> => backupHome({ home, out, now, release: context.version })
+    await ((await canOwnerBackUp(home, folder)) ? asHomeOwner(home, backUp) : backUp())
+  }
 
   if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return []
-  const lines = describeBackups(home, service, folder, context.self)
+
   const stored = findStoredFile(home, service) ?? passphrasePath(home, service)
   return [
     '',
-    ...lines,
+    ...describeBackups(home, service, folder, context.self),
     `The passphrase is in no backup. Keep ${stored.endsWith('.passphrase') ? `a copy of ${stored}` : 'your copy of it'} apart from them.`,
   ]
-}
-
-/** Without systemd, no timer makes the first backup. */
-async function makeFirstBackup(home: string, folder: string, context: CommandContext): Promise<void> {
-  context.progress('making the first backup')
-  const now = Date.now()
-  const out = join(folder, formatDatedBackupName(now))
-  const backUp = (): Promise<unknown> => backupHome({ home, out, now, release: context.version })
-  await ((await canOwnerBackUp(home, folder)) ? asHomeOwner(home, backUp) : backUp())
 }
 
 function describeBackups(
@@ -142,11 +140,18 @@ function describeBackups(
   if (service === 'systemd') return [`The timer of systemd backs the home up into ${folder} every night.`]
   if (service === 'kubernetes') return [`The pod backs the home up into ${folder} every night.`]
 
-  const passphrase = passphrasePath(home, service)
-
-  const words = ['--home', home, '--into', folder, '--keep', DAILY_BACKUPS_MAX]
+  const words = [
+    '--home',
+    home,
+    '--into',
+    folder,
+    '--keep',
+    DAILY_BACKUPS_MAX,
+    '--passphrase-file',
+    passphrasePath(home, service),
+  ]
   // Cron has a short PATH, and reads % as the end of the command.
-  const line = shell`${self} backup ${words} --passphrase-file ${passphrase}`.replaceAll('%', '\\%')
+  const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
   return [
     `The first backup is in ${folder}. For one every night, add this line with crontab -e:`,
     `  0 3 * * * ${line}`,

@@ -16,7 +16,6 @@ import { hostnameOfUrl } from '../../../node/home/pages-settings.ts'
 import { detectStartStopCommands, logPath, systemdUnitNameOf } from '../../../node/home/service.ts'
 import { fingerprintOfCards } from '../../office/founding/reply.ts'
 import { changesIn } from '../governance/decisions.ts'
-import { isListedAt } from '../peer-names.ts'
 import { keepersLine } from '../watching.ts'
 import { invitationLines } from './invite.ts'
 import { ALONE, type SetupPlan } from './plan.ts'
@@ -76,11 +75,6 @@ export function cardsStep(plan: SetupPlan): NextStep {
   return { waitsFor: 'cards', lines }
 }
 
-export function idStep(network: string): NextStep {
-  const lines = ['Next: run this command again, and add --id with the id that the others read to you.']
-  return { waitsFor: 'id', lines, network }
-}
-
 export function startStep(plan: SetupPlan): NextStep {
   const lines =
     plan.choices.service === 'kubernetes'
@@ -101,13 +95,6 @@ export function restartStep(plan: SetupPlan): NextStep {
     command('setup', plan),
   ])
   return { waitsFor: 'start', lines }
-}
-
-/** Whether the node has a seat, with the key of its card or with a later one. */
-export function hasSeat({ validators }: Genesis, card: Card, peerId: string | undefined): boolean {
-  return validators.some(
-    (validator) => toHex(validator.publicKey) === card.publicKey || isListedAt(validator, peerId),
-  )
 }
 
 /** `read` is undefined if the network has not answered. */

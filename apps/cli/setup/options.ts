@@ -74,6 +74,6 @@ export async function loadSentryAddress(home: string): Promise<string | undefine
   return choices?.way === 'copy' ? undefined : choices?.address
 }
 
-export async function saveChoices(home: string, choices: SetupChoices): Promise<void> {
-  await replaceFile(setupChoicesPath(home), jsonFileText(choices))
+export function saveChoices(home: string, choices: SetupChoices): Promise<void> {
+  return replaceFile(setupChoicesPath(home), jsonFileText(choices))
 }

@@ -4,9 +4,8 @@ import { readdir } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { presentIds } from '../../../client/light/present-id.ts'
 import type { TrustRoot } from '../../../client/types.ts'
-import { toHex } from '../../../core/base/bytes.ts'
+import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { compact, unique, without } from '../../../core/base/lists.ts'
-import { shell } from '../../../core/base/shell.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, parametersFault } from '../../../core/ledger/genesis.ts'
 import { noticeBlocks } from '../../../core/ledger/governance/measure-rules.ts'
@@ -187,7 +186,7 @@ async function requireCertificate(
   if (pages === undefined) return
   const { certificate, key, acme } = pages
   orFail(await readTlsCertificate(home, pages))
-  const files = [certificate, key, acme?.trust].flatMap((file) => (file ? resolve(home, file) : []))
+  const files = compact([certificate, key, acme?.trust]).map((file) => resolve(home, file))
   for (const file of files) if (!(await pathExists(file))) throw usageError(`there is no file ${file}`)
   if (service === 'systemd') await requireSystemd(home, self, files)
 }
@@ -207,7 +206,7 @@ async function askWay(
     alone: ['invitation', 'card', 'id'],
   }
   const wrong = unused[way].find((name) => options[name] !== undefined)
-  if (wrong !== undefined) throw usageError(`--${wrong} does not belong to ${shell`psephos setup ${way}`}`)
+  if (wrong !== undefined) throw usageError(`--${wrong} does not belong to psephos setup ${way}`)
   if (way === 'join' || way === 'copy') return { way }
 
   const notice = options.notice ?? stored?.notice
@@ -266,7 +265,7 @@ async function requireSameNetwork(
     !isSameWay ||
     (network !== undefined && network !== genesis.network) ||
     (notice !== undefined && notice !== noticeBlocks(genesis)) ||
-    (invited && toHex(networkIdOf(invited.genesis)) !== toHex(networkId))
+    (invited && !equalBytes(networkIdOf(invited.genesis), networkId))
   if (differs)
     throw new OfficeError(
       'wrong-network',
@@ -287,7 +286,7 @@ export function previewLines({ home, choices, settings, before, invitation }: Se
   }
 
   const passphrase = passphrasePath(home, service)
-  const oldPeers = before?.peers.filter((peer) => !settings.peers.includes(peer)) ?? []
+  const oldPeers = without(before?.peers ?? [], settings.peers)
   const rows: (readonly [string, string])[] = [
     ['institution', settings.name],
     ['network', way === undefined || network === undefined ? 'stays' : `"${network}": ${WAYS[way]}`],
@@ -302,8 +301,17 @@ export function previewLines({ home, choices, settings, before, invitation }: Se
     ['backup', backupText(choices)],
     ...settings.peers.map((peer) => ['connects to', peer] as const),
     ...oldPeers.map((peer) => ['gives up', peer] as const),
-    ...publicRows(choices, settings),
   ]
+  const { pages } = settings
+  const open = `open TCP port ${portOf(settings)}`
+  if (pages)
+    rows.push(
+      ['pages', `${pages.address ?? 'local'}, served on ${pages.listen}`],
+      ['certificate', certificateText(pages)],
+      ['firewall', `${open}${acmeListenAddressOf(pages) ? ', port 80' : ''} and the port of the pages`],
+    )
+  else if (way === 'copy') rows.push(['pages', 'none'], ['firewall', open])
+  else rows.push(['pages', `${choices.address}, served by the sentry`], ['firewall', 'open no port'])
 
   const warnings = before
     ? ['If settings change, node.yaml is written anew, without comments of your own.']
@@ -313,21 +321,6 @@ export function previewLines({ home, choices, settings, before, invitation }: Se
         ...(invited && !invitation.trust.checkpoint ? earlyKeyLines(invited.validators.length) : []),
       ]
   return compact(['', 'Setup will make this node:', '', indent(pairs(rows)), '', ...warnings])
-}
-
-function publicRows({ way, address }: SetupChoices, settings: NodeSettings): (readonly [string, string])[] {
-  const { pages } = settings
-  const open = `open TCP port ${portOf(settings)}`
-  if (pages === undefined)
-    return [
-      ['pages', way === 'copy' ? 'none' : `${address}, served by the sentry`],
-      ['firewall', way === 'copy' ? open : 'open no port'],
-    ]
-  return [
-    ['pages', `${pages.address ?? 'local'}, served on ${pages.listen}`],
-    ['certificate', certificateText(pages)],
-    ['firewall', `${open}${acmeListenAddressOf(pages) ? ', port 80' : ''} and the port of the pages`],
-  ]
 }
 
 function certificateText({ acme, certificate, address, listen }: PagesSettings): string {

@@ -39,18 +39,19 @@ export async function promptFor(
 }
 
 /** Asks for one of the keys of `meanings`. */
-export async function promptChoice<T extends string>(
+export function promptChoice<T extends string>(
   { option, text }: SetupPrompt,
   meanings: Readonly<Record<T, string>>,
   context: CommandContext,
 ): Promise<T> {
   const words = Object.keys(meanings)
-  const question: SetupPrompt = {
-    option,
-    text: `${text}\n${indent(pairs(Object.entries(meanings)))}`,
-    faultOf: (answer) => (words.includes(answer) ? undefined : `type one of ${words.join(', ')}`),
-  }
-  return (await promptFor(question, undefined, context)) as T
+  const faultOf = (answer: string): string | undefined =>
+    words.includes(answer) ? undefined : `type one of ${words.join(', ')}`
+  return promptFor(
+    { option, text: `${text}\n${indent(pairs(Object.entries(meanings)))}`, faultOf },
+    undefined,
+    context,
+  ) as Promise<T>
 }
 
 /**

@@ -123,6 +123,7 @@ function addCopy(peers: readonly string[], copy: string): readonly string[] {
     const [, , host, transport, port] = address.toLowerCase().split('/')
     return `${host} ${transport} ${port}`
   }
+
   const idOf = (address: string): string | undefined => address.split('/p2p/').at(-1)
   const others = peers.filter((peer) => endpointOf(peer) !== endpointOf(copy) || idOf(peer) === idOf(copy))
   return unique([...others, copy])
@@ -134,12 +135,12 @@ function requireSameCard(
   before: NodeSettings,
   address?: string,
 ): void {
-  const url = address === undefined ? undefined : new URL(address)
-  const typed = `${url?.protocol}//${domain}`
+  const url = URL.parse(address ?? '')
+
   const changed = [
     name !== undefined && name !== before.name && '--name',
     port !== undefined && port !== portOf(before) && '--port',
-    url && domain !== undefined && !(URL.canParse(typed) && new URL(typed).host === url.host) && '--domain',
+    url && domain !== undefined && URL.parse(`${url.protocol}//${domain}`)?.host !== url.host && '--domain',
     url && tls !== undefined && (tls === 'none') !== (url.protocol === 'http:') && '--tls',
   ].find(Boolean)
   if (changed)
@@ -194,19 +195,13 @@ async function askPages(
   const file = async (option: string, what: string, given: string | undefined): Promise<string> =>
     resolve(await promptFor({ option, text: `Which file has the ${what}, in PEM?` }, given, context))
 
-  switch (tls) {
-    case 'none':
-      return pages
-    case 'proxy':
-      return { ...pages, listen: '127.0.0.1:8080' }
-    case 'acme':
-      return { ...pages, acme: await askAcme(options, before?.acme, context) }
-    case 'own':
-      return {
-        ...pages,
-        certificate: await file('--certificate', 'certificate with its chain', options.certificate),
-        key: await file('--certificate-key', 'private key', options.certificateKey),
-      }
+  if (tls === 'none') return pages
+  if (tls === 'proxy') return { ...pages, listen: '127.0.0.1:8080' }
+  if (tls === 'acme') return { ...pages, acme: await askAcme(options, before?.acme, context) }
+  return {
+    ...pages,
+    certificate: await file('--certificate', 'certificate with its chain', options.certificate),
+    key: await file('--certificate-key', 'private key', options.certificateKey),
   }
 }
 
@@ -229,8 +224,7 @@ async function askAcme(
     ...(before?.directory === directory && before),
     directory,
     agreeToTerms: true,
-    ...present({ email }),
-    ...(acmeTrust !== undefined && { trust: resolve(acmeTrust) }),
+    ...present({ email, trust: acmeTrust === undefined ? undefined : resolve(acmeTrust) }),
   }
 }
 

@@ -3,10 +3,10 @@
  * can run again after a wait or a failure.
  */
 
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { asResult } from '../../../client/error.ts'
 import { certifiedGenesis } from '../../../client/queries/offices.ts'
-import type { CertifiedGovernance } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { mapAsync, unique } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
@@ -15,9 +15,9 @@ import { PRIVATE_KEY_BYTES } from '../../../core/crypto/signatures.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
 import type { Card, ValidatorCard } from '../../../node/home/card.ts'
 import { cardPath, isHomeWithoutGenesis, readHome, settingsPath } from '../../../node/home/home.ts'
+import { pidPath } from '../../../node/home/service.ts'
 import { formatSettingsYaml, type NodeSettings } from '../../../node/home/settings.ts'
 import { createHome } from '../../../node/keys/files/home-keys.ts'
-import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
 import { createDirectoryAtomically } from '../../../node/system/files/durable-folders.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
@@ -39,7 +39,8 @@ import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
 import { loadTasks } from '../operating/status.ts'
 import { loadNewPassphrase } from '../passphrase.ts'
-import { loadLastPid, startInBackground } from './background.ts'
+import { isListedAt } from '../peer-names.ts'
+import { startInBackground } from './background.ts'
 import { type Drift, findDrift, hasNewSettings, isAnswering } from './changes.ts'
 import { arrangeBackup } from './daily-backup.ts'
 import { buildInvitation } from './invite.ts'
@@ -66,12 +67,9 @@ export async function runSetup(
   }
   const plan = await promptPlan(way, options, context)
   const drift = await findDrift(plan, options, context)
-  const outcome = options.dryRun
-    ? describe(plan, drift, context)
-    : await converge(plan, drift, options, context)
-  const { changes } = outcome
+  const outcome = await (options.dryRun ? describe : converge)(plan, drift, context, options)
   const text = plainText(selectPassages('atTerminal', said)).trim()
-  context.end({ home: plan.home, changed: changes.length > 0, ...outcome, text })
+  context.end({ home: plan.home, changed: outcome.changes.length > 0, ...outcome, text })
 }
 
 /** The fields of the JSON object that differ between a dry run and a real one. */
@@ -88,8 +86,8 @@ function describe(plan: SetupPlan, { changes, needsRestart }: Drift, context: Co
 async function converge(
   plan: SetupPlan,
   drift: Drift,
-  options: SetupOptions,
   context: CommandContext,
+  options: SetupOptions,
 ): Promise<Outcome> {
   const { home, choices } = plan
   const { service, backup } = choices
@@ -113,7 +111,10 @@ async function converge(
     })
   const waiting =
     card && (await isHomeWithoutGenesis(home)) ? await enterNetwork(plan, card, options, context) : undefined
-  const { lines, ...step } = waiting ?? (await runNode(plan, drift, card, stored, context))
+  const { lines, ...step } = waiting ?? {
+    ...(await runNode(plan, drift, card, stored, context)),
+    network: toHex((await readHome(home)).networkId),
+  }
 
   // Store the choice first, because a restored home takes it from the backup.
   if (plan.setsBackup) await saveBackupChoice(backup)
@@ -135,7 +136,8 @@ async function converge(
     passphraseFile: stored.path,
     passphraseStore: stored.store,
     ...(card && { cardFile: cardPath(home), check: fingerprintOfCards([card]) }),
-    pid: service === 'background' ? await loadLastPid(home) : undefined,
+    pid:
+      service === 'background' ? await readFile(pidPath(home), 'utf8').then(Number, ignoreError) : undefined,
     ...step,
     backup: backupLines.join('\n').trim() || undefined,
     next: lines.join('\n'),
@@ -147,7 +149,7 @@ async function writeHome(
   options: SetupOptions,
   context: CommandContext,
 ): Promise<StoredPassphrase> {
-  const { home, choices, settings, before, token } = plan
+  const { home, choices, settings, before, token, invitation } = plan
   const hasUnit = choices.service === 'systemd'
   if (hasUnit) await createServiceUser(home)
   const store = (): Promise<StoredPassphrase> => storePassphrase(home, choices, options, context)
@@ -159,7 +161,12 @@ async function writeHome(
     const founder = { settings, addresses: publicAddresses(settings, choices.address), now: Date.now() }
     await asHomeOwner<unknown>(home, () =>
       choices.way === 'copy'
-        ? createCopyHome(plan, protection)
+        ? createDirectoryAtomically(home, 'home-exists', async (draft) => {
+            const keys = { network: systemRandom(PRIVATE_KEY_BYTES) }
+            await createHome(draft, { genesisFile: invitation!.genesis, settings, keys }, protection)
+            await giveCheckpoint(draft, invitation!.trust)
+            await saveChoices(draft, { ...choices, backup: undefined })
+          })
         : createFounderHome(home, founder, protection),
     )
   }
@@ -175,18 +182,6 @@ async function replaceSettings(plan: SetupPlan, settings: NodeSettings | undefin
     await asHomeOwner(plan.home, () => replaceFile(settingsPath(plan.home), formatSettingsYaml(settings)))
 }
 
-function createCopyHome(
-  { home, settings, invitation, choices }: SetupPlan,
-  protection: KeyProtection,
-): Promise<void> {
-  const keys = { network: systemRandom(PRIVATE_KEY_BYTES) }
-  return createDirectoryAtomically(home, 'home-exists', async (draft) => {
-    await createHome(draft, { genesisFile: invitation!.genesis, settings, keys }, protection)
-    await giveCheckpoint(draft, invitation!.trust)
-    await saveChoices(draft, { ...choices, backup: undefined })
-  })
-}
-
 /** Gives the home its genesis file. Returns the next step if that has to wait for the other founders. */
 async function enterNetwork(
   plan: SetupPlan,
@@ -197,8 +192,10 @@ async function enterNetwork(
   const { home, invitation } = plan
   if (invitation !== undefined) {
     // Write the checkpoint first, because the genesis file marks this step as done.
-    await asHomeOwner(home, () => giveCheckpoint(home, invitation.trust))
-    return void (await asHomeOwner(home, () => joinNetwork(home, invitation.genesis, true)))
+    return asHomeOwner(home, async (): Promise<undefined> => {
+      await giveCheckpoint(home, invitation.trust)
+      await joinNetwork(home, invitation.genesis, true)
+    })
   }
 
   const { way, network, notice = way === 'alone' ? LONE_NOTICE_BLOCKS : undefined } = plan.choices
@@ -219,7 +216,12 @@ async function enterNetwork(
       ...earlyKeyLines(genesis.validators.length),
       ...next.COMPARING,
     )
-    if (options.id === undefined && !canPrompt(context)) return next.idStep(toHex(id))
+    if (options.id === undefined && !canPrompt(context))
+      return {
+        waitsFor: 'id',
+        lines: ['Next: run this command again, and add --id with the id that the others read to you.'],
+        network: toHex(id),
+      }
     await requireDictated(ID, toHex(id), options.id, context)
   }
   return void (await asHomeOwner(home, () => joinNetwork(home, file)))
@@ -234,8 +236,7 @@ async function runNode(
   context: CommandContext,
 ): Promise<next.NextStep> {
   const { home, choices } = plan
-  const { genesis, networkId, peerId } = await readHome(home)
-  const network = toHex(networkId)
+  const { genesis, peerId } = await readHome(home)
 
   if (choices.service === 'systemd') {
     context.progress('starting the service')
@@ -245,24 +246,35 @@ async function runNode(
       needsRestart || hasNewSettings(plan) || plan.token !== undefined || stored.isChanged,
     )
   } else if (isRunning) {
-    if (needsRestart) return { ...next.restartStep(plan), network }
+    if (needsRestart) return next.restartStep(plan)
   } else if (choices.service === 'background') {
     context.progress('starting the node')
     await startInBackground(home, stored.path, context.self)
-  } else return { ...next.startStep(plan), network }
-  if (card === undefined) return { ...next.copyStep(plan, peerId!), network }
+  } else return next.startStep(plan)
+  if (card === undefined) return next.copyStep(plan, peerId!)
 
-  const read = await fetchGovernance(home, context)
+  context.progress('asking the network')
+  // The network may have no block yet, or may not answer.
+  const answer = await withNetwork({ home }, { ...context, warn: ignoreError }, ({ client }) =>
+    pollUntil(
+      () => asResult(client.governance()),
+      ({ ok }) => ok,
+    ),
+  )
+  const read = answer.ok ? answer.value : undefined
   const offices = read && certifiedGenesis(genesis, read)
   const members = offices?.next ?? genesis
-  if (!next.hasSeat(members, card, peerId)) return { ...next.admissionStep(plan, card, read), network }
+  // The node may have its seat with a later key than that of its card.
+  const hasSeat = members.validators.some(
+    (validator) => toHex(validator.publicKey) === card.publicKey || isListedAt(validator, peerId),
+  )
+  if (!hasSeat) return next.admissionStep(plan, card, read)
 
   const invitation = join(home, 'invitation.json')
   const content = await buildInvitation(home, members)
   await asHomeOwner(home, () => replaceFile(invitation, content))
   return {
     ...next.invitationStep(plan, offices?.next, genesis, invitation, await trustOf({ home })),
-    network,
     invitation,
   }
 }
@@ -282,19 +294,4 @@ async function reportState(plan: SetupPlan, context: CommandContext): Promise<vo
   context.include({ tasks })
   const urgent = tasks.filter(({ urgency }) => urgency === 'now')
   context.say('', ...next.runningLines(plan), atTerminal(...next.watchingLines(plan)), ...taskLines(urgent))
-}
-
-/** Reads the validators' decisions. Returns undefined if the network has no block yet, or does not answer. */
-async function fetchGovernance(
-  home: string,
-  context: CommandContext,
-): Promise<CertifiedGovernance | undefined> {
-  context.progress('asking the network')
-  const read = await withNetwork({ home }, { ...context, warn: () => {} }, ({ client }) =>
-    pollUntil(
-      () => asResult(client.governance()),
-      ({ ok }) => ok,
-    ),
-  )
-  return read.ok ? read.value : undefined
 }

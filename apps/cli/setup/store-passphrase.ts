@@ -96,8 +96,7 @@ export async function storePassphrase(
   context: CommandContext,
 ): Promise<StoredPassphrase> {
   const { service } = choices
-  const plain = passphrasePath(home, service)
-  await makePrivateDirectory(dirname(plain))
+  await makePrivateDirectory(dirname(passphrasePath(home, service)))
   const store = choices.hasPassphraseCommand ? storeCommand : storeInFile
   const stored = await store(home, service, options, context)
 
@@ -199,12 +198,11 @@ async function storeInFile(
   if (replaces) await requireOpensKeys(home, known.passphrase)
   if (known.path !== plain) await writeNewFile(plain, `${known.passphrase}\n`, 0o600)
   // The Helm chart mounts its Secret at this path.
-  const lines =
+  const lines = [
     service === 'kubernetes' && known.path === plain
-      ? [
-          `The passphrase comes from ${plain}. Anybody who can read both its Secret and the volume has usable keys.`,
-        ]
-      : [`The passphrase is in ${plain}, in plain text. A copy of this disk has usable keys.`]
+      ? `The passphrase comes from ${plain}. Anybody who can read both its Secret and the volume has usable keys.`
+      : `The passphrase is in ${plain}, in plain text. A copy of this disk has usable keys.`,
+  ]
   if (service === 'systemd')
     lines.push(
       reason === undefined ? 'If this machine has a TPM, encrypt it:' : `Cause: ${reason}. To try again:`,
@@ -222,10 +220,22 @@ async function findPassphrase(
 ): Promise<KnownPassphrase> {
   const key = homeKeyFiles(home).network
   const hasKeys = await pathExists(key.path)
-  const storedPassphrase = stored && (await readStored(home, stored, context))
+  const load = (file?: string): Promise<string> => loadPresentPassphrase(file, keysIn(home), context)
+  // An encrypted file or a command may be of no use. That is only a warning, because only setup can replace them.
+  const readChecked = async (file: string): Promise<string | undefined> => {
+    try {
+      const passphrase = await load(file)
+      await requireOpensKeys(home, passphrase)
+      return passphrase
+    } catch (error) {
+      if (!isUnusable(error)) throw error
+      return void context.warn(reasonOf(error))
+    }
+  }
+  const storedPassphrase = stored && (await (stored.endsWith('.passphrase') ? load : readChecked)(stored))
   if (stored && storedPassphrase) {
     if (givenFile === undefined) return { passphrase: storedPassphrase, path: stored, hasCopy: false }
-    if ((await loadPresentPassphrase(givenFile, keysIn(home), context)) !== storedPassphrase)
+    if ((await load(givenFile)) !== storedPassphrase)
       throw new OfficeError(
         'file-exists',
         `${stored} has another passphrase; leave out --passphrase-file. ` +
@@ -241,27 +251,13 @@ async function findPassphrase(
   if (hasKeys) {
     // Open a key first, so that a wrong passphrase is not stored.
     await loadKey(key.path, key.purpose, async () => {
-      entered = await loadPresentPassphrase(givenFile, keysIn(home), context)
+      entered = await load(givenFile)
       return entered
     })
   } else if (givenFile !== undefined)
     entered = (await loadNewPassphrase(givenFile, keysIn(home), context)).passphrase
   const passphrase = entered ?? randomBytes(RANDOM_BYTES).toString('base64url')
   return { passphrase, path: undefined, hasCopy: entered !== undefined }
-}
-
-/** Returns undefined if an encrypted file or a command is of no use, because only setup can replace such a file. */
-async function readStored(home: string, path: string, context: CommandContext): Promise<string | undefined> {
-  const isPlain = path.endsWith('.passphrase')
-  try {
-    const passphrase = await loadPresentPassphrase(path, keysIn(home), context)
-    if (!isPlain) await requireOpensKeys(home, passphrase)
-    return passphrase
-  } catch (error) {
-    if (isPlain || !isUnusable(error)) throw error
-    context.warn(reasonOf(error))
-    return undefined
-  }
 }
 
 async function requireEncryptedKeys(home: string): Promise<void> {

@@ -7,13 +7,14 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
 import { durationText } from '../../../core/base/text.ts'
+import { hasErrorCode } from '../../../core/base/unknown.ts'
 import { homeKeyFiles, pathExists } from '../../../node/home/home.ts'
 import { accessNamedPath } from '../../../node/home/owner.ts'
 import { isSystemdHome } from '../../../node/home/service.ts'
 import { loadKey, type PassphraseProvider } from '../../../node/keys/files/key-files.ts'
 import { isKeystore } from '../../../node/keys/files/keystore.ts'
 import { NodeError } from '../../../node/system/error.ts'
-import { OfficeError } from '../../office/base/error.ts'
+import type { OfficeError } from '../../office/base/error.ts'
 import { replaceFile } from '../../office/base/files/read-write.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { PASSPHRASE_PAUSE_MS_MAX } from '../limits.ts'
@@ -42,8 +43,7 @@ export function findStoredFile(home: string, service: ServiceKind): string | und
 
 /** Whether the error says that a stored passphrase is wrong, or that the TPM or the command does not give it. */
 export function isUnusable(error: unknown): error is NodeError | OfficeError {
-  const isOurs = error instanceof NodeError || error instanceof OfficeError
-  return isOurs && ['passphrase-wrong', 'passphrase-missing'].includes(error.code)
+  return hasErrorCode(error, 'passphrase-wrong', 'passphrase-missing')
 }
 
 /** Fails if the home has keys that the passphrase does not open. */
@@ -122,11 +122,10 @@ export function homePassphrase(
   options: PromptOptions & { readonly home: string },
   context: CommandContext,
 ): PassphraseProvider {
-  const { path, purpose } = homeKeyFiles(options.home).network
   return () =>
     withHomePassphrase(options, context, async (ask, isKept) => {
       const passphrase = await ask()
-      if (isKept && options.passphraseFile === undefined) await loadKey(path, purpose, async () => passphrase)
+      if (isKept && options.passphraseFile === undefined) await requireOpensKeys(options.home, passphrase)
       return passphrase
     })
 }
@@ -163,13 +162,8 @@ export async function findPassphraseOption(
     const choices = await loadChoices(source)
     if (choices === undefined || !isKeystore(await readFile(homeKeyFiles(source).network.path)))
       return undefined
-    const lacks = passphraseFiles(home, choices.service).map((path) =>
-      access(path).then(
-        () => false,
-        ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
-      ),
-    )
-    if (!(await Promise.all(lacks)).every(Boolean)) return undefined
+    for (const path of passphraseFiles(home, choices.service))
+      if (!hasErrorCode(await access(path).catch((error: unknown) => error), 'ENOENT')) return undefined
     return choices.hasPassphraseCommand ? ['--passphrase-command', 'COMMAND'] : ['--passphrase-file', 'FILE']
   } catch {
     return undefined

@@ -105,7 +105,7 @@ export async function requireRunnable(
 ): Promise<void> {
   const check = [...words, 'config', 'check', '--home', home, '--json']
   const failure = await promisify(execFile)(program!, check, { cwd: '/' }).then(
-    () => undefined,
+    ignoreError,
     (error: Error & { readonly stdout?: string; readonly stderr?: string }) => error,
   )
   if (failure === undefined) return

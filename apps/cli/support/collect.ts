@@ -2,15 +2,18 @@
  * Collects the parts of a home's support file. It opens no key, passphrase or token, and takes no lock. Each part
  * has a time limit, and a part that fails is only noted as missing.
  */
+import { execFile } from 'node:child_process'
+import { open } from 'node:fs/promises'
 import type { Profiler } from 'node:inspector'
 import { basename, resolve } from 'node:path'
+import { promisify } from 'node:util'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { mapValues } from '../../../core/base/collections.ts'
-import { compact } from '../../../core/base/lists.ts'
-import { reasonOf } from '../../../core/base/text.ts'
+import { compact, mapAsync } from '../../../core/base/lists.ts'
+import { jsonFileText, reasonOf } from '../../../core/base/text.ts'
 import { hasErrorCode, ignoreError } from '../../../core/base/unknown.ts'
 import { dataPaths, type PublicHome, readHome, readSettings } from '../../../node/home/home.ts'
-import { isSystemdHome, logPath } from '../../../node/home/service.ts'
+import { isSystemdHome, logPath, systemdUnitNameOf } from '../../../node/home/service.ts'
 import { applyDefaultSettings } from '../../../node/home/settings.ts'
 import { recorderPaths, type SavedViews } from '../../../node/monitoring/recorder/files.ts'
 import { readLastSigned } from '../../../storage/last-signed.ts'
@@ -20,8 +23,7 @@ import { readReport, type StatusReport } from '../operating/report.ts'
 import { reportText } from '../operating/report-text.ts'
 import { consultHome } from '../operating/status.ts'
 import { askRecorder, maxAnswerMs, type NodeContact, readRecorded } from './ask-recorder.ts'
-import { PART_TIMEOUT_MS } from './limits.ts'
-import { readJournal, readLogFiles } from './logs.ts'
+import { MAX_JOURNAL_LINES, MAX_LOG_BYTES, PART_TIMEOUT_MS } from './limits.ts'
 import { readMachineFacts } from './machine.ts'
 import { describePlace, listHotFunctions } from './profile.ts'
 import { Redactor, selectSettings } from './redact.ts'
@@ -72,13 +74,17 @@ export async function collectParts(directory: string, profileSeconds: number): P
     const sources = { directory, contact, profileSeconds, home, settings, views, previous, report, journal }
     const parts: Partial<Record<PartName, string>> = {}
     const missing: Record<string, string> = {}
-    const readers = Object.entries(createPartReaders(sources, redactor))
-    const results = await Promise.allSettled(readers.map(([, read]) => limitTime(Promise.try(read))))
-    for (const [i, result] of results.entries()) {
-      const name = readers[i]![0] as PartName
-      if (result.status === 'fulfilled') parts[name] = result.value
-      else missing[name] = redactor.redactText(reasonOf(result.reason))
-    }
+    // All parts are read at once, and noted in their order.
+    const reads = Object.entries(createPartReaders(sources, redactor)).map(
+      ([name, read]) => [name, limitTime(Promise.try(read))] as const,
+    )
+    await Promise.allSettled(reads.map(([, text]) => text))
+    for (const [name, text] of reads)
+      try {
+        parts[name as PartName] = await text
+      } catch (error) {
+        missing[name] = redactor.redactText(reasonOf(error))
+      }
 
     const { state, profile } = contact
     const hotFunctions = profile === undefined ? [] : listHotFunctions(profile as Profiler.Profile)
@@ -92,12 +98,8 @@ function createPartReaders(
   { directory, contact, profileSeconds, home, settings, views, previous, report, journal }: Sources,
   redactor: Redactor,
 ): Readonly<Record<PartName, () => string | Promise<string>>> {
-  const readView = async (name: keyof SavedViews['texts']): Promise<string> => {
-    const { texts, faults } = await views
-    return texts[name] ?? fail(faults[name] ?? 'the node did not give it')
-  }
   const readJsonView = async (name: keyof SavedViews['texts'], indent?: number): Promise<string> =>
-    redactor.redactJson(JSON.parse(await readView(name)), indent)
+    redactor.redactJson(JSON.parse(viewOf(await views, name)), indent)
   const redactLog = (log: string, ifEmpty: string): string => redactor.redactLog(log) || fail(ifEmpty)
   const { log, olderLog } = recorderPaths(directory)
 
@@ -106,7 +108,7 @@ function createPartReaders(
     'status.json': () => readJsonView('status', 2),
     'consensus.json': () => readJsonView('consensus', 2),
     'blocks.json': () => readJsonView('blocks'),
-    'metrics.txt': async () => redactor.redactText(await readView('metrics')),
+    'metrics.txt': async () => redactor.redactText(viewOf(await views, 'metrics')),
     'history.json': () => readJsonView('history'),
     'settings.json': () =>
       settings === undefined
@@ -114,10 +116,16 @@ function createPartReaders(
         : redactor.redactJson(selectSettings(applyDefaultSettings(settings)), 2),
     'home.json': async () => {
       const facts = await consultHome(contact.state === 'running' ? report : undefined, home)
-      return redactor.redactJson({ ...facts, ...(await summariseSigning(directory)) }, 2)
+      // Say where the WAL and the last-signed record stand, and give none of their content.
+      const paths = dataPaths(directory)
+      const wal = await readWal(paths.journal).then(
+        (read) => (read?.ok ? { height: read.height, records: read.records.length } : read?.what),
+        reasonOf,
+      )
+      const lastSigned = await readLastSigned(paths.lastSigned).then((read) => read?.recorded?.slot, reasonOf)
+      return redactor.redactJson({ ...facts, wal, lastSigned }, 2)
     },
-    'machine.json': async () =>
-      `${JSON.stringify(await readMachineFacts(directory, contact.pid), null, 2)}\n`,
+    'machine.json': async () => jsonFileText(await readMachineFacts(directory, contact.pid)),
     'node.log': async () => redactLog(await readLogFiles([olderLog, log]), 'the node has recorded no line'),
     'service.log': async () =>
       redactLog(
@@ -145,18 +153,12 @@ function loadViews(path: string, ifMissing: string): Promise<SavedViews> {
   )
 }
 
-function extractReport({ texts, faults }: SavedViews): StatusReport {
-  return readReport(utf8(texts.status ?? fail(faults.status ?? 'the node did not give it')))
+function viewOf({ texts, faults }: SavedViews, name: keyof SavedViews['texts']): string {
+  return texts[name] ?? fail(faults[name] ?? 'the node did not give it')
 }
 
-/** Says where the WAL and the last-signed record stand, and gives none of their content. */
-async function summariseSigning(directory: string): Promise<object> {
-  const { journal, lastSigned } = dataPaths(directory)
-  const wal = await readWal(journal).then(
-    (read) => (read?.ok ? { height: read.height, records: read.records.length } : read?.what),
-    reasonOf,
-  )
-  return { wal, lastSigned: await readLastSigned(lastSigned).then((read) => read?.recorded?.slot, reasonOf) }
+function extractReport(views: SavedViews): StatusReport {
+  return readReport(utf8(viewOf(views, 'status')))
 }
 
 async function limitTime<T>(work: Promise<T>, limitMs = PART_TIMEOUT_MS): Promise<T> {
@@ -170,4 +172,30 @@ async function limitTime<T>(work: Promise<T>, limitMs = PART_TIMEOUT_MS): Promis
 
 function fail(reason: string): never {
   throw new Error(reason)
+}
+
+/** Joins the ends of the files that exist. */
+async function readLogFiles(paths: readonly string[]): Promise<string> {
+  return (await mapAsync(paths, readEnd)).join('\n')
+}
+
+async function readJournal(home: string): Promise<string> {
+  const words = ['--quiet', '--output=cat', `--lines=${MAX_JOURNAL_LINES}`, '--unit', systemdUnitNameOf(home)]
+  const limits = { timeout: PART_TIMEOUT_MS, maxBuffer: 4 * MAX_LOG_BYTES }
+  const { stdout } = await promisify(execFile)('journalctl', words, limits)
+  if (stdout === '') throw new Error('the journal shows this user nothing: run the command as root')
+  return stdout
+}
+
+async function readEnd(path: string): Promise<string> {
+  try {
+    await using file = await open(path)
+    const { size } = await file.stat()
+    const length = Math.min(size, MAX_LOG_BYTES)
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, size - length)
+    return buffer.toString('utf8', 0, bytesRead)
+  } catch (error) {
+    if (hasErrorCode(error, 'ENOENT')) return ''
+    throw error
+  }
 }

@@ -1,9 +1,12 @@
 /** `psephos support FILE…`: shows the nodes' views side by side, where they differ, and why ballots are slow. */
+
 import { basename } from 'node:path'
-import { countWhere, unique } from '../../../core/base/lists.ts'
+import { groupBy } from '../../../core/base/collections.ts'
+import { collect, compact, countWhere, sortDescending, unique } from '../../../core/base/lists.ts'
 import { listText } from '../../../core/base/text.ts'
 import { formatShortDuration } from '../../../node/monitoring/health/checks.ts'
 import { tellStory } from '../../../node/monitoring/health/story.ts'
+import type { WaitCause } from '../../../node/monitoring/health/wait-cause.ts'
 import { shorten } from '../../../node/system/terminal/wrap.ts'
 import { usageError } from '../../office/base/error.ts'
 import { readInput } from '../../office/base/files/read-write.ts'
@@ -11,7 +14,15 @@ import { oneLine } from '../../office/base/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import type { StatusReport } from '../operating/report.ts'
-import { hasReport, isRunning, listDifferences, type NamedView, quote } from './differences.ts'
+import { headed } from '../wording.ts'
+import {
+  hasReport,
+  isRunning,
+  listDifferences,
+  type NamedView,
+  quote,
+  type ReportingView,
+} from './differences.ts'
 import {
   MAX_CELL_LENGTH,
   MAX_COMPARED_FILES,
@@ -19,7 +30,6 @@ import {
   MAX_HOT_FUNCTIONS,
   MAX_SUPPORT_BYTES,
 } from './limits.ts'
-import { rankWaitCauses } from './slow-cause.ts'
 import { decodeSupportFile, type Manifest, type SupportView } from './support-file.ts'
 
 /** The number of digits with which the table shows an id. */
@@ -62,30 +72,26 @@ export function describeViews(read: readonly SupportView[]): {
   readonly passages: readonly OutputPassage[]
   readonly result: object
 } {
-  const views = labelViews(read)
+  // A view's label is its node's name, and also its number and file if another has the same.
+  const names = read.map(({ name }) => toCell(name))
+  const views = read.map((view, i) => {
+    const isShared = countWhere(names, (name) => name === names[i]) > 1
+    return { ...view, label: isShared ? `${names[i]} (${i + 1}: ${toCell(basename(view.file))})` : names[i]! }
+  })
   const differences = listDifferences(views)
   const causes = rankWaitCauses(views.filter(hasReport))
   const verdicts = [
     ...differences.map(({ text }) => `- ${text}`),
-    ...(differences.length === 0 && views.length > 1 ? ['The nodes agree.'] : []),
+    differences.length === 0 && views.length > 1 && 'The nodes agree.',
     ...causes.map(({ text, seenBy }, i) => {
       const source = `${i === 0 ? 'The likeliest cause' : 'Also seen'}, by ${listText(seenBy)}`
       return `\n${source}: ${quote(text)}`
     }),
   ]
   return {
-    passages: [buildTable(views), '', ...views.flatMap(describeNode), '', ...verdicts],
+    passages: [buildTable(views), '', ...views.flatMap(describeNode), '', ...compact(verdicts)],
     result: { views: views.map(({ blocks: _, ...view }) => view), differences, causes },
   }
-}
-
-/** Labels each view by its node's name, and also by its number and file if another has the same. */
-function labelViews(views: readonly SupportView[]): readonly NamedView[] {
-  const names = views.map(({ name }) => toCell(name))
-  return views.map((view, i) => {
-    const isShared = countWhere(names, (name) => name === names[i]) > 1
-    return { ...view, label: isShared ? `${names[i]} (${i + 1}: ${toCell(basename(view.file))})` : names[i]! }
-  })
 }
 
 function buildTable(views: readonly NamedView[]): OutputPassage {
@@ -93,7 +99,7 @@ function buildTable(views: readonly NamedView[]): OutputPassage {
     title,
     ...views.map((view) => toCell(`${cellOf(view) ?? '-'}`)),
   ]
-  const validators = unique(views.flatMap(({ report }) => report?.validators.map(({ name }) => name) ?? []))
+  const validators = unique(collect(views, ({ report }) => report?.validators.map(({ name }) => name)))
   // The figures of a node that does not run are older than its file.
   const dateOf = ({ report, writtenAt }: NamedView): string =>
     new Date(report?.now ?? writtenAt).toISOString()
@@ -125,10 +131,10 @@ function describeNode(view: NamedView): readonly string[] {
   const story = report && isRunning(view) ? tellStory(report, []) : undefined
   const wait = story?.reasons.find(({ isWaiting }) => isWaiting) ?? story?.reasons[0]
   const reason = story?.state === 'fail' && wait !== undefined ? ` ${quote(wait.text)}` : ''
-  return [
-    ...(story === undefined ? [] : [`${label} says: ${quote(story.title)}${reason}`]),
+  return compact([
+    story && `${label} says: ${quote(story.title)}${reason}`,
     ...describeMainThread(label, view),
-  ]
+  ])
 }
 
 export function describeMainThread(
@@ -137,9 +143,37 @@ export function describeMainThread(
 ): readonly string[] {
   const lines = (stack ?? hotFunctions).slice(0, MAX_HOT_FUNCTIONS).map((line) => `  ${quote(line)}`)
   const verb = stack === undefined ? 'spends its time' : 'is blocked'
-  return lines.length === 0 ? [] : [`The main thread of ${label} ${verb} in:`, ...lines]
+  return headed(`The main thread of ${label} ${verb} in:`, lines)
 }
 
 function toCell(text: string): string {
   return shorten(oneLine(text), MAX_CELL_LENGTH)
+}
+
+export interface JointCause extends WaitCause {
+  /** The files that give this cause. `text` is in the words of the first. */
+  readonly seenBy: readonly string[]
+}
+
+/**
+ * Lists why ballots are slow, the likeliest cause first. A node sees that another validator is late, but only that
+ * validator sees its own disk and verifiers. So a verdict of a node about itself comes first, then one that names a
+ * validator.
+ */
+function rankWaitCauses(views: readonly ReportingView[]): readonly JointCause[] {
+  const verdicts = views.filter(isRunning).flatMap(({ label, report }) => {
+    const cause = report.waits?.cause
+    if (cause === undefined) return []
+    const self = report.validators.find(({ isSelf }) => isSelf)
+    const isOwn = cause.validator === self?.name && !['slow-consensus', 'backlog'].includes(cause.code)
+    return [{ label, cause, rank: isOwn ? 2 : Number(cause.validator !== undefined) }]
+  })
+
+  const groups = groupBy(
+    sortDescending(verdicts, ({ rank }) => rank),
+    ({ cause }) => `${cause.code} ${cause.validator}`,
+  )
+  return sortDescending(groups.values(), (group) => group[0]!.rank * (views.length + 1) + group.length).map(
+    (group) => ({ ...group[0]!.cause, seenBy: group.map(({ label }) => label) }),
+  )
 }

@@ -1,7 +1,7 @@
 /** Finds where the views of several nodes differ. It is a pure function of their support files. */
 
-import { groupBy, maxOf, minOf } from '../../../core/base/collections.ts'
-import { compact } from '../../../core/base/lists.ts'
+import { groupBy, indexBy } from '../../../core/base/collections.ts'
+import { collect, compact, sortBy, sortDescending } from '../../../core/base/lists.ts'
 import { durationText, listText } from '../../../core/base/text.ts'
 import { shorten } from '../../../node/system/terminal/wrap.ts'
 import { oneLine } from '../../office/base/format/text.ts'
@@ -28,18 +28,23 @@ const COMPARED_SETTINGS = ['logLevel', 'verifierThreads', 'trusteeMinVoters']
 export function listDifferences(views: readonly NamedView[]): readonly Difference[] {
   const reporting = views.filter(hasReport)
   const networks = [...groupBy(reporting, ({ report }) => report.networkId).values()]
-  const inNetworks = (list: (members: readonly ReportingView[]) => readonly Difference[]): Difference[] =>
-    networks.flatMap(list)
+  const running = networks.map((members) => members.filter(isRunning))
 
-  return compact([
+  const times = views.map(({ writtenAt }) => writtenAt)
+  const spanMs = Math.max(...times) - Math.min(...times)
+
+  return compact<Difference>([
     contrast('network', 'The networks differ', reporting, ({ report }) => report.networkId),
-    ...inNetworks(compareBlocks),
+    ...networks.flatMap(compareBlocks),
     ...views.map(describeState),
-    compareTimes(views),
+    spanMs > SAME_MOMENT_MS && {
+      topic: 'time',
+      text: `By their machines' clocks, the files were written up to ${durationText(spanMs)} apart.`,
+    },
     contrast('release', 'The releases differ', reporting, ({ report }) => report.release),
-    ...inNetworks((members) => compareHeights(members.filter(isRunning))),
+    ...running.flatMap(compareHeights),
     ...reporting.map(describeClock),
-    ...inNetworks((members) => compareLinks(members.filter(isRunning))),
+    ...running.flatMap(compareLinks),
     ...COMPARED_SETTINGS.map((name) =>
       contrast('setting', `${name} differs`, views, ({ settings }) => {
         const value = settings?.[name] ?? 'not set'
@@ -82,17 +87,20 @@ function listLabels(views: readonly NamedView[]): string {
 /** Finds the lowest known height at which two nodes have other blocks, and the same for their states. */
 function compareBlocks(views: readonly ReportingView[]): readonly Difference[] {
   const marks = views.flatMap((view) => {
-    const byHeight = new Map([...view.blocks, view.report].map((block) => [block.height, block]))
+    const byHeight = indexBy([...view.blocks, view.report], ({ height }) => height)
     return [...byHeight.values()].map((block) => ({ ...view, block }))
   })
-  const heights = [...groupBy(marks, ({ block }) => block.height)].sort(([a], [b]) => a - b)
+  const heights = sortBy(
+    groupBy(marks, ({ block }) => block.height),
+    ([height]) => height,
+  )
   const findFirst = (field: 'blockId' | 'stateRoot', what: string): Difference | undefined =>
     heights
       .values()
       .map(([height, group]) =>
         contrast('block', `${what} at height ${height} differ`, group, ({ block }) => block[field]),
       )
-      .find((difference) => difference !== undefined)
+      .find(Boolean)
 
   const found = findFirst('blockId', 'The blocks') ?? findFirst('stateRoot', 'The state roots')
   if (found) return [{ ...found, text: `${found.text} Keep these nodes' files, and call all operators.` }]
@@ -107,37 +115,27 @@ function compareBlocks(views: readonly ReportingView[]): readonly Difference[] {
 }
 
 function describeState({ label, state, report, writtenAt, missing }: NamedView): Difference | undefined {
-  if (report === undefined) {
-    const reason = quote(missing['status.json'] ?? '')
-    return { topic: 'state', text: `${label} ${NODE_STATES[state]}. Its status is missing: ${reason}.` }
-  }
-  if (state === 'running') return undefined
-  const age = durationText(Math.max(0, writtenAt - report.now))
-  return { topic: 'state', text: `${label} ${NODE_STATES[state]}. Its status is ${age} older than its file.` }
-}
-
-function compareTimes(views: readonly NamedView[]): Difference | undefined {
-  const spanMs = maxOf(views, ({ writtenAt }) => writtenAt) - minOf(views, ({ writtenAt }) => writtenAt)
-  if (spanMs <= SAME_MOMENT_MS) return undefined
-  const text = `By their machines' clocks, the files were written up to ${durationText(spanMs)} apart.`
-  return { topic: 'time', text }
+  if (report && state === 'running') return undefined
+  const status = report
+    ? `${durationText(Math.max(0, writtenAt - report.now))} older than its file`
+    : `missing: ${quote(missing['status.json'] ?? '')}`
+  return { topic: 'state', text: `${label} ${NODE_STATES[state]}. Its status is ${status}.` }
 }
 
 /** Names each node that catches up, or lacks blocks which existed when its file was written. */
 function compareHeights(views: readonly ReportingView[]): readonly Difference[] {
-  const describeLag = ({ label, report }: ReportingView): Difference | undefined => {
-    const ahead = views
-      .filter((other) => other.report.blockTime <= report.now)
-      .toSorted((a, b) => b.report.height - a.report.height)[0]
-    if (ahead === undefined || ahead.report.height - report.height <= MAX_USUAL_HEIGHT_GAP) return undefined
-    const text = `${label} is at height ${report.height}, but ${ahead.label} was already at ${ahead.report.height}.`
-    return { topic: 'height', text }
-  }
-  const describeKnownLag = ({ label, report }: ReportingView): Difference | undefined =>
-    report.isCatchingUp
+  const highestFirst = sortDescending(views, ({ report }) => report.height)
+  return collect(views, ({ label, report }): Difference | undefined => {
+    const ahead = highestFirst.find((other) => other.report.blockTime <= report.now)
+    if (ahead && ahead.report.height - report.height > MAX_USUAL_HEIGHT_GAP)
+      return {
+        topic: 'height',
+        text: `${label} is at height ${report.height}, but ${ahead.label} was already at ${ahead.report.height}.`,
+      }
+    return report.isCatchingUp
       ? { topic: 'height', text: `${label} catches up from height ${report.height}.` }
       : undefined
-  return compact(views.map((view) => describeLag(view) ?? describeKnownLag(view)))
+  })
 }
 
 /** The files' own times cannot show a wrong clock, so this takes each node's measurement against its peers. */
@@ -157,7 +155,7 @@ function compareLinks(views: readonly ReportingView[]): readonly Difference[] {
     const unlinked = group.filter(
       ({ validator, report }) => !validator.isSelf && !report.peers.some((peer) => peer.validator === name),
     )
-    const failure = unlinked.flatMap(({ validator }) => validator.dialFailures ?? [])[0]
+    const failure = collect(unlinked, ({ validator }) => validator.dialFailures)[0]
     const why = failure === undefined ? '' : ` (${quote(failure.reason)})`
     const verb = unlinked.length === 1 ? 'has' : 'have'
     return compact([

@@ -1,13 +1,10 @@
 /** Reads facts about this machine and a node's process. It reads no environment, arguments or memory into them. */
 import { readdir, readFile, statfs } from 'node:fs/promises'
 import os from 'node:os'
-import { objectFrom } from '../../../core/base/collections.ts'
 import { mapAsync } from '../../../core/base/lists.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { fetchNtpState } from '../../../node/system/time/machine-time.ts'
-
-const RESOURCES = ['cpu', 'io', 'memory']
 
 /** Returns the letter of a node's process in `ps`, or undefined if Linux shows no node with this id. */
 export async function readProcessState(pid: number): Promise<string | undefined> {
@@ -17,30 +14,28 @@ export async function readProcessState(pid: number): Promise<string | undefined>
 
 export async function readMachineFacts(home: string, pid: number | undefined): Promise<object> {
   const disk = await statfs(dataPaths(home).data).catch(ignoreError)
-  const pressures = await mapAsync(RESOURCES, (name) => readProc(`pressure/${name}`))
+  const pressure: Record<string, string | undefined> = {}
+  for (const name of ['cpu', 'io', 'memory'])
+    pressure[name] = (await readProc(`pressure/${name}`))?.split('\n')[0]
+  const list = (folder: string): Promise<string[]> => readdir(`/proc/${pid}/${folder}`).catch(() => [])
   return {
     system: `${os.type()} ${os.release()} ${os.arch()}`,
     nodeJs: process.version,
     processor: os.cpus()[0]?.model,
     cores: os.availableParallelism(),
     loadAverage: os.loadavg(),
-    pressure: objectFrom(RESOURCES, (name) => pressures[RESOURCES.indexOf(name)]?.split('\n')[0]),
+    pressure,
     memoryBytes: os.totalmem(),
     freeMemoryBytes: os.freemem(),
     diskBytes: disk && disk.blocks * disk.bsize,
     freeDiskBytes: disk && disk.bavail * disk.bsize,
     uptimeSeconds: Math.round(os.uptime()),
     ntp: await fetchNtpState(),
-    process: pid && (await readProcessFacts(pid)),
-  }
-}
-
-async function readProcessFacts(pid: number): Promise<object> {
-  const list = (folder: string): Promise<string[]> => readdir(`/proc/${pid}/${folder}`).catch(() => [])
-  return {
-    residentKilobytes: Number(/^VmRSS:\s*(\d+)/m.exec((await readProc(`${pid}/status`)) ?? '')?.[1]),
-    openFiles: (await list('fd')).length || undefined,
-    threads: await mapAsync(await list('task'), (id) => readThread(pid, Number(id))),
+    process: pid && {
+      residentKilobytes: Number(/^VmRSS:\s*(\d+)/m.exec((await readProc(`${pid}/status`)) ?? '')?.[1]),
+      openFiles: (await list('fd')).length || undefined,
+      threads: await mapAsync(await list('task'), (id) => readThread(pid, Number(id))),
+    },
   }
 }
 

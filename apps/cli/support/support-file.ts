@@ -6,6 +6,7 @@ import { zipSync } from 'fflate'
 import * as z from 'zod'
 import { listZip } from '../../../client/archive/zip.ts'
 import { fromJson, utf8 } from '../../../core/base/bytes.ts'
+import { mapValues } from '../../../core/base/collections.ts'
 import { jsonFileText, reasonOf } from '../../../core/base/text.ts'
 import { ignoreError } from '../../../core/base/unknown.ts'
 import { sourceOf } from '../../../core/election/archive/read-tar.ts'
@@ -88,7 +89,7 @@ export function encodeSupportFile(
   parts: Readonly<Partial<Record<PartName, string>>>,
 ): Uint8Array {
   const texts = { [MANIFEST_NAME]: jsonFileText({ format: FORMAT, ...manifest }), ...parts }
-  return zipSync(Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, utf8(text)])))
+  return zipSync(mapValues(texts, utf8))
 }
 
 /** Fails with `file-malformed` if the zip or its list is unusable. Any other damaged part counts as missing. */

@@ -29,7 +29,16 @@ export async function runSupport(
   if (files.length > 0 || home === undefined)
     throw usageError('give either --home to write a file, which --out names, or only files to compare')
 
-  await requireHome(home)
+  // A home with damaged files still gets its support file. A wrong path or user does not.
+  const isReadable = (path: string): Promise<boolean> =>
+    access(path, constants.R_OK).then(
+      () => true,
+      () => false,
+    )
+  const { data } = dataPaths(home)
+  if (!(await isReadable(settingsPath(home))) && !(await isReadable(data))) await readPartialHome(home)
+  if ((await pathExists(data)) && !(await isReadable(data)))
+    throw usageError(`only the user of the node may read ${data}: run this command as that user, or as root`)
   if (out !== undefined) await requireFree(out)
   await access(dirname(out ?? '.'), constants.W_OK).catch(unwritable(out ?? process.cwd()))
 
@@ -50,25 +59,12 @@ export async function runSupport(
   context.end({ file, ...manifest, parts: Object.keys(collected.parts) })
 }
 
-/** A home with damaged files still gets its support file. A wrong path or user does not. */
-async function requireHome(home: string): Promise<void> {
-  const isReadable = (path: string): Promise<boolean> =>
-    access(path, constants.R_OK).then(
-      () => true,
-      () => false,
-    )
-  const { data } = dataPaths(home)
-  if (!(await isReadable(settingsPath(home))) && !(await isReadable(data))) await readPartialHome(home)
-  if ((await pathExists(data)) && !(await isReadable(data)))
-    throw usageError(`only the user of the node may read ${data}: run this command as that user, or as root`)
-}
-
 function describeContent({ manifest, report }: Collected): readonly OutputPassage[] {
   const { name, state, missing, writtenAt } = manifest
-  const rows = Object.entries(PARTS).map(([part, holds]) => {
-    const reason = missing[part]
-    return [part, reason === undefined ? holds : `missing: ${oneLine(reason)}`]
-  })
+  const rows = Object.entries(PARTS).map(([part, holds]) => [
+    part,
+    part in missing ? `missing: ${oneLine(missing[part]!)}` : holds,
+  ])
   const age = report && durationText(Math.max(0, writtenAt - report.now))
   return [
     { rows: [['part', 'holds'], ...rows] },

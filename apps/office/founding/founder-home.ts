@@ -25,6 +25,7 @@ import { signCard } from '../../../node/keys/files/cards.ts'
 import { createHomeWithoutGenesis } from '../../../node/keys/files/home-keys.ts'
 import { generateNodeKeys } from '../../../node/keys/files/key-files.ts'
 import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
+import type { KeySet } from '../../../node/keys/key-set.ts'
 import { createFirstMonthKey } from '../../../node/keys/trustee-months.ts'
 import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { NodeError } from '../../../node/system/error.ts'
@@ -51,17 +52,7 @@ export async function createFounderHome(
   const peerId = derivePeerName(keys.network)
   withPeerId(listen, peerId)
 
-  const card = signCard(
-    {
-      office: 'validator',
-      name,
-      publicKey: toHex(publicKeyOf(keys.validator)),
-      trustee: toHex(deriveTrusteePublicKey(keys.trusteeSeed)),
-      addresses: withPeerId(addresses, peerId),
-      made: new Date(now).toISOString(),
-    },
-    [keys.validator, deriveTrusteeSigningKey(keys.trusteeSeed)],
-  )
+  const card = signValidatorCard(keys, name, withPeerId(addresses, peerId), now)
 
   await createDirectoryAtomically(directory, 'home-exists', (draft) =>
     createHomeWithoutGenesis(draft, { settings, keys, card: encodeCard(card) }, protection),
@@ -111,7 +102,7 @@ export async function joinNetwork(
 
   const path = genesisPath(directory)
   if (await pathExists(path)) {
-    const present = toHex(networkIdOf(new Uint8Array(await readFile(path))))
+    const present = toHex(networkIdOf(await readFile(path)))
     if (present !== toHex(networkId))
       throw new NodeError(
         'wrong-network',
@@ -133,9 +124,30 @@ export async function loadOwnCard(directory: string): Promise<ValidatorCard> {
         shell`psephos init --home ${directory} --name NAME`,
     )
 
-  const card = decodeCard(new Uint8Array(await readFile(path)))
+  const card = decodeCard(await readFile(path))
   if (!card.ok) throw new NodeError(card.error.code, `${path}: ${card.error.detail}`)
   if (card.value.office !== 'validator')
     throw new NodeError('card-invalid', `${path} is not the card of an institution`)
   return card.value
+}
+
+/** Returns the card of an institution's keys, signed by both. `now` is in milliseconds since 1970. */
+export function signValidatorCard(
+  keys: KeySet,
+  name: string,
+  addresses: readonly string[],
+  now: number,
+): ValidatorCard {
+  const [validator, seed] = [keys.validator!, keys.trusteeSeed!]
+  return signCard(
+    {
+      office: 'validator',
+      name,
+      publicKey: toHex(publicKeyOf(validator)),
+      trustee: toHex(deriveTrusteePublicKey(seed)),
+      addresses,
+      made: new Date(now).toISOString(),
+    },
+    [validator, deriveTrusteeSigningKey(seed)],
+  )
 }

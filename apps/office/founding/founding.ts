@@ -23,7 +23,7 @@ import { CARD_LIFETIME_MS, MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
 interface Choices {
   readonly parameters?: Parameters
   /** The protocol version with which the network begins. Default: the newest one. */
-  readonly protocol?: number
+  readonly protocol?: number | undefined
   /** Whether an office without a card is left vacant. By default, that is an error. */
   readonly allowsVacancies?: boolean
 }
@@ -115,7 +115,7 @@ export function differenceTo({ validators, trustees }: Genesis, card: ValidatorC
 
 const party = (name: string, publicKey: string): Party => ({
   name,
-  publicKey: fromHex(publicKey) ?? new Uint8Array(0),
+  publicKey: fromHex(publicKey)!,
 })
 
 const hasKey = ({ publicKey }: Party, key: string): boolean => toHex(publicKey) === key

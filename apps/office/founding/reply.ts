@@ -38,6 +38,10 @@ export function decodeReply(
 /** Returns eight groups of four digits that cover all that the cards say, in any order of the cards. */
 export function fingerprintOfCards(cards: readonly Card[]): string {
   const hashes = cards.map((card) => sha256Hex(encodeCardSigningBytes(card))).sort()
-  const hash = sha256(`psephos/check-number/1|${hashes.join()}`)
+  return formatFingerprint(sha256(`psephos/check-number/1|${hashes.join()}`))
+}
+
+/** Writes the start of a hash as eight groups of four digits. */
+export function formatFingerprint(hash: Uint8Array): string {
   return toHex(hash.subarray(0, CHECK_BYTES)).replace(/.{4}(?!$)/g, '$& ')
 }

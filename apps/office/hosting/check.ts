@@ -6,7 +6,7 @@
 import { CHECKPOINT_BYTES_MAX } from '../../../client/light/limits.ts'
 import { CHECKPOINT_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../client/site.ts'
 import { equalBytes, fromJson, toHex } from '../../../core/base/bytes.ts'
-import { countDistinct, sortByText } from '../../../core/base/lists.ts'
+import { compact, sortByText } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
 import { networkIdOf } from '../../../core/ledger/genesis.ts'
 import { parsePageAddress } from '../../../network/page-addresses.ts'
@@ -15,7 +15,7 @@ import { isFailure, orFail } from '../base/error.ts'
 import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITE_REDIRECTS_MAX } from '../base/limits.ts'
 import { type ShownChange, verifyChanges } from './checkpoints.ts'
 import { type FileMismatch, groupMismatches, type ReleaseDifference } from './differences.ts'
-import { fetchPageFile, type PageFileResponse } from './fetch.ts'
+import { fetchPageFile } from './fetch.ts'
 import { findHeaderErrors } from './headers.ts'
 import { loadOwnRelease, loadReleasedFiles, MANIFEST_FILE, releaseIn } from './release.ts'
 
@@ -49,38 +49,26 @@ export async function checkServer(
   onFile: (done: number, total: number) => void,
 ): Promise<ServerReport> {
   try {
-    const { base, differences } = await findPages(address, signal)
-    if (base === undefined) return { address, differences }
-    return { address, ...(await compare(base, differences, signal, onFile)) }
+    // Follow the redirects to the pages. Each redirect to another site is a difference from the release.
+    const differences: ReleaseDifference[] = []
+    let from = new URL(address)
+    while (differences.length < SITE_REDIRECTS_MAX) {
+      const { url, elsewhere } = await fetchPageFile(from, SITE_BYTES_MAX, signal)
+      if (elsewhere === undefined)
+        return { address, ...(await compare(new URL('./', url), differences, signal, onFile)) }
+
+      const isSafe = parsePageAddress(elsewhere.origin).ok
+      const insecure = isSafe ? '' : '; that address has no TLS'
+      const text = `${from.host} sends visitors to ${elsewhere.href}, and the voting codes of their letters with them${insecure}`
+      differences.push({ what: 'redirect', files: [], text })
+      if (!isSafe) break
+      from = elsewhere
+    }
+    return { address, differences }
   } catch (error) {
     if (!isFailure(error, 'site-unreachable')) throw error
     return { address, unreachable: error.message, differences: [] }
   }
-}
-
-/**
- * Follows redirects from the address to the pages. Each redirect to another site is reported as a difference
- * from the release.
- */
-async function findPages(
-  address: string,
-  signal: AbortSignal,
-): Promise<{ readonly base?: URL; readonly differences: readonly ReleaseDifference[] }> {
-  const differences: ReleaseDifference[] = []
-  let from = new URL(address)
-  for (let sites = 0; sites < SITE_REDIRECTS_MAX; sites++) {
-    const { url, elsewhere } = await fetchPageFile(from, SITE_BYTES_MAX, signal)
-    if (elsewhere === undefined) return { base: new URL('./', url), differences }
-    const isSafe = parsePageAddress(elsewhere.origin).ok
-    const insecure = isSafe ? '' : '; that address has no TLS'
-    const text =
-      `${from.host} sends visitors to ${elsewhere.href}, ` +
-      `and the voting codes of their letters with them${insecure}`
-    differences.push({ what: 'redirect', files: [], text })
-    if (!isSafe) break
-    from = elsewhere
-  }
-  return { differences }
 }
 
 async function compare(
@@ -111,34 +99,28 @@ async function compare(
 
   const files = await loadReleasedFiles({ site, genesis, checkpoint, address: base.href })
   const faults = await compareFiles([...files.values()], base, signal, onFile)
-  const differences = [
-    ...before,
-    ...checkSettings(site, genesis),
-    ...shown.differences,
-    ...groupMismatches(faults),
-  ]
-
   const release = releaseIn(manifest)
   const ownName = await loadOwnRelease()
-  const isOther = manifest !== undefined && release !== ownName
-  return {
-    ...present({ release, site, changes: shown.changes }),
-    differences: isOther ? [otherRelease(release, ownName), ...differences] : differences,
-  }
-}
-
-function otherRelease(release: string | undefined, ownName: string): ReleaseDifference {
-  const text =
-    release === undefined
-      ? `these are the pages of an earlier release than ${ownName}, which does not say its name`
-      : `these are the pages of release ${release}, and this is ${ownName}. Compare them with psephos ${release}`
-  return { what: 'release', files: [MANIFEST_FILE], text }
-}
-
-function checkSettings(site: SiteSettings, genesis: Uint8Array): readonly ReleaseDifference[] {
-  if (toHex(networkIdOf(genesis)) === site.network) return []
-  const text = `${GENESIS_FILE} is of another network than ${SITE_FILE}, so the pages refuse it`
-  return [{ what: 'settings', files: [SITE_FILE, GENESIS_FILE], text }]
+  const differences = compact<ReleaseDifference>([
+    manifest !== undefined &&
+      release !== ownName && {
+        what: 'release',
+        files: [MANIFEST_FILE],
+        text:
+          release === undefined
+            ? `these are the pages of an earlier release than ${ownName}, which does not say its name`
+            : `these are the pages of release ${release}, and this is ${ownName}. Compare them with psephos ${release}`,
+      },
+    ...before,
+    toHex(networkIdOf(genesis)) !== site.network && {
+      what: 'settings',
+      files: [SITE_FILE, GENESIS_FILE],
+      text: `${GENESIS_FILE} is of another network than ${SITE_FILE}, so the pages refuse it`,
+    },
+    ...shown.differences,
+    ...groupMismatches(faults),
+  ])
+  return present({ release, site, changes: shown.changes, differences })
 }
 
 /** Fetches and compares the files, several at a time. */
@@ -153,31 +135,23 @@ async function compareFiles(
   const stop = new AbortController()
   const either = AbortSignal.any([signal, stop.signal])
   const work = async (): Promise<void> => {
-    for (const file of waiting) {
+    for (const { name, content, headers } of waiting) {
       // Ask for the folder instead of index.html, as a visitor would.
-      const url = new URL(file.name === 'index.html' ? './' : file.name, base)
-      faults.push(compareFile(file, await fetchPageFile(url, file.content.length, either)))
+      const answer = await fetchPageFile(
+        new URL(name === 'index.html' ? './' : name, base),
+        content.length,
+        either,
+      )
+      const is = answer.content && equalBytes(answer.content, content) ? 'same' : 'other'
+      faults.push(
+        answer.status === 200
+          ? { name, is, headers: findHeaderErrors(headers, answer.headers) }
+          : { name, is: 'missing', headers: [] },
+      )
       onFile(faults.length, files.length)
     }
   }
   // If the server stops answering, abort the other requests, too.
   await Promise.all(Array.from({ length: PAGE_FILES_AT_ONCE }, work)).finally(() => stop.abort())
   return sortByText(faults, ({ name }) => name)
-}
-
-function compareFile({ name, content, headers }: SiteFile, answer: PageFileResponse): FileMismatch {
-  if (answer.status !== 200) return { name, is: 'missing', headers: [] }
-  const isSame = answer.content !== undefined && equalBytes(answer.content, content)
-  return { name, is: isSame ? 'same' : 'other', headers: findHeaderErrors(headers, answer.headers) }
-}
-
-/**
- * Returns a warning if the servers belong to different networks. Comparing the network ids is enough, because
- * an id is the hash of the genesis file.
- */
-export function findContradictions(reports: readonly ServerReport[]): readonly string[] {
-  const known = reports.filter(({ site }) => site)
-  if (countDistinct(known, ({ site }) => site!.network) < 2) return []
-  const networks = known.map(({ address, site }) => `${address} has ${site!.network}`)
-  return [`the servers are of different networks: ${networks.join('; ')}`]
 }

@@ -67,14 +67,17 @@ export async function planExport(
   const files = await loadReleasedFiles({ site, ...network, address: options.address })
   const path = options.address === undefined ? '/' : new URL(options.address).pathname.replace(/\/*$/, '/')
 
-  const found = await readNames(directory)
+  const listed = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return []
+    throw new OfficeError('file-unreadable', `${directory} is not a directory that can be read`, error)
+  })
+  const found = new Set(listed.sort())
   const contents = new Map([...files].map(([name, { content }]) => [name, content]))
   for (const [name, text] of buildServerFiles(files, path)) {
-    const isForeign = found.has(name) && !(await isOwn(join(directory, name)))
+    const file = join(directory, name)
+    const isForeign = found.has(name) && !(await readFile(file, 'utf8').catch(() => '')).startsWith(MARK)
     if (isForeign)
-      reporter.warn(
-        `${join(directory, name)} is not from psephos and stays: add what is in ${name}.psephos to it`,
-      )
+      reporter.warn(`${file} is not from psephos and stays: add what is in ${name}.psephos to it`)
     contents.set(isForeign ? `${name}.psephos` : name, utf8(text))
   }
 
@@ -103,20 +106,6 @@ export async function exportPages(directory: string, plan: ExportPlan): Promise<
     await replaceFile(join(directory, name), plan.contents.get(name)!)
 }
 
-/** Returns the file names in a directory, or an empty set if the directory does not exist. */
-async function readNames(directory: string): Promise<ReadonlySet<string>> {
-  const names = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return []
-    throw new OfficeError('file-unreadable', `${directory} is not a directory that can be read`, error)
-  })
-  return new Set(names.sort())
-}
-
-/** Whether an earlier export wrote this file. */
-async function isOwn(path: string): Promise<boolean> {
-  return (await readFile(path, 'utf8').catch(() => '')).startsWith(MARK)
-}
-
 async function hasContent(path: string, content: Uint8Array): Promise<boolean> {
   const { size } = await stat(path)
   return size === content.length && equalBytes(await readFile(path), content)
@@ -130,7 +119,7 @@ async function loadSite(
     throw usageError('no network is named').withRemedy('name-network')
 
   const nodePages = home === undefined ? undefined : (await readHome(home)).settings.pages
-  const genesis = await readInput(file ?? genesisPath(home ?? ''), GENESIS_BYTES_MAX)
+  const genesis = await readInput(file ?? genesisPath(home!), GENESIS_BYTES_MAX)
   const trust = await trustOf(options)
   const { networkId } = trust
 
@@ -138,14 +127,17 @@ async function loadSite(
     nodePages?.address,
     ...(nodePages ? chooseOtherHosts(nodePages, { validators: checkpointOrGenesisValidators(trust) }) : []),
   ])
-  const settings = {
+  const {
+    hosts = [],
+    office,
+    enrolment,
+  } = checkSettings({
     listen: '127.0.0.1:0',
     address,
     hosts: options.host ?? ownHosts,
     office: chooseOffice(options, nodePages?.office),
     enrolment: options.enrolment ?? nodePages?.enrolment,
-  }
-  const { hosts = [], office, enrolment } = checkSettings(settings)
+  })
   if (hosts.length === 0)
     throw usageError('the pages need nodes to ask, best of several institutions').withRemedy(
       'correct-setting',

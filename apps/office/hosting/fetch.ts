@@ -55,8 +55,22 @@ export async function fetchPageFile(
   let url = from
   try {
     for (let redirects = 0; ; redirects++) {
-      const answer = await ask(url, bytesMax, limit)
-      const location = isRedirect(answer.status) ? answer.headers.get('location') : null
+      const { status, received, response } = await send(url, browserHeaders(url), limit)
+      const headers = new Headers()
+      for (const [name, values = []] of Object.entries(received))
+        for (const value of [values].flat()) headers.append(name, value)
+      const answer = { status, headers, url }
+
+      if (status < 300 || status >= 400) {
+        const decoder = DECODERS.get(headers.get('content-encoding')?.toLowerCase() ?? '')
+        // An error of either stream ends the reading below.
+        const body = decoder ? pipeline(response, decoder(), () => {}) : response
+        return { ...answer, content: await readAtMost(body, bytesMax) }
+      }
+
+      // Browsers do not wait for the body of a redirect, and do not decode it.
+      response.destroy()
+      const location = headers.get('location')
       const next = location !== null && URL.parse(location, url)
       if (!next || redirects === REDIRECTS_MAX) return answer
       if (next.origin !== url.origin) return { ...answer, elsewhere: next }
@@ -70,36 +84,16 @@ export async function fetchPageFile(
   }
 }
 
-function isRedirect(status: number): boolean {
-  return status >= 300 && status < 400
-}
-
-/** Sends one request. It does not use `fetch`, which replaces `Sec-Fetch-Mode` with a value of its own. */
-async function ask(url: URL, bytesMax: number, signal: AbortSignal): Promise<PageFileResponse> {
-  const { status, received, response } = await send(url, browserHeaders(url), signal)
-  const headers = new Headers()
-  for (const [name, values = []] of Object.entries(received))
-    for (const value of [values].flat()) headers.append(name, value)
-
-  // Browsers do not wait for the body of a redirect, and do not decode it.
-  if (isRedirect(status)) {
-    response.destroy()
-    return { status, headers, url }
-  }
-
-  const decoder = DECODERS.get(headers.get('content-encoding')?.toLowerCase() ?? '')
-  // An error of either stream ends the reading below.
-  const body = decoder ? pipeline(response, decoder(), () => {}) : response
-  return { status, headers, url, content: await readAtMost(body, bytesMax) }
-}
-
 interface RawResponse {
   readonly status: number
   readonly received: Readonly<Record<string, string | readonly string[] | undefined>>
   readonly response: Readable
 }
 
-/** Uses undici only for a proxy, because it spells `Host` and `Connection` unlike a browser. */
+/**
+ * Sends one request. It does not use `fetch`, which replaces `Sec-Fetch-Mode` with a value of its own. It uses undici
+ * only for a proxy, because that spells `Host` and `Connection` unlike a browser.
+ */
 async function send(url: URL, headers: Record<string, string>, signal: AbortSignal): Promise<RawResponse> {
   if (proxyFor(url) !== undefined) {
     const answer = await sendThroughProxy(url, ({ request }, dispatcher) =>

@@ -68,8 +68,9 @@ AddCharset utf-8 .html .js .css .json .svg
 function configureHeadersFile(siteFiles: readonly SiteFile[], common: HeaderList, path: string): string {
   const places = siteFiles.flatMap(({ name, headers }) => {
     const caching = `  cache-control: ${headers['cache-control']}`
-    if (new RegExp(WIDGET).test(name)) return [`${path}${name}`, caching, `  ${OPEN.join(': ')}`]
-    return name === 'index.html' ? [path, caching, `${path}${name}`, caching] : [`${path}${name}`, caching]
+    const rule = [path + name, caching]
+    if (new RegExp(WIDGET).test(name)) return [...rule, `  ${OPEN.join(': ')}`]
+    return name === 'index.html' ? [path, caching, ...rule] : rule
   })
   return `${MARK}
 # Netlify and Cloudflare Pages read this file if it is in the top folder of the whole site.

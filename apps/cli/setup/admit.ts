@@ -145,7 +145,7 @@ function whenText(measure: Measure, time: string, state: GovernanceState): strin
   if (measure.kind !== 'offices' || !canTakeEffectEarly(measure)) return `in about ${time}`
 
   const notice = noticeBlocks(genesis.next)
-  const accepted = changesIn({ measure }).some(({ office }) => office === 'validator')
+  const accepted = measure.changes.some(({ office }) => office === 'validator')
     ? ' and its node has accepted'
     : ''
   const ahead = findBlockingAmendmentHeight(read.amendments, measure)

@@ -140,18 +140,10 @@ function describeBackups(
   if (service === 'systemd') return [`The timer of systemd backs the home up into ${folder} every night.`]
   if (service === 'kubernetes') return [`The pod backs the home up into ${folder} every night.`]
 
-  const words = [
-    '--home',
-    home,
-    '--into',
-    folder,
-    '--keep',
-    DAILY_BACKUPS_MAX,
-    '--passphrase-file',
-    passphrasePath(home, service),
-  ]
+  const passphrase = passphrasePath(home, service)
+  const words = ['--home', home, '--into', folder, '--keep', DAILY_BACKUPS_MAX]
   // Cron has a short PATH, and reads % as the end of the command.
-  const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
+  const line = shell`${self} backup ${words} --passphrase-file ${passphrase}`.replaceAll('%', '\\%')
   return [
     `The first backup is in ${folder}. For one every night, add this line with crontab -e:`,
     `  0 3 * * * ${line}`,

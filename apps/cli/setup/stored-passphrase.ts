@@ -122,10 +122,10 @@ export function homePassphrase(
   options: PromptOptions & { readonly home: string },
   context: CommandContext,
 ): PassphraseProvider {
-  return () =>
-    withHomePassphrase(options, context, async (ask, isKept) => {
+  const { path, purpose } = homeKeyFiles(options.home).network
+  return () => withHomePassphrase(options, context, async (ask, isKept) => {
       const passphrase = await ask()
-      if (isKept && options.passphraseFile === undefined) await requireOpensKeys(options.home, passphrase)
+      if (isKept && options.passphraseFile === undefined) await loadKey(path, purpose, async () => passphrase)
       return passphrase
     })
 }

@@ -123,7 +123,8 @@ export function homePassphrase(
   context: CommandContext,
 ): PassphraseProvider {
   const { path, purpose } = homeKeyFiles(options.home).network
-  return () => withHomePassphrase(options, context, async (ask, isKept) => {
+  return () =>
+    withHomePassphrase(options, context, async (ask, isKept) => {
       const passphrase = await ask()
       if (isKept && options.passphraseFile === undefined) await loadKey(path, purpose, async () => passphrase)
       return passphrase

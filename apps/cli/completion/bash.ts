@@ -1,4 +1,6 @@
 /** Writes the completion script for bash. It does not need the package bash-completion. */
+
+import { collect } from '../../../core/base/lists.ts'
 import { type CompletedCommand, type CompletedValue, escapeWord, quote } from './tree.ts'
 
 /**
@@ -85,7 +87,7 @@ function wordsCase({ path, commands, options }: CompletedCommand): string {
 function valueCases(command: CompletedCommand): readonly string[] {
   const pattern = (last: string | number): string => quote([...command.path, last].join(' '))
   return [
-    ...command.options.flatMap(({ word, value }) => (value ? [valueCase(pattern(word), value)] : [])),
+    ...collect(command.options, ({ word, value }) => value && valueCase(pattern(word), value)),
     ...command.arguments.map((value, i) =>
       valueCase(value.isVariadic ? `${pattern('')}[0-9]*` : pattern(i), value),
     ),

@@ -50,19 +50,17 @@ export function describeCommands(
       word: subcommand.name(),
       description: HELP.subcommandDescription(subcommand),
     })),
-    options: options.map(describeOption),
+    options: options.map((option) => {
+      const [, name] = /[<[]([\w-]+)/.exec(option.flags) ?? []
+      return {
+        word: option.long ?? option.flags,
+        description: option.description,
+        value: name === undefined ? undefined : describeValue(name, option),
+      }
+    }),
     arguments: command.registeredArguments.map((argument) => describeValue(argument.name(), argument)),
   }
   return [described, ...command.commands.flatMap((subcommand) => describeCommands(subcommand, path))]
-}
-
-function describeOption(option: Option): CompletedOption {
-  const [, name] = /[<[]([\w-]+)/.exec(option.flags) ?? []
-  return {
-    word: option.long ?? option.flags,
-    description: option.description,
-    value: name === undefined ? undefined : describeValue(name, option),
-  }
 }
 
 function describeValue(name: string, { argChoices, variadic }: Option | Argument): CompletedValue {

@@ -24,7 +24,7 @@ import { sendAndWait } from '../../office/network/transactions.ts'
 import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
 import { ballotTargetOf, buildDraft, watchCeremony } from '../../office/voting/rehearsal.ts'
-import { type BallotCost, type DemoTimes, measureBallot, planTimes } from './plan.ts'
+import { type BallotCost, measureBallot, planTimes } from './plan.ts'
 import {
   awaitStep,
   type DemoStage,
@@ -67,7 +67,7 @@ export async function holdInTime<T>(
   for (let patience = 1; ; patience *= 2) {
     const opensInMs = patience * Math.ceil(slowness * planned.opensInMs)
     const openForMs = allowance.openForMs ?? patience * Math.ceil(slowness * planned.openForMs)
-    const draft = await draftElection(stage, { opensInMs, openForMs }, cost)
+    const draft = await draftElection(stage, opensInMs, openForMs, cost)
     try {
       return await hold(draft)
     } catch (error) {
@@ -82,7 +82,8 @@ export async function holdInTime<T>(
 
 async function draftElection(
   { context, connection, testnet, election }: DemoStage,
-  { opensInMs, openForMs }: DemoTimes,
+  opensInMs: number,
+  openForMs: number,
   cost: BallotCost,
 ): Promise<ElectionDraft> {
   const { genesis, administratorKey } = testnet

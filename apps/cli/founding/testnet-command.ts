@@ -5,6 +5,7 @@ import type { Member } from '../../../client/group/member.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { compact } from '../../../core/base/lists.ts'
 import { shell } from '../../../core/base/shell.ts'
+import { ignoreError } from '../../../core/base/unknown.ts'
 import { takesBallots } from '../../../core/ledger/record/status.ts'
 import { genesisPath, homeKeyFiles, pathExists, settingsPath } from '../../../node/home/home.ts'
 import { loadKey } from '../../../node/keys/files/key-files.ts'
@@ -193,7 +194,7 @@ async function prepareSample(
 function fetchSample(testnet: Testnet, { signal }: CommandContext): Promise<Member | undefined> {
   const peers = testnet.nodes.map(({ address }) => address)
   // Hide the warning of an old head, which is normal after a pause.
-  const reporter = { signal, warn: () => {} }
+  const reporter = { signal, warn: ignoreError }
   return withClient(testnet, peers, reporter, ({ client }) => fetchMember(client, SAMPLE_ID)).catch(
     (error: unknown): undefined => {
       if (!isFailure(error) || signal().aborted) throw error

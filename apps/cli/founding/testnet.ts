@@ -3,15 +3,14 @@
  * administrator and for registrars.
  */
 
-import { basename, join, resolve } from 'node:path'
+import { join, resolve } from 'node:path'
 import { TESTNET_NOTICE_BLOCKS } from '../../../client/governance/intent.ts'
 import { equalBytes } from '../../../core/base/bytes.ts'
-import { countFrom } from '../../../core/base/lists.ts'
-import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/genesis.ts'
+import { countFrom, countWhere } from '../../../core/base/lists.ts'
+import { DEFAULT_PARAMETERS, genesisFile } from '../../../core/ledger/genesis.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import type { Card, OfficeCard } from '../../../node/home/card.ts'
 import { genesisPath, pathExists, readHome } from '../../../node/home/home.ts'
-import type { NodeSettings } from '../../../node/home/settings.ts'
 import type { KeyProtection } from '../../../node/keys/files/keystore.ts'
 import type { LogLevel } from '../../../node/system/log/levels.ts'
 import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
@@ -80,17 +79,12 @@ export async function loadTestnet(path: string): Promise<Testnet> {
     const validator = genesis.validators.find((candidate) => candidate.name === name)
     if (validator === undefined || !equalBytes(home.networkId, networkId))
       throw refusal(`${name} belongs to another network`)
-    nodes.push(nodeOf(home.directory, home.settings, validator.addresses))
+    const { httpListen, pages } = home.settings
+    const [address = '', websocket] = validator.addresses
+    const http = httpListen === undefined ? '' : `http://${httpListen}`
+    nodes.push({ name, home: home.directory, address, http, websocket, pages: pages && siteAt(pages.listen) })
   }
-  return testnetOf(directory, genesis, networkId, nodes)
-}
 
-function testnetOf(
-  directory: string,
-  genesis: Genesis,
-  networkId: Uint8Array,
-  nodes: readonly TestnetNode[],
-): Testnet {
   return {
     directory,
     genesis,
@@ -120,7 +114,7 @@ export async function createTestnet(
   const sites = options.pages
     ? ports.splice(-options.validators).map((port) => siteAt(`127.0.0.1:${port}`))
     : []
-  const nodes: TestnetNode[] = []
+  const homes: string[] = []
   const cards: Card[] = []
   for (let i = 0; i < options.validators; i++) {
     const name = `node-${i + 1}`
@@ -132,9 +126,8 @@ export async function createTestnet(
     // The pages ask the other nodes, too.
     const pages = sites[i] && { pages: { listen: new URL(sites[i]!).host, hosts: sites.toSpliced(i, 1) } }
     const settings = { name, listen, peers: [], verifierThreads: 1, httpListen, logLevel, ...pages }
-    const card = await createFounderHome(home, { settings, addresses: listen, now: Date.now() }, protection)
-    nodes.push(nodeOf(home, settings, card.addresses))
-    cards.push(card)
+    cards.push(await createFounderHome(home, { settings, addresses: listen, now: Date.now() }, protection))
+    homes.push(home)
   }
 
   const createKey = async (office: OfficeCard['office'], name: string): Promise<unknown> =>
@@ -147,24 +140,8 @@ export async function createTestnet(
   const genesis = orFail(foundNetwork(options.name, cards, Date.now(), { parameters, protocol }))
   const file = genesisFile(genesis)
   await writeNewFile(genesisPath(directory), file, 0o644)
-  for (const { home } of nodes) await joinNetwork(home, file)
-
-  return testnetOf(directory, genesis, networkIdOf(file), nodes)
-}
-
-function nodeOf(
-  home: string,
-  { httpListen, pages }: NodeSettings,
-  [address = '', websocket]: readonly string[],
-): TestnetNode {
-  return {
-    name: basename(home),
-    home,
-    address,
-    http: httpListen === undefined ? '' : `http://${httpListen}`,
-    websocket,
-    pages: pages && siteAt(pages.listen),
-  }
+  for (const home of homes) await joinNetwork(home, file)
+  return loadTestnet(directory)
 }
 
 function siteAt(listen: string): string {
@@ -181,7 +158,7 @@ export async function choosePorts({
   websockets,
   pages,
 }: TestnetOptions): Promise<number[]> {
-  const count = (2 + (websockets ? 1 : 0) + (pages ? 1 : 0)) * validators
+  const count = (2 + countWhere([websockets, pages], Boolean)) * validators
   if (basePort === undefined) return [...(await findFreePorts(count))]
   if (basePort + count - 1 > 65_535) throw usageError(`${count} ports from ${basePort} on go beyond 65535`)
   return countFrom(basePort, count)

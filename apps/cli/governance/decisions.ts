@@ -262,8 +262,10 @@ export function outcomeText(
   const amendment = amendments.find((decided) => isSame(decided.measure, measure))
   if (amendment !== undefined) {
     const { measure: what, awaits } = decidedView(amendment, state)
-    const acceptance = awaits ? `\n${awaitsText(awaits, state)}` : ''
-    return `Decided: ${what}, ${heightText(amendment.measure)}.${acceptance}`
+    return joinLines(
+      `Decided: ${what}, ${heightText(amendment.measure)}.`,
+      awaits && awaitsText(awaits, state),
+    )
   }
 
   const { upgrade } = governance
@@ -333,8 +335,10 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
 
 function comingText(amendment: Amendment, state: GovernanceState): string {
   const { measure, decidedAt, awaits } = decidedView(amendment, state)
-  const what = `${measure}, ${whenText(amendment.measure, state)}; decided at height ${decidedAt}`
-  return awaits === undefined ? what : `${what}\n${indent(awaitsText(awaits, state))}`
+  return joinLines(
+    `${measure}, ${whenText(amendment.measure, state)}; decided at height ${decidedAt}`,
+    awaits && indent(awaitsText(awaits, state)),
+  )
 }
 
 /** Describes everything that a validator agrees to when it approves the motion. */

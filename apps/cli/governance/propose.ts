@@ -14,7 +14,6 @@ import {
   type MeasureIntent,
   scheduleMeasure,
 } from '../../../client/governance/intent.ts'
-import type { CertifiedGovernance } from '../../../client/types.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { countWhere } from '../../../core/base/lists.ts'
 import { ok, type Result } from '../../../core/base/result.ts'
@@ -23,7 +22,7 @@ import { RELEASE } from '../../../core/ledger/kinds/release.ts'
 import { PARAMETER_NAMES } from '../../../core/ledger/parameters.ts'
 import { newestOf } from '../../../core/ledger/protocol-version.ts'
 import { amendedAt, holdersOf } from '../../../core/ledger/state/amendments.ts'
-import { type Measure, OFFICES, type Office } from '../../../core/ledger/state/measure.ts'
+import { OFFICES, type Office } from '../../../core/ledger/state/measure.ts'
 import type { Genesis } from '../../../core/ledger/types.ts'
 import { OfficeError, orFail, usageError } from '../../office/base/error.ts'
 import { checkAge } from '../../office/founding/founding.ts'
@@ -136,51 +135,40 @@ export async function proposeAs(
     return context.end({ motion: null, decided: true, ...governanceJson(state) })
   }
 
-  const measure = buildMeasure(buildIntent, at, state)
-  if (measure.kind !== 'upgrade') requireCurrentNetwork(read)
-  // A removal that undoes a later admission needs the height of that admission.
-  const isUsual = at === undefined && (measure.kind === 'upgrade' || measure.from === usual)
-  const wish = { measure, timing: isUsual ? 'usual' : 'exact' } as const
-  const leader = findLeader(wish, state)
-  requireUsableAddresses(measure, state.decided)
-  if (at === undefined && leader === undefined) requireNew(measure, read.governance)
-  await confirmEffects(session, leader?.measure ?? measure)
-  await sendMotion(session, wish)
-}
-
-/** Builds and schedules a measure. If it overtakes decided ones, its names mean the holders before those. */
-function buildMeasure(
-  buildIntent: BuildIntent,
-  at: number | undefined,
-  { read, genesis, decided }: GovernanceState,
-): Measure {
-  const from = at ?? defaultHeight(read.height, genesis.next)
-  const afterAll = buildIntent(decided)
+  // If the measure overtakes decided ones, its names mean the holders before those.
+  const afterAll = buildIntent(state.decided)
   const isOffices = !afterAll.ok || afterAll.value.kind === 'offices'
-  const inTime = isOffices ? buildIntent(genesis.at(from)) : afterAll
+  const inTime = isOffices ? buildIntent(genesis.at(at ?? usual)) : afterAll
   const intent = inTime.ok ? inTime : afterAll
-
   const sooner = 'to overtake it, give an earlier height with --at'
   if (!intent.ok && intent.error.code === 'unknown-party' && buildIntent(genesis.next).ok)
     throw new OfficeError(
       'unknown-party',
       `this party's departure is decided already (psephos governance list); ${sooner}`,
     )
+
   const again = `${sooner}, or propose this again then`
-  return orFail(scheduleMeasure(orFail(intent), at, { ...read, overtakes: true }, genesis.next, again))
-}
-
-/** Refuses a proposal that an open motion has for a much earlier height, because it would split the approvals. */
-function requireNew(measure: Measure, { motions }: CertifiedGovernance['governance']): void {
-  // Ignore open motions that take effect later than this proposal. Otherwise a party could propose its own
-  // removal for next year, and this error would tell the other validators to approve that motion.
-  const same = motions.find(({ measure: open }) => open.from <= measure.from && isSameChange(open, measure))
-  if (same === undefined) return
-
-  throw new OfficeError(
-    'motion-exists',
-    `this is already proposed, ${heightText(same.measure)}; ` +
-      'propose another height with --at, or approve it with ' +
-      shell`psephos governance approve ${toHex(same.id)} --home DIR`,
+  const measure = orFail(
+    scheduleMeasure(orFail(intent), at, { ...read, overtakes: true }, genesis.next, again),
   )
+  if (measure.kind !== 'upgrade') requireCurrentNetwork(read)
+  // A removal that undoes a later admission needs the height of that admission.
+  const isUsual = at === undefined && (measure.kind === 'upgrade' || measure.from === usual)
+  const wish = { measure, timing: isUsual ? 'usual' : 'exact' } as const
+  const leader = findLeader(wish, state)
+  requireUsableAddresses(measure, state.decided)
+  // A motion for a much earlier height would split the approvals with this one. Ignore motions for later heights.
+  // Otherwise a party could propose its own removal for next year, and this error would advise approving that.
+  const same = read.governance.motions.find(
+    ({ measure: open }) => open.from <= measure.from && isSameChange(open, measure),
+  )
+  if (at === undefined && leader === undefined && same !== undefined)
+    throw new OfficeError(
+      'motion-exists',
+      `this is already proposed, ${heightText(same.measure)}; ` +
+        'propose another height with --at, or approve it with ' +
+        shell`psephos governance approve ${toHex(same.id)} --home DIR`,
+    )
+  await confirmEffects(session, leader?.measure ?? measure)
+  await sendMotion(session, wish)
 }

@@ -30,11 +30,11 @@ export function fetchNamedReport(
 ): Promise<NamedReport> {
   return withNode(options, context, async (ask, { genesis }, client) => {
     const report = await ask()
-    const { validators } = genesis
-    if (!needsNames || arePeersNamed(validators, report.peers)) return { report, validators }
-
-    const read = await asResult(client.genesis())
-    return { report, validators: read.ok ? read.value.next.validators : validators }
+    const read =
+      needsNames && !arePeersNamed(genesis.validators, report.peers)
+        ? await asResult(client.genesis())
+        : undefined
+    return { report, validators: (read?.ok ? read.value.next : genesis).validators }
   })
 }
 

@@ -28,16 +28,6 @@ export interface ObserveOptions {
 }
 
 /**
- * Throws a usage error if one of these options is given. They are only valid with
- * `--observe`, because a validator takes these values from its home directory.
- */
-export function refuseObserveOptions({ genesis, checkpoint, peer, listen, name }: ObserveOptions): void {
-  for (const [option, value] of Object.entries({ genesis, checkpoint, peer, listen, name }))
-    if (value !== undefined)
-      throw usageError(`--${option} is for --observe; a validator has this in its home`)
-}
-
-/**
  * Opens an observer's home directory. If there is none, creates it from the options, with a new key for
  * peer-to-peer connections (the network key). Only that key is loaded, even if the home belongs to a
  * validator.

@@ -111,13 +111,12 @@ async function giveConsent(home: string, wait: ConsentWait, context: CommandCont
     context.say(await awaitEffect(consent, wait, context))
   } else context.say(`\nNothing was changed.${context.terminal ? '' : ' To confirm the block, add --yes'}`)
 
-  const advice = adviceFields({ lines: [text], way: [], next: [] })
-  const steps = [`go on after block ${wait.height}`]
   context.end({
     found: { database: 'unchecked' },
     details: [],
-    ...advice,
-    steps,
+    advice: text,
+    next: [],
+    steps: [`go on after block ${wait.height}`],
     done,
     setAside: [],
   })
@@ -142,9 +141,7 @@ async function awaitEffect(
     throw new OfficeError('other-block', 'the node has restarted or got a later block: see psephos status')
   if (confirmed.validators?.length)
     return 'The validator is back. Blocks come once a quorum of validators votes.'
-  const again =
-    confirmed.copies.length > 0 ? ' It waits again at its next start, so replace a lost copy.' : ''
-  return `The validator is back.${again}`
+  return `The validator is back.${confirmed.copies.length > 0 ? ' It waits again at its next start, so replace a lost copy.' : ''}`
 }
 
 /** Returns the options with which `repair` and `restore` check a chain and ask other nodes. */

@@ -51,10 +51,12 @@ type Upgrade = NonNullable<StatusReport['protocol']['upgrade']>
  * JSON output unchanged.
  */
 const REPORT = z.looseObject({
-  ...fields<StatusReport>(TEXT, 'name', 'release', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
+  ...fields<StatusReport>(TEXT, 'name', 'network', 'networkId', 'peerId', 'blockId', 'stateRoot'),
   ...fields<StatusReport>(NUMBER, 'height', 'clients', 'proofsVerifiedTo'),
   now: TIME,
-  ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp', 'isResting'),
+  ...fields<StatusReport>(FLAG, 'isTrustee', 'isCatchingUp'),
+  release: TEXT,
+  isResting: FLAG,
   installedHeight: NUMBER.optional(),
   role: z.enum(['validator', 'observer']),
   addresses: listOf(TEXT),
@@ -183,7 +185,7 @@ const REPORT = z.looseObject({
  */
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
-export function fetchReport(transport: Transport, peer: string): Promise<StatusReport> {
+export async function fetchReport(transport: Transport, peer: string): Promise<StatusReport> {
   return receiveReport(transport.request(peer, 'diagnostics', new Uint8Array(0)))
 }
 

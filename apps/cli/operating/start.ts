@@ -15,11 +15,12 @@ import { forkValidator } from '../../../node/launch/launch.ts'
 import { listReadyLines, toReadyJson } from '../../../node/launch/request.ts'
 import type { LogLevel } from '../../../node/system/log/levels.ts'
 import { listenForEnd } from '../../../node/system/process/own-process.ts'
+import { usageError } from '../../office/base/error.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
 import { findReadableFiles, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { keysIn } from '../wording.ts'
-import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
+import { type ObserveOptions, openObserver } from './observe.ts'
 
 export interface DaemonOptions extends PromptOptions {
   readonly home: string
@@ -39,7 +40,9 @@ export interface StartCommandOptions extends DaemonOptions, ObserveOptions {
 
 /** Runs the validator, and resolves when it has stopped gracefully, unless it takes the place of this process. */
 export async function runStart(options: StartCommandOptions, context: CommandContext): Promise<void> {
-  if (!options.observe) refuseObserveOptions(options)
+  for (const option of ['genesis', 'checkpoint', 'peer', 'listen', 'name'] as const)
+    if (!options.observe && options[option] !== undefined)
+      throw usageError(`--${option} is for --observe; a validator has this in its home`)
   const open = (ask: PassphraseProvider): Promise<Home> => openObserver(options, context, ask)
   const { home, signal } = await unlockHome(options, context, options.observe ? open : undefined)
 

@@ -84,11 +84,6 @@ export const ID: SetupPrompt = {
   text: 'Call another institution of the network at a number that you know. Which network id does it read?',
 }
 
-const OWN_ID: SetupPrompt = {
-  option: '--id',
-  text: 'Which network id does psephos setup show at your validator?',
-}
-
 export const ALONE: string =
   'While it is alone, your institution could read every ballot, leave out ballots, appoint any clerk\n' +
   'and rewrite the record. Voters must trust it, and the pages and reports tell them so.'
@@ -150,7 +145,12 @@ export async function promptPlan(
   })
 
   const backup = await promptBackup(home, chosen, options, context)
-  const peers = unique(settings.peers.concat(invitation ? laterPeers(invitation) : []))
+  // The node needs the addresses that the genesis file lacks, if the founders have left.
+  const founders = invitation?.trust.genesis.validators.flatMap(({ addresses }) => addresses) ?? []
+  const later = without(invitation?.peers ?? [], founders).flatMap((peer) =>
+    selectDialableAddressesOfOnePeer([peer]),
+  )
+  const peers = unique(settings.peers.concat(later))
   return {
     home,
     choices: { ...chosen, backup: backup ?? chosen.backup, address, hasPassphraseCommand },
@@ -227,7 +227,7 @@ async function askInvitation(
   const invitation = await readBytesAs(path, INVITATION_BYTES_MAX, decodeInvitation)
   let trust: TrustRoot = parseGenesisOrThrow(invitation.genesis)
   await requireDictated(
-    way === 'copy' ? OWN_ID : ID,
+    way === 'copy' ? { ...ID, text: 'Which network id does psephos setup show at your validator?' } : ID,
     toHex(trust.networkId),
     options.id,
     context,
@@ -239,12 +239,6 @@ async function askInvitation(
     },
   )
   return { ...invitation, trust }
-}
-
-/** Returns the addresses that the genesis file lacks. The node needs them if the founders have left. */
-function laterPeers({ trust, peers }: Invited): readonly string[] {
-  const known = trust.genesis.validators.flatMap(({ addresses }) => addresses)
-  return without(peers, known).flatMap((peer) => selectDialableAddressesOfOnePeer([peer]))
 }
 
 /** Refuses options that describe another network than the one that the home has joined. */

@@ -50,7 +50,7 @@ import { earlyKeyLines, ID, previewLines, promptPlan, type SetupPlan } from './p
 import { canPrompt, requireAgreement, requireDictated } from './prompts.ts'
 import { publicAddresses, TOKEN_FILE } from './settings.ts'
 import { type StoredPassphrase, storePassphrase } from './store-passphrase.ts'
-import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startSystemdUnit } from './systemd.ts'
+import { AS_SERVICE, createServiceUser, requireRunnable, requireRuns, startSystemdUnit } from './systemd.ts'
 
 export async function runSetup(
   way: SetupMode | undefined,
@@ -283,7 +283,7 @@ async function runNode(
 async function reportState(plan: SetupPlan, context: CommandContext): Promise<void> {
   const { home, choices } = plan
   const report = await withNode({ home }, context, (ask) => ask()).catch(ignoreError)
-  if (choices.service === 'systemd') await requireActive(home)
+  if (choices.service === 'systemd') await requireRuns('is-active', home)
   else if (report === undefined && !(await isAnswering(home, context)))
     throw new OfficeError('start-failed', 'the node has stopped; the last line of its log says why')
 

@@ -242,7 +242,8 @@ async function listBackupFiles(
   folder: string,
   self: readonly string[],
 ): Promise<UnitFiles> {
-  const [service, timer] = ['psephos-backup@.service', 'psephos-backup@.timer']
+  const service = 'psephos-backup@.service'
+  const timer = 'psephos-backup@.timer'
   const unit = await readUnit(service)
   const start = startLines(unit, self, (words) => words.replace(/(?<=--into )\S+/, () => quoteWord(folder)))
   const path = folder.replaceAll('%', '%%')
@@ -331,19 +332,16 @@ export async function startSystemdUnit(
 
 /** Starts the service unless it runs, and waits until the node has told systemd that it is ready. */
 export async function startUnit(home: string, restarts: boolean): Promise<void> {
-  if (!(await succeeds(restarts ? 'restart' : 'start', systemdUnitNameOf(home)))) failAsStopped(home)
+  await requireRuns(restarts ? 'restart' : 'start', home)
 }
 
 export function isActive(home: string): Promise<boolean> {
   return succeeds('is-active', systemdUnitNameOf(home))
 }
 
-/** Fails if the service has stopped. */
-export async function requireActive(home: string): Promise<void> {
-  if (!(await isActive(home))) failAsStopped(home)
-}
-
-function failAsStopped(home: string): never {
+/** Gives systemd a command for the service, and fails if the service then does not run. */
+export async function requireRuns(command: 'start' | 'restart' | 'is-active', home: string): Promise<void> {
+  if (await succeeds(command, systemdUnitNameOf(home))) return
   const log = shell`journalctl --no-pager -n 20 -u ${systemdUnitNameOf(home)}`
   throw new OfficeError(
     'start-failed',

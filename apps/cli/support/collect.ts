@@ -1,19 +1,12 @@
-/**
- * Collects the parts of a home's support file. It opens no key, passphrase or token, and takes no lock. Each part
- * has a time limit, and a part that fails is only noted as missing.
- */
-import { execFile } from 'node:child_process'
-import { open } from 'node:fs/promises'
 import type { Profiler } from 'node:inspector'
 import { basename, resolve } from 'node:path'
-import { promisify } from 'node:util'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { mapValues } from '../../../core/base/collections.ts'
-import { compact, mapAsync } from '../../../core/base/lists.ts'
+import { compact } from '../../../core/base/lists.ts'
 import { jsonFileText, reasonOf } from '../../../core/base/text.ts'
 import { hasErrorCode, ignoreError } from '../../../core/base/unknown.ts'
 import { dataPaths, type PublicHome, readHome, readSettings } from '../../../node/home/home.ts'
-import { isSystemdHome, logPath, systemdUnitNameOf } from '../../../node/home/service.ts'
+import { isSystemdHome, logPath } from '../../../node/home/service.ts'
 import { applyDefaultSettings } from '../../../node/home/settings.ts'
 import { recorderPaths, type SavedViews } from '../../../node/monitoring/recorder/files.ts'
 import { readLastSigned } from '../../../storage/last-signed.ts'
@@ -23,7 +16,8 @@ import { readReport, type StatusReport } from '../operating/report.ts'
 import { reportText } from '../operating/report-text.ts'
 import { consultHome } from '../operating/status.ts'
 import { askRecorder, maxAnswerMs, type NodeContact, readRecorded } from './ask-recorder.ts'
-import { MAX_JOURNAL_LINES, MAX_LOG_BYTES, PART_TIMEOUT_MS } from './limits.ts'
+import { PART_TIMEOUT_MS } from './limits.ts'
+import { readJournal, readLogFiles } from './logs.ts'
 import { readMachineFacts } from './machine.ts'
 import { describePlace, listHotFunctions } from './profile.ts'
 import { Redactor, selectSettings } from './redact.ts'
@@ -100,7 +94,6 @@ function createPartReaders(
 ): Readonly<Record<PartName, () => string | Promise<string>>> {
   const readJsonView = async (name: keyof SavedViews['texts'], indent?: number): Promise<string> =>
     redactor.redactJson(JSON.parse(viewOf(await views, name)), indent)
-  const redactLog = (log: string, ifEmpty: string): string => redactor.redactLog(log) || fail(ifEmpty)
   const { log, olderLog } = recorderPaths(directory)
 
   return {
@@ -126,12 +119,11 @@ function createPartReaders(
       return redactor.redactJson({ ...facts, wal, lastSigned }, 2)
     },
     'machine.json': async () => jsonFileText(await readMachineFacts(directory, contact.pid)),
-    'node.log': async () => redactLog(await readLogFiles([olderLog, log]), 'the node has recorded no line'),
+    'node.log': async () =>
+      redactor.redactLog(await readLogFiles([olderLog, log])) || fail('the node has recorded no line'),
     'service.log': async () =>
-      redactLog(
-        await (journal ?? readLogFiles([logPath(directory)])),
-        'neither systemd nor psephos setup keeps a log of this node',
-      ),
+      redactor.redactLog(await (journal ?? readLogFiles([logPath(directory)]))) ||
+      fail('neither systemd nor psephos setup keeps a log of this node'),
     'previous-run.json': async () => {
       const { savedAt, texts } = await previous
       const { status, consensus, history } = texts
@@ -172,30 +164,4 @@ async function limitTime<T>(work: Promise<T>, limitMs = PART_TIMEOUT_MS): Promis
 
 function fail(reason: string): never {
   throw new Error(reason)
-}
-
-/** Joins the ends of the files that exist. */
-async function readLogFiles(paths: readonly string[]): Promise<string> {
-  return (await mapAsync(paths, readEnd)).join('\n')
-}
-
-async function readJournal(home: string): Promise<string> {
-  const words = ['--quiet', '--output=cat', `--lines=${MAX_JOURNAL_LINES}`, '--unit', systemdUnitNameOf(home)]
-  const limits = { timeout: PART_TIMEOUT_MS, maxBuffer: 4 * MAX_LOG_BYTES }
-  const { stdout } = await promisify(execFile)('journalctl', words, limits)
-  if (stdout === '') throw new Error('the journal shows this user nothing: run the command as root')
-  return stdout
-}
-
-async function readEnd(path: string): Promise<string> {
-  try {
-    await using file = await open(path)
-    const { size } = await file.stat()
-    const length = Math.min(size, MAX_LOG_BYTES)
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, size - length)
-    return buffer.toString('utf8', 0, bytesRead)
-  } catch (error) {
-    if (hasErrorCode(error, 'ENOENT')) return ''
-    throw error
-  }
 }

@@ -96,28 +96,28 @@ export function encodeSupportFile(
 export async function decodeSupportFile(bytes: Uint8Array, file: string): Promise<SupportView> {
   try {
     const entries = listZip(sourceOf(bytes))
-    const readPart = async <T>(name: string, decode: (part: Uint8Array) => T): Promise<T> => {
+    const readPart = async (name: string): Promise<Uint8Array> => {
       const entry = entries.find((candidate) => candidate.name === name)
       if (entry === undefined) throw new Error(`it has no ${name}`)
       if (entry.size > MAX_COMPARED_BYTES) throw new Error(`${name} has over ${MAX_COMPARED_BYTES} bytes`)
-      return decode(await entry.read())
+      return entry.read()
     }
-    const parseBy =
-      <T>(schema: z.ZodType<T>) =>
-      (part: Uint8Array): T => {
-        const parsed = schema.safeParse(fromJson(part), { jitless: true })
-        if (!parsed.success) throw new Error('it is damaged, or comes from a later release')
-        return parsed.data
-      }
+    const parsePart = async <T>(name: string, schema: z.ZodType<T>): Promise<T> => {
+      const parsed = schema.safeParse(fromJson(await readPart(name)), { jitless: true })
+      if (!parsed.success) throw new Error('it is damaged, or comes from a later release')
+      return parsed.data
+    }
 
-    const { format: _, ...manifest } = await readPart(MANIFEST_NAME, parseBy(MANIFEST))
+    const { format: _, ...manifest } = await parsePart(MANIFEST_NAME, MANIFEST)
     const missing = { ...manifest.missing }
-    const report = await readPart('status.json', readReport).catch((error: unknown) => {
-      missing['status.json'] ??= reasonOf(error)
-      return undefined
-    })
-    const blocks = await readPart('blocks.json', parseBy(BLOCKS)).catch(() => [])
-    const settings = await readPart('settings.json', parseBy(recordOf(z.unknown()))).catch(ignoreError)
+    const report = await readPart('status.json')
+      .then(readReport)
+      .catch((error: unknown) => {
+        missing['status.json'] ??= reasonOf(error)
+        return undefined
+      })
+    const blocks = await parsePart('blocks.json', BLOCKS).catch(() => [])
+    const settings = await parsePart('settings.json', recordOf(z.unknown())).catch(ignoreError)
     return { ...manifest, file, missing, report, blocks, settings }
   } catch (error) {
     const text = `${file} is no support file: ${reasonOf(error)}. Ask for the zip as psephos support wrote it`

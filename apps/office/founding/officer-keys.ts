@@ -15,7 +15,7 @@ import { writeNewFile } from '../base/files/read-write.ts'
 export type OfficeHolder = Pick<OfficeCard, 'office' | 'name'>
 
 /** Creates a key, and writes it and its card into new files. */
-export async function createOfficeKey(
+export function createOfficeKey(
   path: string,
   holder: OfficeHolder,
   protection?: KeyProtection,

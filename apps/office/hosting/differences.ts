@@ -1,7 +1,6 @@
 /** Describes the differences between a server's pages and a release, and their consequences for visitors. */
 
 import { groupBy } from '../../../core/base/collections.ts'
-import { compact } from '../../../core/base/lists.ts'
 import { listText } from '../../../core/base/text.ts'
 import { count } from '../base/format/text.ts'
 import type { HeaderError } from './headers.ts'
@@ -44,26 +43,22 @@ const MEANINGS: Readonly<Record<string, string>> = {
  * `ReleaseDifference`.
  */
 export function groupMismatches(files: readonly FileMismatch[]): readonly ReleaseDifference[] {
-  const namesOf = (is: FileMismatch['is']): readonly string[] =>
-    files.filter((file) => file.is === is).map(({ name }) => name)
-  const missing = namesOf('missing')
-  const other = namesOf('other')
+  const describe = (
+    is: FileMismatch['is'],
+    what: ReleaseDifference['what'],
+    fault: string,
+    meaning: string,
+  ): readonly ReleaseDifference[] => {
+    const names = files.filter((file) => file.is === is).map(({ name }) => name)
+    const text = `${count(names.length, 'file')} ${fault}: ${listText(names)}. ${meaning}`
+    return names.length === 0 ? [] : [{ what, files: names, text }]
+  }
 
-  return compact<ReleaseDifference>([
-    other.length > 0 && {
-      what: 'content',
-      files: other,
-      text:
-        `${count(other.length, 'file')} with another content: ${listText(other)}. ` +
-        'Visitors run another program than this release',
-    },
-    missing.length > 0 && {
-      what: 'missing',
-      files: missing,
-      text: `${count(missing.length, 'file')} missing: ${listText(missing)}. The pages may not work`,
-    },
+  return [
+    ...describe('other', 'content', 'with another content', 'Visitors run another program than this release'),
+    ...describe('missing', 'missing', 'missing', 'The pages may not work'),
     ...headerDifferences(files),
-  ])
+  ]
 }
 
 function headerDifferences(files: readonly FileMismatch[]): readonly ReleaseDifference[] {

@@ -1,3 +1,7 @@
+/**
+ * Collects the parts of a home's support file. It opens no key, passphrase or token, and takes no lock. Each part
+ * has a time limit, and a part that fails is only noted as missing.
+ */
 import type { Profiler } from 'node:inspector'
 import { basename, resolve } from 'node:path'
 import { utf8 } from '../../../core/base/bytes.ts'

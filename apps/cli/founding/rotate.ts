@@ -135,15 +135,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     if (folder === undefined)
       throw usageError('the new keys need a backup: give --backup FOLDER, on another disk than the home')
     const preview = await previewRotation(opened, offices, measure, folder)
-    // The first decision would end the other motion, whose keys and backup would be made in vain.
-    const isRival = ({ office, leaving }: OfficeChange): boolean =>
-      office === 'validator' && !isSameKey(leaving, offices.seat.publicKey)
-    if (at === undefined && state.read.governance.motions.flatMap(changesIn).some(isRival))
-      throw new OfficeError(
-        'motion-exists',
-        'only one validator can change at a time, and another change is proposed: see psephos governance list. ' +
-          'Run this again after it, or give --at if it is urgent',
-      )
+    if (at === undefined) requireNoRival(offices, state)
     if (!(await context.agrees(preview.join('\n'), 'Change the keys?'))) {
       sayDeclined(context, 'Nothing was changed.', 'To do it')
       return context.end({ step: 'preview', changed: false })
@@ -205,6 +197,18 @@ function findOffices(
   const trustee = held ?? (isByName ? trustees.find(({ name }) => name === seat.name) : undefined)
   const isRoutine = held !== undefined && options.at === undefined && !isConvicted(state, seat.publicKey)
   return { seat, trustee, isRotation: isRoutine && applies('rotations', state.read.governance.version) }
+}
+
+/** The first decision would end the other motion, whose keys and backup would be made in vain. */
+function requireNoRival({ seat }: Offices, { read }: GovernanceState): void {
+  const isRival = ({ office, leaving }: OfficeChange): boolean =>
+    office === 'validator' && !isSameKey(leaving, seat.publicKey)
+  if (read.governance.motions.flatMap(changesIn).some(isRival))
+    throw new OfficeError(
+      'motion-exists',
+      'only one validator can change at a time, and another change is proposed: see psephos governance list. ' +
+        'Run this again after it, or give --at if it is urgent',
+    )
 }
 
 function createKeySet({ home, state, sets }: OpenedKeySets): JudgedKeySet {

@@ -43,7 +43,7 @@ export async function loadOwnCopies(
     copies.push({ uuid, corrects, member: await network!.member(uuid) })
   }
 
-  return sortBy(copies, ({ member }) => -(member?.draftedAt ?? 0))
+  return sortBy(copies, ({ member }) => (member ? -member.draftedAt : 0))
 }
 
 /** Returns the published copies of an election that wait for their roll, the newest first. */

@@ -4,7 +4,7 @@
  */
 
 import { isRegistrarOf, type Member, originalsOf } from '../../../../client/group/member.ts'
-import type { CorrectionPlan } from '../../../office/acts/draft/correction.ts'
+import { type CorrectionPlan, viewCorrection } from '../../../office/acts/draft/correction.ts'
 import type { PublicationPlan } from '../../../office/acts/draft/plan.ts'
 import { plannedRecords } from '../../../office/acts/draft/view.ts'
 import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/acts/plan.ts'
@@ -12,6 +12,7 @@ import { findCopyMaker } from '../../../office/acts/requests/announcement.ts'
 import { planChange, planDraftWithdrawal } from '../../../office/acts/requests/changes.ts'
 import { type ChangePlan, signChange } from '../../../office/acts/requests/plan.ts'
 import { planRollSecrecy } from '../../../office/acts/roll/disclosure.ts'
+import type { UnreportedAct } from '../../../office/acts/view.ts'
 import { fieldTime } from '../../../office/base/format/local-time.ts'
 import { awaits } from '../../../office/network/queries/requests.ts'
 import { signaturesUnder } from '../../../office/network/queries/signatures.ts'
@@ -113,8 +114,17 @@ async function planEnding(
   return planChange(live, { kind: 'cancel' }, joined?.asked?.reason ?? reason, { publicKey: registrar! })
 }
 
+/** Returns the act of a correction. Only a desk has it, because its steps need two keys and the desk's files. */
+export function correctionAct(
+  desk: Desk,
+  edit: DeskElection,
+  draft: DraftContent,
+): UnreportedAct<CorrectionPlan, void> {
+  return { view: viewCorrection, sign: (plan, session) => signCorrection(desk, edit, plan, draft, session) }
+}
+
 /** Takes the approved steps. It stops before one whose key has another passphrase, which then remains a task. */
-export async function signCorrection(
+async function signCorrection(
   desk: Desk,
   edit: DeskElection,
   plan: ApprovedPlan<CorrectionPlan>,

@@ -2,14 +2,14 @@
 
 import type { Member } from '../../../../client/group/member.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import { type CorrectionPlan, viewCorrection } from '../../../office/acts/draft/correction.ts'
+import type { CorrectionPlan } from '../../../office/acts/draft/correction.ts'
 import { type DifferenceRow, listDifferences } from '../../../office/acts/draft/differences.ts'
 import { plannedRecords } from '../../../office/acts/draft/view.ts'
 import { earlierPaperVoters } from '../../../office/acts/release/release.ts'
 import { correctionReason } from '../../../office/acts/requests/announcement.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
-import { planCorrection, signCorrection, withReachableOpening } from '../../model/changes/correction.ts'
+import { correctionAct, planCorrection, withReachableOpening } from '../../model/changes/correction.ts'
 import { folderOf } from '../../model/desk.ts'
 import { fetchDraftProblems } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
@@ -86,10 +86,7 @@ async function reviewCorrection(
   return signAct(
     request,
     {
-      act: {
-        view: viewCorrection,
-        sign: (approved, session) => signCorrection(request, edit, approved, draft, session),
-      },
+      act: correctionAct(request, edit, draft),
       plan: { ...plan, isCarried: onPaper > 0 ? carry === 'yes' : undefined } as CorrectionPlan,
       path: PATH,
       fields: { ...frame.fields, carry },

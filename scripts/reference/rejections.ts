@@ -57,7 +57,7 @@ const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/#findReasonError$/, 'change-invalid hold-invalid measure-invalid'],
   [/^disposal\//, 'change-invalid'],
   [/#INCOMPLETE_POLL/, `draft-invalid ${BY_ACT}`],
-  [/#(STATUS_ERRORS|findRegistrarActError|checkActIsPossible)$/, BY_ACT],
+  [/#(STATUS_ERRORS|findActFault|checkActIsPossible)$/, BY_ACT],
   [/#findSignatureLimitError$/, 'change-invalid roll-invalid'],
   [/#NO_PAPER/, 'totals-invalid wrong-phase'],
   [/#findNewTotalsError|(paper|budget)-totals|paper-details|piles#/, 'totals-invalid'],

@@ -196,6 +196,7 @@ function findRegistrars(
         findParty(name, parties)?.publicKey ??
         rejectDraft(
           `"registrars": the network has no "${name}"; it has ${parties.map((party) => party.name).join(', ')}`,
+          say.publication.errors.unknownRegistrar({ name }),
         ),
     ) ?? parties.map((party) => party.publicKey)
   const maker = makerNameOf(file)
@@ -204,7 +205,10 @@ function findRegistrars(
 
   const first = findParty(name, parties)?.publicKey
   if (!first || !keys.includes(first))
-    rejectDraft(`"${field}": "${name}" is not a registrar of this election; name one of them`)
+    rejectDraft(
+      `"${field}": "${name}" is not a registrar of this election; name one of them`,
+      say.publication.errors.unknownRegistrar({ name }),
+    )
   if (findParty(file.printer ?? name, parties)?.publicKey !== first)
     rejectDraft('"printer": the maker of the codes also prints the letters; leave out "printer"')
   return [first, ...without(keys, [first])]

@@ -55,6 +55,7 @@ export function checkEligible(
   if (!weightScale && eligible.weight === eligible.people && exchanges.some(hasWeights))
     return draftFault(
       `the voters have weights, so state their sum: eligible: {people: ${eligible.people}, weight: SUM}`,
+      say.publication.errors.noEligibleWeight({ people: eligible.people }),
     )
   return ok(undefined)
 }

@@ -109,7 +109,10 @@ export function attachCompanion(
 
   return catchRejection(() => {
     if (lacksCompanion({ draft }))
-      rejectDraft('"description": remove its last line; psephos adds "Companion:" itself')
+      rejectDraft(
+        '"description": remove its last line; psephos adds "Companion:" itself',
+        say.publication.errors.companionLine,
+      )
     const description = certifyDescription(
       draft.description,
       new Set([...texts, ...statements]),

@@ -1,12 +1,14 @@
 /** Turns a clerk's file into one that an election may carry, or says why it cannot. */
 import { once } from 'node:events'
 import { type ImageMeta, imageMeta } from 'image-meta'
-import { type CodedError, ok, type Result, refuse } from '../../../../../core/base/result.ts'
+import { ok, type Result } from '../../../../../core/base/result.ts'
 import { decodePicture } from '../../../../../core/election/files/picture.ts'
 import { isPdf } from '../../../../../core/election/files/pieces.ts'
 import type { Picture } from '../../../../../core/election/files/types.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../../core/election/rules/limits.ts'
 import { startThread } from '../../../../../node/system/threads/start-thread.ts'
+import { say } from '../../../base/diagnostics/message.ts'
+import { type RefusalData, refusal } from '../../../base/diagnostics/refusal.ts'
 import type { PictureConversion } from './convert.ts'
 import { CONVERSION_MS, FRAMES, PICTURE_FILE_BYTES_MAX, PIXELS_MAX, type PictureFrame } from './limits.ts'
 import { framesFit } from './webp.ts'
@@ -18,7 +20,7 @@ export interface PreparedFile {
   readonly extension: 'jpg' | 'png' | 'pdf'
 }
 
-export type DraftFileRejection = CodedError<
+export type DraftFileRejection = RefusalData<
   | 'not-a-picture'
   | 'picture-heic'
   | 'picture-svg'
@@ -28,23 +30,22 @@ export type DraftFileRejection = CodedError<
   | 'not-a-pdf'
 >
 
-const DAMAGED = refuse(
-  'picture-damaged',
-  'the picture is damaged or unusual; open it, and save it as a new JPEG',
-)
+const t = say.publication.errors
+
+const DAMAGED = refusal('picture-damaged', t.damagedPicture)
 
 /** How the accepted formats begin: JPEG, PNG, WebP. */
 const ACCEPTED = /^(?:\xff\xd8\xff|\x89PNG|RIFF.{4}WEBP)/s
 /** How other formats begin, so that a refusal can name them. */
 const OTHERS: readonly (readonly [RegExp, string, DraftFileRejection['code']?])[] = [
-  [/^.{4}ftypavi/s, 'an AVIF picture'],
-  [/^.{4}ftyp(?:he|m[is]f1)/s, 'a HEIC picture', 'picture-heic'],
-  [/^%PDF/, 'a PDF document'],
-  [/^GIF8/, 'a GIF picture'],
-  [/^BM/, 'a BMP picture'],
-  [/^(?:II\*|MM.\*)/s, 'a TIFF picture'],
-  [/<(?:!doctype )?html/i, 'an HTML page'],
-  [/<svg/i, 'an SVG drawing, which can contain programs', 'picture-svg'],
+  [/^.{4}ftypavi/s, 'AVIF'],
+  [/^.{4}ftyp(?:he|m[is]f1)/s, 'HEIC', 'picture-heic'],
+  [/^%PDF/, 'PDF'],
+  [/^GIF8/, 'GIF'],
+  [/^BM/, 'BMP'],
+  [/^(?:II\*|MM.\*)/s, 'TIFF'],
+  [/<(?:!doctype )?html/i, 'HTML'],
+  [/<svg/i, 'SVG', 'picture-svg'],
 ]
 
 /** Checks a document, or decodes a picture and encodes it anew. A project's picture has its own `frame`. */
@@ -54,12 +55,9 @@ export async function prepareFile(
   frame?: PictureFrame,
 ): Promise<Result<PreparedFile, DraftFileRejection>> {
   const max = role === 'document' ? MAX_DOCUMENT_BYTES : PICTURE_FILE_BYTES_MAX
-  if (bytes.length > max)
-    return refuse('file-too-large', `a ${role} may have at most ${max / 2 ** 20} MB; save a smaller  one`)
+  if (bytes.length > max) return refusal('file-too-large', t.largeFile({ role, megabytes: max / 2 ** 20 }))
   if (role === 'document')
-    return isPdf(bytes)
-      ? ok({ bytes, extension: 'pdf' })
-      : refuse('not-a-pdf', 'this is no PDF document; export it as PDF')
+    return isPdf(bytes) ? ok({ bytes, extension: 'pdf' }) : refusal('not-a-pdf', t.noPdf)
 
   const header = readHeader(bytes)
   if (!header.ok) return header
@@ -86,8 +84,8 @@ export function fitsFrame(role: FileRole, bytes: Uint8Array, own?: PictureFrame)
 function readHeader(bytes: Uint8Array): Result<ImageMeta, DraftFileRejection> {
   const start = String.fromCharCode(...bytes.subarray(0, 2048))
   if (!ACCEPTED.test(start)) {
-    const [, name = 'no picture', code = 'not-a-picture'] = OTHERS.find(([sign]) => sign.test(start)) ?? []
-    return refuse(code, `this is ${name}; export the picture as JPEG or PNG`)
+    const [, format = 'none', code = 'not-a-picture'] = OTHERS.find(([sign]) => sign.test(start)) ?? []
+    return refusal(code, t.noPicture({ format }))
   }
 
   try {
@@ -95,10 +93,7 @@ function readHeader(bytes: Uint8Array): Result<ImageMeta, DraftFileRejection> {
     const { width, height } = header
     if (width * height <= PIXELS_MAX)
       return header.type !== 'webp' || framesFit(bytes, header) ? ok(header) : DAMAGED
-    return refuse(
-      'too-many-pixels',
-      `the picture has ${width} × ${height} pixels; save it with at most ${PIXELS_MAX / 1e6} million`,
-    )
+    return refusal('too-many-pixels', t.manyPixels({ width, height, millions: PIXELS_MAX / 1e6 }))
   } catch {
     return DAMAGED
   }

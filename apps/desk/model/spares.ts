@@ -23,7 +23,6 @@ import {
 } from '../../office/register/codes/voter-register.ts'
 import { ElectionFolder, storedRegisterPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
-import type { DeskFolder } from '../store/folder.ts'
 import { isSameKey } from '../store/keys.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import { ifExists } from '../store/small-files.ts'
@@ -38,26 +37,20 @@ function sharesCodes({ codesId, membership }: Member): boolean {
   return codesId === membership?.id
 }
 
-/** Returns the id of the folder that has the codes of a member of this election's vote. */
-export function codesHomeOf({ voteId }: Pick<PublishedElection, 'voteId'>, member: Member): string {
-  return sharesCodes(member) ? voteId : member.uuid
-}
-
 /** Whether the codes that were first made for `id` are those of this election's ballot papers. */
 export function areSeriesCodes({ group }: Pick<PublishedElection, 'group'>, id: string | undefined): boolean {
   return id !== undefined && group?.sharedId === id
 }
 
 /** Returns the path of the register of a member's accepted roll, if this desk has it. */
-export function registerFor(election: PublishedElection, member: Member): Promise<string | undefined> {
-  const { folder } = election
-  const home = codesHomeOf(election, member)
+export function registerFor(
+  { folder, voteId }: PublishedElection,
+  member: Member,
+): Promise<string | undefined> {
+  const [home, part] = sharesCodes(member) ? [voteId, member.uuid] : [member.uuid]
   const path = join(folder.path, '..', home)
-  return registerIn(
-    home === folder.uuid ? folder : { path, credentials: fileIn(path, 'credentials') },
-    member.roll && toHex(member.roll.hash),
-    sharesCodes(member) ? member.uuid : '',
-  )
+  const files = home === folder.uuid ? folder : { path, credentials: fileIn(path, 'credentials') }
+  return registerIn(files, member.roll && toHex(member.roll.hash), part)
 }
 
 /** Returns the path of the register of all voters, whether this desk has made or kept it. */
@@ -86,14 +79,22 @@ export function cancelledIn({ papers }: PublishedElection): readonly CertifiedMe
   return papers ? cancelledWithSpares(papers).map(memberOf) : []
 }
 
-/** Pairs the members with the registers that this desk has. `all` is the register of all voters. */
-export async function knownRegisters(election: PublishedElection, all: string): Promise<DeskRegisters> {
-  const pair = (members: readonly CertifiedMember[]) =>
-    flatMapAsync(members, async (read) => {
-      const register = election.papers ? await registerFor(election, read) : all
-      return register === undefined ? [] : [{ read, register }]
-    })
-  return { all, papers: await pair(election.members), cancelled: await pair(cancelledIn(election)) }
+/** Pairs members with this desk's registers, or else tells `onMissing` their names. `all` is the register of all voters. */
+export async function knownRegisters(
+  election: PublishedElection,
+  all: string,
+  members: readonly CertifiedMember[] = election.members,
+  onMissing?: (name: string) => never,
+): Promise<DeskRegisters> {
+  const pair = async (read: CertifiedMember) => {
+    const register = election.papers ? ((await registerFor(election, read)) ?? onMissing?.(read.title)) : all
+    return register ? [{ read, register }] : []
+  }
+  return {
+    all,
+    papers: await flatMapAsync(members, pair),
+    cancelled: await flatMapAsync(cancelledIn(election), pair),
+  }
 }
 
 /** Returns this desk's files of the election that the visited one corrects. */
@@ -107,31 +108,23 @@ export async function findOldFiles(
 
   const { value: position } = await readPlace(network!, corrects)
   const original = position?.read
-  if (!position || !original) throw new Refusal('no-peer', say.striking.unread({ election: corrects }))
+  if (!original) throw new Refusal('no-peer', say.striking.unread({ election: corrects }))
   const oldRegister = await registerFor({ ...election, voteId: position.voteId }, original)
   if (oldRegister === undefined) return undefined
 
-  const oldCodes = await codesFor(desk, position, original, oldRegister)
+  // Ballot papers and their copies use the codes of the series.
+  let oldCodes = dirname(oldRegister)
+  if (basename(oldRegister) === 'register.csv' && !hasCodesIn(oldCodes)) {
+    const { codesFrom = '' } = await new ElectionFolder(desk, original.uuid).progress.read()
+    if (sharesCodes(original)) oldCodes = dirname(oldCodes)
+    else if (areSeriesCodes(position, codesFrom)) oldCodes = new ElectionFolder(desk, codesFrom).credentials
+  }
   const hasCodes = keepsCodes(original, copy!) && hasCodesIn(oldCodes)
   return {
     oldRegister,
     registerOf: (paper) => registerFor(election, asMember(paper)),
     ...(hasCodes && { oldCodes }),
   }
-}
-
-/** Returns the directory for the codes of a register. Ballot papers and their copies use those of the series. */
-async function codesFor(
-  desk: DeskFolder,
-  position: Pick<PublishedElection, 'group'>,
-  member: Member,
-  register: string,
-): Promise<string> {
-  const directory = dirname(register)
-  if (basename(register) !== 'register.csv' || hasCodesIn(directory)) return directory
-  if (sharesCodes(member)) return dirname(directory)
-  const { codesFrom = '' } = await new ElectionFolder(desk, member.uuid).progress.read()
-  return areSeriesCodes(position, codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
 }
 
 /** Whether a copy can keep its original's letters. This desk cannot see whether another one still has the codes. */
@@ -180,21 +173,15 @@ export async function loadSpareLetters(
   const letters = new Map<string, SpareLetter>()
   for (const { kind, person, spare, state, requests } of (await loadChangedRegister(election))?.changes ??
     []) {
-    const letter = {
-      number: state === 'made' ? spare : undefined,
-      name: person && labelOf(person),
-      isProxy: kind === 'proxy',
-      state,
-      requests,
-    }
-    for (const id of requests) letters.set(id, letter)
+    const number = state === 'made' ? spare : undefined
+    for (const id of requests)
+      letters.set(id, { number, name: person && labelOf(person), isProxy: kind === 'proxy', state, requests })
   }
   return letters
 }
 
 /** Returns the id under which an election's voters change. Ballot papers and their copies share one. */
 export async function fetchVotersHome({ network }: Pick<Desk, 'network'>, member: Member): Promise<string> {
-  const position =
-    member.corrects || sharesCodes(member) ? (await readPlace(network!, member.uuid)).value : undefined
-  return position?.group.sharedId ?? member.uuid
+  if (!member.corrects && !sharesCodes(member)) return member.uuid
+  return (await readPlace(network!, member.uuid)).value?.group.sharedId ?? member.uuid
 }

@@ -13,11 +13,9 @@ const REORDERED =
 export function sheetLines(ballots: readonly WordedBallot[]): readonly string[] {
   const lines = ballots
     .flatMap(({ name, organiser, description, audience, questions = [], quorum, translations = [] }) => [
-      ...[name, ...organiserLines(organiser), description, audience].flatMap((text) =>
-        text ? oneLine(text) : [],
-      ),
+      ...filledLines(name, ...organiserLines(organiser), description, audience),
       ...questions.flatMap(questionLines),
-      ...(quorum ? [oneLine(quorum)] : []),
+      ...filledLines(quorum),
       ...translations.flatMap(({ heading, pairs }) => [
         oneLine(heading),
         ...pairs.flatMap(([original = '', text = '']) => [
@@ -29,6 +27,10 @@ export function sheetLines(ballots: readonly WordedBallot[]): readonly string[] 
     ])
     .slice(0, -1)
   return lines.some((line) => RIGHT_TO_LEFT.test(line)) ? [...lines, REORDERED] : lines
+}
+
+function filledLines(...texts: readonly (string | undefined)[]): readonly string[] {
+  return texts.flatMap((text) => (text ? oneLine(text) : []))
 }
 
 function organiserLines(organiser: WordedBallot['organiser']): readonly string[] {

@@ -2,7 +2,6 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import type { CertifiedMember } from '../../../../client/group/member.ts'
-import { mapAsync } from '../../../../core/base/lists.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
@@ -14,7 +13,7 @@ import {
 } from '../../../office/register/turnout/participation.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { liveAmong } from '../members.ts'
-import { cancelledIn, type DeskRegisters, registerFor } from '../spares.ts'
+import { type DeskRegisters, knownRegisters } from '../spares.ts'
 import { findRegister } from './people.ts'
 
 /** One ballot paper with the keys of its voters, or an ordinary election. */
@@ -32,18 +31,8 @@ export async function loadPapersRegisters(election: DeskElection): Promise<DeskR
   const missing = (name: string): never => {
     throw new Refusal('file-not-found', say.striking.noRegister({ name }))
   }
-
   const all = (await findRegister(election)) ?? missing(election.name)
-  const paired = async (read: CertifiedMember) => ({
-    read,
-    register: (await registerFor(election, read)) ?? missing(read.title),
-  })
-
-  return {
-    all,
-    papers: await mapAsync(listRolled(election), paired),
-    cancelled: await mapAsync(cancelledIn(election), paired),
-  }
+  return knownRegisters(election, all, listRolled(election), missing)
 }
 
 /** Returns a box for each ballot paper, or the only box of an ordinary election. */
@@ -59,6 +48,5 @@ export async function fetchParticipation(
   reporter: Reporter,
 ): Promise<readonly Participant[]> {
   if (election.papers) return participationOnPapers(client, await loadPapersRegisters(election), reporter)
-  const register = (await findRegister(election)) ?? ''
-  return readParticipation(client, election.uuid, register, reporter)
+  return readParticipation(client, election.uuid, (await findRegister(election)) ?? '', reporter)
 }

@@ -15,13 +15,13 @@ import {
   type MissedRevocation,
 } from '../../../office/register/codes/changes/later-changes.ts'
 import { tracerOf } from '../../../office/register/codes/compare.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
-import { type Desk, folderOf } from '../desk.ts'
+import type { KnownVoter } from '../../store/paper.ts'
+import type { Desk } from '../desk.ts'
 import { findAcceptedRegisters } from '../enrolment/registers.ts'
 import { unlessFailed } from '../failures.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { loadChangedRegister, registerFor } from '../spares.ts'
-import { refusedIn } from './copies.ts'
+import { loadPaperFileOf, refusedIn, withCopies } from './copies.ts'
 import { loadPaperPeople } from './people.ts'
 
 /** Returns this desk's register of an election, or else its registers of the election's tickets. */
@@ -57,7 +57,7 @@ async function compareWithOriginal(
   )
   if (carried === undefined) return undefined
 
-  const find = tracerOf((await loadPaperPeople(home)) ?? [])
+  const find = tracerOf(await loadPaperPeople(home))
   const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = collect(lacking, ({ person }) => find(person))
   return {
@@ -71,9 +71,9 @@ export async function findUncarriedTicks(
   desk: Desk,
   home: DeskElection,
   copy: Member,
-): Promise<readonly KnownVoter[] | undefined> {
-  const decision = home.papers && { copies: { [copy.uuid]: 'yes' as const } }
-  return (await compareWithOriginal(desk, home, copy))?.uncarried.map((voter) => ({ ...voter, ...decision }))
+): Promise<readonly KnownVoter[]> {
+  const { uncarried = [] } = (await compareWithOriginal(desk, home, copy)) ?? {}
+  return home.papers ? withCopies(uncarried, { [copy.uuid]: 'yes' }) : uncarried
 }
 
 /** Gives a release the registers of these elections and series. */
@@ -86,11 +86,9 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
     findUncarried: async (member) => {
       const home = homes.find(({ members }) => members.some(({ uuid }) => uuid === member.uuid))
       if (home === undefined) return undefined
-      const client = await desk.network!.client()
-      return checkCarried(client, member, async (copy, original) => {
-        const { uuid } = copy
-        const file = await paperFileOf(home.papers ? home.folder : folderOf(desk, uuid)).read()
-        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy, original)
+      return checkCarried(await desk.network!.client(), member, async (copy, original) => {
+        const file = await loadPaperFileOf(desk, (home.papers ? home : copy).uuid)
+        return refusedIn(file)[copy.uuid] ? 'void' : compareWithOriginal(desk, home, copy, original)
       })
     },
   }

@@ -10,29 +10,28 @@
 
 import { toHex } from '../../../../core/base/bytes.ts'
 import { indexBy, setOf } from '../../../../core/base/collections.ts'
-import { compact, includesAny } from '../../../../core/base/lists.ts'
+import { includesAny } from '../../../../core/base/lists.ts'
 import { memoize } from '../../../../core/base/memoize.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { ListedPerson } from '../../../office/importing/voters/directory.ts'
 import { nameKey } from '../../../office/importing/voters/names.ts'
 import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { KnownVoter } from '../../store/paper.ts'
+import type { DeskElection } from '../desk-election.ts'
+import { loadPaperPeople } from './people.ts'
 
 const indexByCredential = memoize((people: readonly KnownVoter[]) =>
   indexBy(people, (person) => person.credential),
 )
 
-/** Returns the voters that this desk cannot check, because their names come only from another registrar. */
-export function uncheckedAmong(
-  voters: readonly KnownVoter[],
-  people: readonly KnownVoter[] = [],
-): readonly KnownVoter[] {
-  const byCredential = indexByCredential(people)
-  return voters.filter(({ name, about, credential, code, source }) => {
+/** Returns a test for the voters that this desk cannot check, because their names come only from another registrar. */
+export async function loadUncheckedTest(election: DeskElection): Promise<(voter: KnownVoter) => boolean> {
+  const byCredential = indexByCredential(await loadPaperPeople(election))
+  return ({ name, about, credential, code, source }) => {
     const known = byCredential.get(credential)
     const isScanned = code !== undefined && source === undefined
     return !isScanned && (known?.name !== name || known.about !== about)
-  })
+  }
 }
 
 /**
@@ -61,7 +60,7 @@ export function checkLines(
   people: readonly (KnownVoter & ListedPerson)[] = [],
   absent: readonly ListedPerson[] = [],
 ): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
-  const byCredential = indexBy(people, (person) => person.credential)
+  const byCredential = indexByCredential(people)
   const names = setOf(people, ({ name }) => nameKey(name))
   const marks = new Set([...people, ...absent].flatMap(marksOf))
 
@@ -72,22 +71,21 @@ export function checkLines(
     if (contradicting.length === NAMES_SHOWN) break
     const { name, about, credential, code } = line
     const known = byCredential.get(credential)
-    if (code !== undefined) {
-      if (withCode.has(credential)) continue
-      withCode.add(credential)
-      const read = readPaperCode(code, { uuid, station: about })
-      if (read !== undefined && 'credential' in read && toHex(read.credential) === credential)
-        voters.push(
-          ownerOfCode(compact([known]), credential) ?? {
-            ...line,
-            name: texts.paperCodes.voter({ code: credential.slice(0, 8) }),
-          },
-        )
-      else contradicting.push(name)
-    } else if (known === undefined ? names.has(nameKey(name)) : nameKey(known.name) !== nameKey(name))
-      contradicting.push(name)
-    else if (known !== undefined && meansNamesake(line, known, marks)) contradicting.push(name)
-    else voters.push(known ?? line)
+    if (code === undefined) {
+      const contradicts = known
+        ? nameKey(known.name) !== nameKey(name) || meansNamesake(line, known, marks)
+        : names.has(nameKey(name))
+      if (contradicts) contradicting.push(name)
+      else voters.push(known ?? line)
+      continue
+    }
+
+    if (withCode.has(credential)) continue
+    withCode.add(credential)
+    const read = readPaperCode(code, { uuid, station: about })
+    if (!read || 'fault' in read || toHex(read.credential) !== credential) contradicting.push(name)
+    else if (known && !known.isTicket) voters.push(known)
+    else voters.push({ ...line, name: texts.paperCodes.voter({ code: credential.slice(0, 8) }) })
   }
   return { voters, contradicting }
 }

@@ -2,13 +2,15 @@
 
 import { type Member, originalsOf } from '../../../../client/group/member.ts'
 import { objectFrom } from '../../../../core/base/collections.ts'
+import { without } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
 import { namedIn } from '../../../office/acts/strike/standing.ts'
 import { uuidsOf } from '../../../office/network/queries/records.ts'
+import type { CopyDecisions } from '../../../office/register/turnout/copy-decisions.ts'
 import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import { type Desk, folderOf } from '../desk.ts'
 import { type PublishedElection, readPlace } from '../members.ts'
-import { ticked, waitingIn } from './ticks.ts'
+import { distinctVoters, ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */
 export interface UncopiedVoters {
@@ -21,9 +23,19 @@ export interface UncopiedVoters {
   readonly isRepeated: boolean
 }
 
-/** Returns the uuids of the corrected copies that take strikes, or have closed. */
+/** Reads the `paper.json` in the folder with this id. */
+export function loadPaperFileOf(desk: Pick<Desk, 'folder'>, id: string): Promise<PaperFile> {
+  return paperFileOf(folderOf(desk, id)).read()
+}
+
+/** Whether an election is a corrected copy that takes strikes, or has closed. */
+export function isReadyCopy(member: Member): boolean {
+  return member.corrects !== undefined && (canStrikeVotersOff(member) || hasCountBegun(member))
+}
+
+/** Returns the uuids of the ready copies. */
 export function copiesAmong(members: readonly Member[]): readonly string[] {
-  return uuidsOf(members.filter((one) => one.corrects && (canStrikeVotersOff(one) || hasCountBegun(one))))
+  return uuidsOf(members.filter(isReadyCopy))
 }
 
 /** Returns the decisions of a ballot that is for each corrected paper among these. */
@@ -36,13 +48,23 @@ export function votingNow<Voter extends UnenrolledVoter>(
   { members, papers }: PublishedElection,
   voters: readonly Voter[],
 ): readonly Voter[] {
-  const copies = confirmCopies(members)
-  return papers ? voters.map((voter) => ({ ...voter, copies })) : voters
+  return papers ? withCopies(voters, confirmCopies(members)) : voters
+}
+
+/** Gives each line these decisions. */
+export function withCopies<Voter>(voters: readonly Voter[], copies: CopyDecisions): readonly Voter[] {
+  return voters.map((voter) => ({ ...voter, copies }))
 }
 
 /** Returns the clerk's answers "No". They also hold for earlier ballots that this desk learns of later. */
-export function refusedIn({ copies = [], carried }: PaperFile): readonly (readonly [string, 'no'])[] {
-  return copies.filter((uuid) => carried?.[uuid] === undefined).map((uuid) => [uuid, 'no'])
+export function refusedIn({ copies = [], carried = {} }: PaperFile): CopyDecisions {
+  return objectFrom(without(copies, Object.keys(carried)), () => 'no')
+}
+
+/** Adds the clerk's answers "No" to lines, unless a line has its own answer for a copy. */
+export function withRefusals(file: PaperFile, lines: readonly KnownVoter[]): readonly KnownVoter[] {
+  const refused = refusedIn(file)
+  return lines.map((line) => ({ ...line, copies: { ...refused, ...line.copies } }))
 }
 
 /** Records in the ticks for an unclear name that their ballots are as old as the name's list. */
@@ -51,16 +73,20 @@ export function dateTicks(
   name: string,
   voters: readonly KnownVoter[],
 ): readonly KnownVoter[] {
-  const known = Object.entries(file.unclearOn ?? {}).filter(([, names]) => names.includes(name))
-  const copies = Object.fromEntries([...refusedIn(file), ...known.map(([uuid]) => [uuid, 'yes'] as const)])
-  return voters.map((voter) => ({ ...voter, copies }))
+  const copies = { ...refusedIn(file) }
+  for (const [uuid, names] of Object.entries(file.unclearOn ?? {}))
+    if (names.includes(name)) copies[uuid] = 'yes'
+  return withCopies(voters, copies)
 }
 
 /** Returns the voters with a line that says nothing about one of the corrected ballot papers. */
 export function undecidedIn(file: PaperFile, members: readonly Member[]): readonly KnownVoter[] {
   const uuids = copiesAmong(members)
-  const isOpen = ({ copies }: KnownVoter): boolean => uuids.some((uuid) => !copies?.[uuid])
-  return waitingIn({ waiting: [...file.sent, ...file.waiting].filter(isOpen) })
+  return distinctVoters([...file.sent, ...file.waiting].filter((line) => lacksDecision(line, uuids)))
+}
+
+function lacksDecision({ copies }: UnenrolledVoter, uuids: readonly string[]): boolean {
+  return uuids.some((uuid) => !copies?.[uuid])
 }
 
 /** A corrected ballot paper, followed by its originals, newest first. */
@@ -93,21 +119,20 @@ export async function findUncopiedVoters(
   id: string,
   members: readonly Member[],
 ): Promise<UncopiedVoters> {
-  const read = (uuid: string): Promise<PaperFile> => paperFileOf(folderOf(desk, uuid)).read()
-  const ownFile = await read(id)
+  const ownFile = await loadPaperFileOf(desk, id)
   const hasSharedTicks = !members.some(({ uuid }) => uuid === id)
-  const copies = copiesAmong(members).filter((uuid) => !ownFile.copies?.includes(uuid))
 
   const named: Record<string, number> = {}
   const earlier: PaperFile[] = []
   let isRepeated = false
-  for (const copy of members.filter(({ uuid }) => copies.includes(uuid))) {
+  for (const copy of members.filter(isReadyCopy)) {
     const { uuid } = copy
+    if (ownFile.copies?.includes(uuid)) continue
     const { value: position } = await readPlace(desk.network!, uuid)
     // The voters of a corrected ballot paper are ticked off for its series.
     if (position === undefined || (position.group.sharedId !== undefined) !== hasSharedTicks) continue
     for (const original of originalsOf(copy, position.versions)) {
-      const file = hasSharedTicks ? ownFile : await read(original.uuid)
+      const file = hasSharedTicks ? ownFile : await loadPaperFileOf(desk, original.uuid)
       named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.uuid] ?? 0)
       earlier.unshift(file)
       if (!file.copies?.includes(original.uuid)) continue
@@ -117,14 +142,13 @@ export async function findUncopiedVoters(
   }
 
   if (hasSharedTicks) {
-    const isEarlier = (name: string) =>
-      Object.keys(named).some((copyId) => !ownFile.unclearOn?.[copyId]?.includes(name))
+    const uuids = Object.keys(named)
     return {
       ticks: undecidedIn(ownFile, members),
-      unclear: ownFile.unclear.filter(isEarlier),
-      unenrolled: (ownFile.unenrolled ?? []).filter((voter) =>
-        Object.keys(named).some((id) => !voter.copies?.[id]),
+      unclear: ownFile.unclear.filter((name) =>
+        uuids.some((uuid) => !ownFile.unclearOn?.[uuid]?.includes(name)),
       ),
+      unenrolled: (ownFile.unenrolled ?? []).filter((voter) => lacksDecision(voter, uuids)),
       named,
       isRepeated,
     }

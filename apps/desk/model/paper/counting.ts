@@ -13,7 +13,7 @@ import { envelopesFile, type TypedTotals, typedFile } from '../../store/totals.t
 import type { Desk } from '../desk.ts'
 import { totalsTask } from '../tasks/after.ts'
 import { type ElectionSnapshot, isRegistrar } from '../tasks/task.ts'
-import { areBlank, hasEntries, progressOf, stepOf, type TotalsStep, totalsOf } from './double-entry.ts'
+import { areBlank, hasEntries, stepOf, type TotalsStep, totalsOf } from './double-entry.ts'
 
 /** This registrar's progress in typing and signing the totals of one ballot paper. */
 export interface TotalsProgress extends OwnCount {
@@ -41,15 +41,15 @@ export async function loadCountings(
     const folder = new ElectionFolder(desk.folder, member.uuid)
     const { keys, tried } = await envelopesFile(folder).read()
     const count = openOwnCount(member, registrar, key ?? collect(keys, (hex) => fromHex(hex)), now)
-    const { sheet, stated, fate, unread } = count
     const file = typedFile(folder)
     const typed = await file.read()
+    const { sheet, stated, fate, unread } = count
     const own = totalsOf(sheet, typed)
     let step = stepOf(sheet, typed, own && count.hasSigned(own) ? own : stated?.totals)
     // Registrars who sign at the same moment can make two requests with equal totals. One must join the other.
-    const hasUntried = key === undefined && !includesAll(tried, unread)
+    const hasUntried = !key && !includesAll(tried, unread)
     if (step === 'stated' && fate === 'waiting' && (hasUntried || !count.review().isStated))
-      step = stepOf(sheet, typed, undefined)
+      step = stepOf(sheet, typed)
 
     // An earlier desk can be between its two people.
     const isOnce = member.registrarThreshold > 1 && typed.first === undefined
@@ -66,14 +66,15 @@ export async function saveTotalsKeys(desk: DeskFolder, member: Member, key: Sign
 /** Returns the papers that the form asks for now. Papers that were left empty wait until the others are signed. */
 export function papersToType(papers: readonly TotalsProgress[]): readonly TotalsProgress[] {
   const at = (wanted: TotalsStep): readonly TotalsProgress[] => papers.filter(({ step }) => step === wanted)
-  if (at('second').length > 0) return at('second')
-  const isBegun = at('first').some(
+  const [first, second] = [at('first'), at('second')]
+  if (second.length > 0) return second
+  const isBegun = first.some(
     ({ typed }) => typed.isAgain || hasEntries(typed) || !areBlank(typed.drafts?.first),
   )
-  return isBegun || at('sign').length === 0 ? at('first') : []
+  return isBegun || at('sign').length === 0 ? first : []
 }
 
-/** Returns the hash by which a form notices another window's steps. */
+/** Returns the hash by which a form notices another window's steps. It does not change while a person types. */
 export function versionOfStep(papers: readonly TotalsProgress[]): string {
-  return versionOf(papers.map(({ member, typed }) => [member.uuid, progressOf(typed)]))
+  return versionOf(papers.map(({ member, typed }) => [member.uuid, { ...typed, drafts: undefined }]))
 }

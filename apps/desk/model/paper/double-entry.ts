@@ -25,19 +25,13 @@ import {
 import { lineDifferences, pilesIn, storedLines } from '../../../office/counting/paper/typed-lines.ts'
 import { normaliseSigns, wholeNumberIn } from '../../../office/importing/tables/numbers.ts'
 import { totalIn } from '../../../office/importing/voters/weights.ts'
-import { versionOf } from '../../store/json-file.ts'
 import type { TotalsFields, TypedTotals } from '../../store/totals.ts'
 
 export type Typist = 'first' | 'second'
 
-/** Returns a hash that changes with each step, but not while a person types. */
-export function progressOf(typed: TypedTotals): string {
-  return versionOf({ ...typed, drafts: undefined })
-}
-
 /** Returns the person whose turn it is. */
 export function personOf({ first }: TypedTotals): Typist {
-  return first === undefined ? 'first' : 'second'
+  return first ? 'second' : 'first'
 }
 
 /** A ranked or graded question, and the name of the field for its lines. */
@@ -71,6 +65,11 @@ export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly T
   return sheet.hasDetails || left.some(({ kind }) => kind !== 'invalid') ? left : []
 }
 
+/** Returns the names of all fields that people still have to type. */
+export function listOpenKeys(sheet: CountingSheet, typed: Settled): readonly string[] {
+  return [...rowsLeft(sheet, typed), ...rankedLeft(sheet, typed)].map(({ key }) => key)
+}
+
 /** Returns the sheet of the form. Totals without details have no invalid ballots, but must add up with them. */
 export function typedSheetOf(sheet: CountingSheet): CountingSheet {
   return { ...sheet, hasDetails: sheet.hasDetails || !sheet.isWeighted }
@@ -81,9 +80,12 @@ export function numberInRow(sheet: CountingSheet, row: TotalsRow, text = ''): nu
   return row.kind === 'invalid' && text.trim() === '' ? 0 : numberIn(text, rowScale(sheet, row))
 }
 
-/** Whether files can still be brought. Both people's numbers must be checked against them. */
-export function takesFiles(sheet: CountingSheet, { first, compared }: TypedTotals): boolean {
-  return rankedOf(sheet).length > 0 && first === undefined && compared === undefined
+/** Returns the questions for which a file can still be brought. Both people's numbers must be checked against it. */
+export function rankedForFiles(
+  sheet: CountingSheet,
+  { first, compared }: TypedTotals,
+): readonly RankedField[] {
+  return first || compared ? [] : rankedOf(sheet)
 }
 
 /** Stores the unfinished fields of the person whose turn it is. */
@@ -163,7 +165,7 @@ export function takeFields(sheet: CountingSheet, typed: TypedTotals, fields: Tot
 
 /** Returns the totals; undefined if a number or the ballots of a question are missing. */
 export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | undefined {
-  if (rowsLeft(sheet, typed).length > 0 || rankedLeft(sheet, typed).length > 0) return undefined
+  if (listOpenKeys(sheet, typed).length > 0) return undefined
 
   return buildTotals(sheet, typed.settled, (question, i) =>
     pilesIn(question, typed.piles![`${LINES}${i + 1}`]!),
@@ -174,18 +176,12 @@ export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | un
 export type TotalsStep = Typist | 'sign' | 'stated'
 
 /** Returns the next step. `stated` holds the totals that this registrar signed most recently. */
-export function stepOf(
-  sheet: CountingSheet,
-  typed: TypedTotals,
-  stated: PaperTotals | undefined,
-): TotalsStep {
+export function stepOf(sheet: CountingSheet, typed: TypedTotals, stated?: PaperTotals): TotalsStep {
   const totals = totalsOf(sheet, typed)
-  if (totals !== undefined)
-    return stated && comparePaperTotals(sheet, stated, totals).length === 0 ? 'stated' : 'sign'
+  if (totals) return stated && comparePaperTotals(sheet, stated, totals).length === 0 ? 'stated' : 'sign'
 
-  const isBegun = typed.first !== undefined || hasFields(typed.settled)
-  if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'
-  return personOf(typed)
+  const isBegun = typed.isAgain || typed.first || hasFields(typed.settled)
+  return stated && !isBegun ? 'stated' : personOf(typed)
 }
 
 /** Parses a typed number. Without a scale it has up to ten digits, and a dot or a comma is a mistake. */

@@ -6,21 +6,27 @@ import { collect, mapAsync, unique, without } from '../../../../core/base/lists.
 import { canStrikeVotersOff } from '../../../../core/ledger/record/status.ts'
 import { type ApprovedSession, coveredBy } from '../../../office/acts/plan.ts'
 import { fetchOriginals } from '../../../office/acts/strike/carried-strikes.ts'
-import { namedIn, strikesOf } from '../../../office/acts/strike/standing.ts'
+import { namedIn } from '../../../office/acts/strike/standing.ts'
 import { signStrikes } from '../../../office/acts/strike/strike.ts'
 import { fetchMember } from '../../../office/network/queries/members.ts'
-import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
+import {
+  changePaperFile,
+  type KnownVoter,
+  loadPaperFile,
+  type PaperFile,
+  type UnenrolledVoter,
+} from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { fetchVotersHome, registerFor } from '../spares.ts'
 import { findUncarriedTicks } from './carried.ts'
-import { copiesAmong, findUncopiedVoters, refusedIn, withClerkDecision } from './copies.ts'
+import { findUncopiedVoters, isReadyCopy, withClerkDecision, withRefusals } from './copies.ts'
 import { fetchUnstruck } from './late.ts'
 import { changeTicks } from './namesakes.ts'
 import { loadPaperElectorate, loadPaperPeople } from './people.ts'
 import { labelOf, planTicks } from './strike.ts'
 import { ticked, tickOf, waitingIn, withUnenrolled } from './ticks.ts'
-import { findTakenBack } from './unstrike.ts'
+import { findTakenBack, hasUnstrikes } from './unstrike.ts'
 
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
 export async function carryOver(
@@ -29,30 +35,31 @@ export async function carryOver(
   stillCount: boolean,
   copy: string,
 ): Promise<void> {
-  const copies = election.members.filter((member) => copiesAmong([member]).some((id) => !copy || id === copy))
+  const copies = election.members.filter((member) => isReadyCopy(member) && (!copy || member.uuid === copy))
   const lineages = copies.map((member) => [member, ...originalsOf(member, election.versions)] as const)
   // An original can still have ticks whose strikes were taken back.
-  for (const { uuid } of lineages.flat().filter((member) => strikesOf(member).unstrikes.length > 0))
+  for (const { uuid } of lineages.flat().filter(hasUnstrikes))
     await findTakenBack(desk, (await loadElection(desk, uuid))!, true)
   const { ticks: earlier, ...uncopied } = await findUncopiedVoters(desk, election.uuid, copies)
 
   // A corrected election has other credentials. A label that fits several people identifies none.
   const people = new Map<string, KnownVoter | undefined>()
-  const registered = (await loadPaperPeople(election)) ?? []
+  const registered = await loadPaperPeople(election)
   for (const voter of registered) people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
-  const matched = collect(earlier, (voter) => people.get(labelOf(voter)))
-  const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
+  const labels = earlier.map(labelOf)
+  const matched = collect(labels, (label) => people.get(label))
+  const unclear = labels.filter((label) => !people.get(label))
   const late = await findLateEnrolled(election, copies, stillCount ? uncopied.unenrolled : [], people)
   const agreed: KnownVoter[] = []
-  for (const member of stillCount ? copies.filter(({ uuid }) => uuid in uncopied.named) : [])
-    agreed.push(...((await findUncarriedTicks(desk, election, member)) ?? []))
+  for (const member of copies)
+    if (stillCount && member.uuid in uncopied.named)
+      agreed.push(...(await findUncarriedTicks(desk, election, member)))
 
   await changeTicks(election, registered, (before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = withCarried(decided, uncopied.named, stillCount)
     if (election.papers) {
-      const refused = Object.fromEntries(refusedIn(before))
-      const ticks = late.ticks.map((tick) => ({ ...tick, copies: { ...refused, ...tick.copies } }))
+      const ticks = withRefusals(before, late.ticks)
       const carried = ticked(withClerkDecision(ticked(file, ticks), lineages, stillCount), agreed)
       return { ...carried, unclear: unique([...file.unclear, ...late.unclear]) }
     }
@@ -94,8 +101,9 @@ function withCarried(
   named: Readonly<Record<string, number>>,
   stillCount: boolean,
 ): PaperFile {
-  const others = Object.entries(file.carried ?? {}).filter(([uuid]) => !(uuid in named))
-  return { ...file, carried: { ...Object.fromEntries(others), ...(stillCount && named) } }
+  const carried = { ...file.carried, ...named }
+  if (!stillCount) for (const uuid in named) delete carried[uuid]
+  return { ...file, carried }
 }
 
 /**
@@ -114,8 +122,7 @@ export async function settleEarlierPaper(
   // The copy has no place among the ballot papers before its roll is accepted.
   const originals = await fetchOriginals(session.client, copy)
 
-  const paper = paperFileOf(home.folder)
-  await paper.change((before) => {
+  await changePaperFile(home, (before) => {
     const others = without(before.copies ?? [], [uuid])
     const file = withCarried(
       { ...before, copies: stillCount ? others : [...others, uuid] },
@@ -127,13 +134,16 @@ export async function settleEarlierPaper(
 
   if (!stillCount || !canStrikeVotersOff(copy)) return
   await carryOver(desk, home, true, uuid)
-  const agreed = new Set((await findUncarriedTicks(desk, home, copy))?.map(tickOf))
-  const carried = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
+  const agreed = setOf(await findUncarriedTicks(desk, home, copy), tickOf)
+  const carried = waitingIn(await loadPaperFile(home)).filter((tick) => agreed.has(tickOf(tick)))
   // A tick is for all ballot papers, but the clerk has approved no new strike outside the copy.
-  const unapproved = new Set(
-    await fetchUnstruck(desk, home, carried, (member) => canStrikeVotersOff(member) && !member.corrects),
+  const unapproved = await fetchUnstruck(
+    desk,
+    home,
+    carried,
+    (member) => canStrikeVotersOff(member) && !member.corrects,
   )
-  const ticks = without(carried, unapproved)
+  const ticks = without(carried, new Set(unapproved))
   if (ticks.length === 0) return
 
   await signStrikes(coveredBy(session.approved, await planTicks(session.client, home, ticks)), session)

@@ -1,12 +1,13 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
+import type { Client } from '../../../../client/connection/client.ts'
 import type { Member } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { intersect, mapAsync } from '../../../../core/base/lists.ts'
 import { canStrikeVotersOff, isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import { strikesOf } from '../../../office/acts/strike/standing.ts'
 import type { Reporter } from '../../../office/base/diagnostics/reporter.ts'
-import { credentialIn, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
+import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
 import {
   type DoubleVoter,
@@ -14,70 +15,70 @@ import {
   loadPaperFile,
   type PaperFile,
   paperFileOf,
+  ticksIn,
 } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { loadRegisterElections } from './boxes.ts'
 import { unlapsedIn } from './status.ts'
-import { isOverdue, unsigned, waitingIn } from './ticks.ts'
-
-function sentIn({ takenBack = [] }: DeskElection, file: PaperFile): readonly KnownVoter[] {
-  return unsigned(file, takenBack).sent
-}
+import { distinctVoters, isOverdue, unsigned } from './ticks.ts'
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function unconfirmedIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
   // A strike can lapse, and the strikes of other registrars hide that in the counters.
-  return waitingIn({ waiting: [...file.waiting, ...sentIn(election, file)] })
-}
-
-/** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */
-export async function fetchLate(
-  desk: Desk,
-  election: DeskElection,
-  file: PaperFile,
-): Promise<readonly KnownVoter[]> {
-  return fetchUnstruck(desk, election, unconfirmedIn(election, file))
+  return distinctVoters(ticksIn(unsigned(file, election.takenBack)))
 }
 
 /** Returns the voters whose strike this registrar has signed, if it still waits or has lapsed. */
-export async function fetchUnfinished(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
-  const sent = sentIn(election, await loadPaperFile(election))
-  return fetchUnstruck(desk, election, waitingIn({ waiting: sent }), canStrikeVotersOff)
+export async function fetchUnfinished(
+  desk: Desk,
+  election: DeskElection,
+  isMeant: (line: KnownVoter) => boolean = Boolean,
+): Promise<readonly KnownVoter[]> {
+  const { sent } = unsigned(await loadPaperFile(election), election.takenBack)
+  return fetchUnstruck(desk, election, distinctVoters(sent.filter(isMeant)), canStrikeVotersOff)
 }
 
 /** Returns the unfinished voters whose signature may have lapsed. The counters can hide them behind other strikes. */
-export async function fetchLapsed(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
-  const sent = sentIn(election, await loadPaperFile(election))
+export function fetchLapsed(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const isQuiet = unlapsedIn(election.members).length === 0
-  const waiting = sent.filter((line) => isQuiet || isOverdue(line, election.slowest!.time))
-  return fetchUnstruck(desk, election, waitingIn({ waiting }), canStrikeVotersOff)
+  return fetchUnfinished(desk, election, (line) => isQuiet || isOverdue(line, election.slowest!.time))
 }
 
-/** Returns those of the voters who lack a strike on one of the chosen ballot papers. */
+/** Returns those of the voters who lack a strike on one of the chosen ballot papers, whoever has signed. */
 export async function fetchUnstruck(
   desk: Desk,
   election: DeskElection,
   doubtful: readonly KnownVoter[],
-  isChosen: (member: Member) => boolean = () => true,
+  isChosen: (member: Member) => boolean = Boolean,
 ): Promise<readonly KnownVoter[]> {
   if (!election.members.some(isChosen)) return []
   if (doubtful.length === 0 || !election.members.some((member) => strikesOf(member).isUsed)) return doubtful
 
-  const client = await desk.network!.client()
-  const boxes = (await loadRegisterElections(election)).filter(({ read }) => isChosen(read))
-  const struck = await mapAsync(boxes, ({ read }) => struckKeys(client, read.uuid))
+  const lookUp = await fetchStrikeLookup(desk, election, isChosen)
   return doubtful.filter((voter) =>
-    boxes.some(
-      (box, i) => voter.copies?.[box.read.uuid] !== 'no' && isAmongIn(box, struck[i]!, voter) === false,
-    ),
+    lookUp(voter).some(({ member, isStruck }) => isStruck === false && voter.copies?.[member.uuid] !== 'no'),
   )
 }
 
-/** Like {@link isAmong}, with the voter's credential on one ballot paper; undefined if the voter has none there. */
-export function isAmongIn(box: RegisterElection, keys: StruckKeys, voter: KnownVoter): boolean | undefined {
-  const key = credentialIn(box, fromHex(voter.credential)!)
-  return key && isAmong(keys, { ...voter, credential: toHex(key) })
+/** Says for each ballot paper whether a voter is struck off there; undefined if the voter does not have it. */
+type StrikeLookup = (voter: KnownVoter) => readonly { member: Member; isStruck: boolean | undefined }[]
+
+/** Fetches the strikes of the chosen ballot papers. With `fetchKeys`, other keys take their place. */
+export async function fetchStrikeLookup(
+  { network }: Desk,
+  election: DeskElection,
+  isChosen: (member: Member) => boolean = Boolean,
+  fetchKeys = (client: Client, { uuid }: Member): Promise<StruckKeys> => struckKeys(client, uuid),
+): Promise<StrikeLookup> {
+  const client = await network!.client()
+  const boxes = (await loadRegisterElections(election)).filter(({ read }) => isChosen(read))
+  const keys = await mapAsync(boxes, ({ read }) => fetchKeys(client, read))
+  return (voter) =>
+    boxes.map((box, i) => {
+      const key = credentialIn(box, fromHex(voter.credential)!)
+      return { member: box.read, isStruck: key && isAmong(keys[i]!, { ...voter, credential: toHex(key) }) }
+    })
 }
 
 /**
@@ -96,7 +97,7 @@ export async function findDoubleVoters(
 ): Promise<void> {
   const paper = paperFileOf(election.folder)
   const client = await desk.network!.client()
-  const late = await fetchLate(desk, election, await paper.read())
+  const late = await fetchUnstruck(desk, election, unconfirmedIn(election, await paper.read()))
 
   const twice = new Map<KnownVoter, DoubleVoter>()
   for (const box of await loadRegisterElections(election)) {
@@ -123,9 +124,6 @@ export async function isStruckAnywhere(
 ): Promise<boolean> {
   const hasStrikes = (member: Member): boolean => member.votersOnPaper > 0 && isBeforeCount(member)
   if (!election.members.some(hasStrikes)) return false
-
-  const client = await desk.network!.client()
-  for (const box of await loadRegisterElections(election))
-    if (hasStrikes(box.read) && isAmongIn(box, await struckKeys(client, box.read.uuid), voter)) return true
-  return false
+  const lookUp = await fetchStrikeLookup(desk, election, hasStrikes)
+  return lookUp(voter).some(({ isStruck }) => isStruck)
 }

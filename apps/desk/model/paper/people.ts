@@ -4,13 +4,13 @@
  */
 
 import { toHex } from '../../../../core/base/bytes.ts'
-import { mapAsync } from '../../../../core/base/lists.ts'
+import { flatMapAsync } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { createReadCache } from '../../../office/base/files/read-cache.ts'
 import { personKey } from '../../../office/importing/voters/directory.ts'
 import type { ListedVoter } from '../../../office/importing/voters/voter-list.ts'
 import { registersIn } from '../../../office/register/codes/forget.ts'
-import { readRegister } from '../../../office/register/codes/register.ts'
+import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { loadLatecomers } from '../../../office/register/codes/voter-register.ts'
 import { loadEnrolledVoters, loadMissingVoters } from '../../../office/register/turnout/missing.ts'
 import {
@@ -58,9 +58,8 @@ export async function findRegister(election: DeskElection): Promise<string | und
 }
 
 /** Reads the register's voters, in the order of the list of voters. Undefined if this desk has no register. */
-export async function loadPeople(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const register = await findRegister(election)
-  return loadElectorate(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
+export function loadPeople(election: DeskElection): Promise<DeskElectorate | undefined> {
+  return loadPaperElectorate(election, false)
 }
 
 /**
@@ -72,26 +71,15 @@ export async function loadPeople(election: DeskElection): Promise<DeskElectorate
  * which credential the voter handed in with that ticket. An exchange's register is used only if it matches
  * the roll that the network has accepted for that exchange.
  */
-export async function loadPaperElectorate(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const register = await findRegister(election)
-  if (register !== undefined) return loadElectorate(election, new Map([[election.uuid, register]]))
-  const hasExchanges = election.snapshot.exchanges?.length
-  return loadElectorate(election, hasExchanges ? await findAcceptedRegisters(election) : new Map(), true)
-}
-
-/** Like {@link loadPaperElectorate}, but returns only the people who are in a register. */
-export async function loadPaperPeople(
+export async function loadPaperElectorate(
   election: DeskElection,
-): Promise<readonly RegisteredVoter[] | undefined> {
-  return (await loadPaperElectorate(election))?.people
-}
-
-/** Reads the people in the given registers. `registers` maps election uuids to the registers' paths. */
-async function loadElectorate(
-  election: DeskElection,
-  registers: ReadonlyMap<string, string>,
-  isTicket = false,
+  readsTickets: boolean = Boolean(election.snapshot.exchanges?.length),
 ): Promise<DeskElectorate | undefined> {
+  const own = await findRegister(election)
+  const isTicket = !own && readsTickets
+  const registers = isTicket
+    ? await findAcceptedRegisters(election)
+    : new Map(own ? [[election.uuid, own]] : [])
   if (registers.size === 0) {
     cache.forget()
     return undefined
@@ -101,19 +89,18 @@ async function loadElectorate(
   const register = await loadChangedRegister(election)
   const shared = election.papers && (await knownRegisters(election, paths[0]!))
   const read = async (): Promise<DeskElectorate> => {
-    const registered = await mapAsync([...registers], ([uuid, path]) => readRegister(uuid, path))
-    if (register)
-      registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
-    if (shared)
-      registered.push((await loadLatecomers(shared)).map((person) => ({ ...person, isLatecomer: true })))
+    const registered = [
+      ...(await flatMapAsync([...registers], ([uuid, path]) => readRegister(uuid, path))),
+      ...(register?.added ?? []).map(
+        ({ name, id = '', credentialOf }): RegisterEntry => ({ name, id, credentialOf }),
+      ),
+      ...(shared ? await loadLatecomers(shared) : []).map((person) => ({ ...person, isLatecomer: true })),
+    ]
     const list = await unlessFailed(loadAcceptedList(election.folder, election.progress))
     const address = list ? addressIndexes(list) : []
     const { people, absent } = list
-      ? electorateOf(registered.flat(), list.voters)
-      : electorateWithMissing(
-          registered.flat(),
-          (await unlessFailed(loadUnregistered(election, registers))) ?? [],
-        )
+      ? electorateOf(registered, list.voters)
+      : electorateWithMissing(registered, (await unlessFailed(loadUnregistered(election, registers))) ?? [])
     const voters = people.map(({ credentialOf, isSecret: _, history, ...person }) => ({
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }, address),
@@ -133,6 +120,11 @@ async function loadElectorate(
   return cache.read(files, read, [election.progress.voters, changes, register?.added.map(personKey)])
 }
 
+/** Like {@link loadPaperElectorate}, but returns only the people who are in a register. */
+export async function loadPaperPeople(election: DeskElection): Promise<readonly RegisteredVoter[]> {
+  return (await loadPaperElectorate(election))?.people ?? []
+}
+
 /**
  * Reads the voters who are in none of the given registers. Such voters are listed in separate files next to
  * each register. A stored copy of a register has no such files, so this function also looks next to the
@@ -143,10 +135,14 @@ async function loadUnregistered(
   registers: ReadonlyMap<string, string>,
 ): Promise<readonly ListedVoter[]> {
   const counted = await loadCounted(folder)
-  const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
-  const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
+  const rolls = counted?.rolls ?? []
+  const originals = rolls.filter(({ election }) => registers.has(election))
+  const paths = [...registers.values(), ...originals.map((roll) => registerPath(folder, counted!, roll))]
   return [
     ...(await loadMissingVoters(paths)),
-    ...(await loadEnrolledVoters(paths, counted?.rolls.map(({ election }) => election) ?? [])),
+    ...(await loadEnrolledVoters(
+      paths,
+      rolls.map(({ election }) => election),
+    )),
   ]
 }

@@ -5,10 +5,10 @@
 
 import { originalsOf } from '../../../../client/group/member.ts'
 import { intersect, sortNumbers, unique } from '../../../../core/base/lists.ts'
-import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
-import { type Desk, folderOf } from '../desk.ts'
+import type { KnownVoter, PaperFile, UnenrolledVoter } from '../../store/paper.ts'
+import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
-import { copiesAmong, refusedIn } from './copies.ts'
+import { isReadyCopy, loadPaperFileOf, refusedIn, withCopies } from './copies.ts'
 import { ticked, withUnenrolled } from './ticks.ts'
 
 /** For each corrected copy, the time from which paper ballots count for it; 0 if all of them count. */
@@ -24,18 +24,14 @@ export async function loadStartTimes(
   for (const member of election.members) {
     const lineage = [member, ...originalsOf(member, election.versions)]
     // A copy that is not ready inherits later from its predecessor, so the predecessor stands in for it.
-    const copy = lineage.find(
-      (version) => copiesAmong([version]).length > 0 || ownFile.copies?.includes(version.uuid),
-    )
+    const copy = lineage.find((version) => isReadyCopy(version) || ownFile.copies?.includes(version.uuid))
     if (copy === undefined) continue
 
-    let start = 0
-    for (const version of lineage) {
-      const { uuid } = version
-      const file = election.papers ? ownFile : await paperFileOf(folderOf(desk, uuid)).read()
-      if (refusedIn(file).some(([id]) => id === uuid)) start ||= version.draftedAt
+    starts[copy.uuid] = 0
+    for (const { uuid, draftedAt } of lineage) {
+      const file = election.papers ? ownFile : await loadPaperFileOf(desk, uuid)
+      if (refusedIn(file)[uuid]) starts[copy.uuid] ||= draftedAt
     }
-    starts[copy.uuid] = start
   }
   return starts
 }
@@ -80,19 +76,17 @@ export function withList(
   const unclear = unique([...file.unclear, ...names])
   if (!papers) return withUnenrolled({ ...ticked(file, voters), unclear }, unenrolled)
 
-  const answers = Object.entries(starts).map(
-    ([uuid, start]) => [uuid, start <= since ? 'yes' : 'no'] as const,
-  )
-  const copies = Object.fromEntries([...refusedIn(file), ...answers])
+  const copies = { ...refusedIn(file) }
   const open = new Set(file.unclear)
   const unclearOn = { ...file.unclearOn }
-  for (const [uuid, answer] of answers) {
+  for (const [uuid, start] of Object.entries(starts)) {
+    const counts = start <= since
+    copies[uuid] = counts ? 'yes' : 'no'
     // A settled name must not pass its answer on to the same name in a list from another period.
-    const stillOpen = intersect(unclearOn[uuid] ?? [], open)
-    unclearOn[uuid] = unique([...stillOpen, ...(answer === 'yes' ? names : [])])
+    unclearOn[uuid] = unique([...intersect(unclearOn[uuid] ?? [], open), ...(counts ? names : [])])
   }
-
-  const lines = voters.map((voter) => ({ ...voter, copies }))
-  const noted = unenrolled.map((voter) => ({ ...voter, copies }))
-  return withUnenrolled({ ...ticked(file, lines), unclear, unclearOn }, noted)
+  return withUnenrolled(
+    { ...ticked(file, withCopies(voters, copies)), unclear, unclearOn },
+    withCopies(unenrolled, copies),
+  )
 }

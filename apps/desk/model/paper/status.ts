@@ -57,7 +57,7 @@ export async function loadPaperStatus(
   id: string,
   members: readonly Member[],
   time = 0,
-  takenBack: readonly KnownVoter[] = [],
+  takenBack?: readonly KnownVoter[],
 ): Promise<PaperStatus> {
   const folder = folderOf(desk, id)
   const file = unsigned(await paperFileOf(folder).read(), takenBack)
@@ -77,35 +77,37 @@ export async function loadPaperStatus(
   if (open.length === 0)
     return { ...common, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
 
-  const isDismissed = file.dismissed === countersOf(members)
-  const undecided = isDismissed ? 0 : maxOf(open, (member) => member.undecidedStrikes)
   const isAwaited = open.some((member) => member.undecidedStrikes > 0 && sent < namedIn(member))
-  const gaps = open.map(
-    (member) => (file.carried?.[member.uuid] ?? 0) - namedIn(member) - strikesOf(member).unstrikes.length,
-  )
-  const lacking = isDismissed ? 0 : Math.max(...gaps)
-  const unlapsed = sumOf(unlapsedIn(members), ({ voters }) => voters)
-  // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.
-  const recent = countWhere(file.sent, (line) => !isOverdue(line, time))
-  const lapsed = isDismissed ? 0 : lapsedAmong(members, sent, Math.min(unlapsed, recent))
+  // These stay 0 while the clerk has dismissed the counters as mistakes.
+  let [undecided, lacking, lapsed] = [0, 0, 0]
+  if (file.dismissed !== countersOf(members)) {
+    undecided = maxOf(open, (member) => member.undecidedStrikes)
+    lacking = maxOf(
+      open,
+      (one) => (file.carried?.[one.uuid] ?? 0) - namedIn(one) - strikesOf(one).unstrikes.length,
+    )
+    const unlapsed = sumOf(unlapsedIn(members), ({ voters }) => voters)
+    // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.
+    const recent = countWhere(file.sent, (line) => !isOverdue(line, time))
+    lapsed = lapsedAmong(members, sent, Math.min(unlapsed, recent))
+  }
 
-  const counts: readonly (readonly [PaperStep, number])[] = [
-    ['uncopied', uncopied + Number(isRepeated)],
-    ['unsent', waiting],
-    ['lapsed', lapsed],
-    [isAwaited ? 'awaits-me' : 'awaits-others', undecided],
-    ['unclear', file.unclear.length],
-    ['lacking', lacking],
-  ]
-  const step = counts.find(([, count]) => count > 0)?.[0]
+  const counts: Record<PaperStep, number> = {
+    uncopied: uncopied + Number(isRepeated),
+    unsent: waiting,
+    lapsed,
+    'awaits-me': isAwaited ? undecided : 0,
+    'awaits-others': undecided,
+    unclear: file.unclear.length,
+    lacking,
+  }
+  const step = (Object.keys(counts) as PaperStep[]).find((key) => counts[key] > 0)
+  // The ticks here can be the same people that another registrar has named.
+  const unstruck = Math.max(uncopied, lacking, lapsed, undecided, isAwaited ? waiting : waiting + undecided)
   return {
     ...common,
     step,
-    // The ticks here can be the same people that another registrar has named.
-    atRisk:
-      step === 'unclear'
-        ? file.unclear.length
-        : Math.max(uncopied, lacking, lapsed, undecided, isAwaited ? waiting : waiting + undecided),
+    atRisk: step === 'unclear' ? counts.unclear : unstruck,
     deadline: findStrikeDeadline(open),
   }
 }

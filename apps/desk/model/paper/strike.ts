@@ -3,8 +3,7 @@
 import type { Client } from '../../../../client/connection/client.ts'
 import type { Member } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
-import { setOf } from '../../../../core/base/collections.ts'
-import { without } from '../../../../core/base/lists.ts'
+import { minOf, setOf } from '../../../../core/base/collections.ts'
 import { canStrikeVotersOff, isDraft } from '../../../../core/ledger/record/status.ts'
 import { type Offer, offerOf } from '../../../office/acts/offer.ts'
 import { checkStrike } from '../../../office/acts/strike/standing.ts'
@@ -16,12 +15,11 @@ import { changePaperFile, type KnownVoter, loadPaperFile } from '../../store/pap
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { loadRegisterElections } from './boxes.ts'
-import { uncheckedAmong } from './checked.ts'
+import { loadUncheckedTest } from './checked.ts'
 import { undecidedIn } from './copies.ts'
 import { fetchUnfinished } from './late.ts'
-import { loadPaperPeople } from './people.ts'
 import { unlapsedIn } from './status.ts'
-import { waitingIn, withStrikesSent } from './ticks.ts'
+import { distinctVoters, waitingIn, withStrikesSent } from './ticks.ts'
 import { withUnstrikesSeen } from './unstrike.ts'
 
 export interface WaitingStrikes extends StrikePlan {
@@ -68,13 +66,12 @@ export async function planWaitingStrikes(
   if (!isStrikeable(election.snapshot)) return undefined
 
   const unfinished = isAgain ? await fetchUnfinished(desk, election) : []
-  const lines = waitingIn({ waiting: [...unfinished, ...file.waiting] })
+  const lines = distinctVoters([...unfinished, ...file.waiting])
   if (lines.length === 0) return undefined
 
-  const people = await loadPaperPeople(election)
-  const unchecked = new Set(uncheckedAmong(lines, people))
-  const needsTrust = uncheckedAmong(waitingIn(file), people).length > 0
-  const plan = await planTicks(await desk.network!.client(), election, lines, unchecked)
+  const isUnchecked = await loadUncheckedTest(election)
+  const needsTrust = waitingIn(file).some(isUnchecked)
+  const plan = await planTicks(await desk.network!.client(), election, lines, isUnchecked)
   return { ...plan, isFirst: plan.isFirst && !lines.some(({ source }) => source), needsTrust }
 }
 
@@ -94,9 +91,9 @@ export async function planTicks(
   client: Client,
   election: DeskElection,
   lines: readonly KnownVoter[],
-  unchecked?: ReadonlySet<KnownVoter>,
+  isUnchecked?: (voter: KnownVoter) => boolean,
 ): Promise<StrikePlan> {
-  const voters = lines.map((line) => paperVoterOf(line, unchecked?.has(line)))
+  const voters = lines.map((line) => paperVoterOf(line, isUnchecked?.(line)))
   const plan = await planStrikes(client, await loadRegisterElections(election), voters)
 
   const onSent: StrikePlan['onSent'] = (outcomes) => {
@@ -105,8 +102,8 @@ export async function planTicks(
       ({ voter }) => toHex(voter.credential),
     )
     // A signature lapses with the first one under its strike, and the network does not say which group has a voter.
-    const lapses = unlapsedIn(outcomes.map(({ member }) => member)).map(({ lapsesAt }) => lapsesAt)
-    const lapse = lapses.length > 0 && { lapsesAt: Math.min(...lapses) }
+    const lapsesAt = minOf(unlapsedIn(outcomes.map(({ member }) => member)), (group) => group.lapsesAt)
+    const lapse = lapsesAt < Infinity && { lapsesAt }
     const done = lines
       .filter(({ credential }) => !leftOut.has(credential))
       .map((line) => ({ ...line, ...lapse }))
@@ -119,11 +116,11 @@ export async function planTicks(
 
 /** Removes the lines that this desk cannot check. A checked line of the same voter stays. */
 export async function removeUnchecked(election: DeskElection): Promise<void> {
-  const people = await loadPaperPeople(election)
-  await changePaperFile(election, (before) => {
-    const gone = new Set(uncheckedAmong(before.waiting, people))
-    return { ...before, waiting: without(before.waiting, gone) }
-  })
+  const isUnchecked = await loadUncheckedTest(election)
+  await changePaperFile(election, (file) => ({
+    ...file,
+    waiting: file.waiting.filter((line) => !isUnchecked(line)),
+  }))
 }
 
 /** Returns a voter's name, with what tells namesakes apart. */

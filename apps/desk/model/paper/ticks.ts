@@ -6,7 +6,6 @@
 import { indexBy, setOf } from '../../../../core/base/collections.ts'
 import { unique, without } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
-import { sha256Hex } from '../../../../core/crypto/hash.ts'
 import { type KnownVoter, type PaperFile, ticksIn, type UnenrolledVoter } from '../../store/paper.ts'
 
 /**
@@ -25,10 +24,8 @@ export function tickOf({ credential, code }: KnownVoter): string {
  */
 export function tickedIn(file: PaperFile, uuids: readonly string[] = []): (voter: KnownVoter) => boolean {
   const isFull = ({ copies }: KnownVoter): boolean => uuids.every((id) => (copies?.[id] ?? 'yes') === 'yes')
-  const ticks = ticksIn(file).filter(isFull)
-  const credentials = setOf(ticks, ({ credential }) => credential)
-  const named = new Set(ticks.filter(({ code }) => code === undefined).map(({ credential }) => credential))
-  return ({ credential, isTicket }) => (isTicket ? named : credentials).has(credential)
+  const ticks = setOf(ticksIn(file).filter(isFull), tickOf)
+  return ({ credential, isTicket }) => ticks.has(credential) || (!isTicket && ticks.has(`code-${credential}`))
 }
 
 /** Ranks a line by how likely its ballot is for the copy `uuid`. */
@@ -61,13 +58,18 @@ function joinLines(lines: readonly KnownVoter[], keyOf: (line: KnownVoter) => st
  * is the same.
  */
 function voterKeyAmong(lines: readonly KnownVoter[]): (line: KnownVoter) => string {
-  const tickets = new Set(lines.filter(({ isTicket }) => isTicket).map(({ credential }) => credential))
+  const tickets = setOf(lines, ({ isTicket, credential }) => isTicket && credential)
   return (line) => (tickets.has(line.credential) ? tickOf(line) : line.credential)
+}
+
+/** Returns one line for each voter. */
+export function distinctVoters(lines: readonly KnownVoter[]): readonly KnownVoter[] {
+  return joinLines(lines, voterKeyAmong(lines))
 }
 
 /** Returns one line for each voter who has yet to be struck off. */
 export function waitingIn({ waiting }: Pick<PaperFile, 'waiting'>): readonly KnownVoter[] {
-  return joinLines(waiting, voterKeyAmong(waiting))
+  return distinctVoters(waiting)
 }
 
 /**
@@ -78,14 +80,6 @@ export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
   const ownKeys = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
   return unique(waiting.flatMap((line) => (ownKeys.has(keyOf(line)) ? [] : (line.source ?? []))))
-}
-
-/**
- * Returns the full SHA-256 of the lines. A shorter hash is unsafe, because another registrar writes the lines
- * and could search for a collision.
- */
-export function digestOf(lines: readonly KnownVoter[]): string {
-  return sha256Hex(JSON.stringify(lines))
 }
 
 /**
@@ -108,9 +102,7 @@ export function ticked(
 export function withUnenrolled(file: PaperFile, voters: readonly UnenrolledVoter[]): PaperFile {
   if (voters.length === 0) return file
   const added = voters.map(({ name, about, copies }) => ({ name, about, ...present({ copies }) }))
-  const lines = new Map(
-    [...(file.unenrolled ?? []), ...added].map((line) => [`${line.name}\n${line.about}`, line]),
-  )
+  const lines = indexBy([...(file.unenrolled ?? []), ...added], ({ name, about }) => `${name}\n${about}`)
   return { ...file, unenrolled: [...lines.values()] }
 }
 
@@ -151,7 +143,7 @@ export function isOverdue({ lapsesAt = 0 }: KnownVoter, time: number): boolean {
 }
 
 /** Forgets the retracted signatures for these voters. A line leaves `sent` in no other way. */
-export function unsigned(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
+export function unsigned(file: PaperFile, voters: readonly KnownVoter[] = []): PaperFile {
   const keyOf = voterKeyAmong(file.sent)
   const gone = setOf(voters, keyOf)
   return { ...file, sent: file.sent.filter((line) => !gone.has(keyOf(line))) }

@@ -8,19 +8,18 @@ import { isFailure } from '../../../office/base/error.ts'
 import { LockedError } from '../../../office/base/files/encryption.ts'
 import type { AnyRequested } from '../../../office/network/queries/request-status.ts'
 import { fetchUnseenUnstrikes } from '../../../office/register/turnout/double-votes.ts'
-import { type KnownVoter, loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { changePaperFile, type KnownVoter, loadPaperFile, type PaperFile } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { loadRegisterElections } from './boxes.ts'
-import { isAmongIn } from './late.ts'
+import { fetchStrikeLookup } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { tickOf, unsigned } from './ticks.ts'
 
 /** Returns the people of this desk's register, and the other voters whose strike it has signed. */
 export async function loadKnownVoters(election: DeskElection): Promise<readonly KnownVoter[]> {
   const { sent } = await loadPaperFile(election)
-  const voters = [...sent, ...((await loadPaperPeople(election)) ?? [])]
-  return [...indexBy(voters, tickOf).values()]
+  return [...indexBy([...sent, ...(await loadPaperPeople(election))], tickOf).values()]
 }
 
 /** Finds the voters of a request. Returns undefined if one of them is unknown to this desk. */
@@ -29,6 +28,10 @@ export async function votersOfRequest(
   asked: AnyRequested,
 ): Promise<readonly KnownVoter[] | undefined> {
   return findRequestVoters(asked, await loadRegisterElections(election), await loadKnownVoters(election))
+}
+
+export function hasUnstrikes(member: Member): boolean {
+  return strikesOf(member).unstrikes.length > 0
 }
 
 /** Notes that the acts by which these elections have taken strikes back concern no line in `sent`. */
@@ -43,26 +46,23 @@ export function withUnstrikesSeen(file: PaperFile, members: readonly Member[]): 
  * which the desk signs again and carries into copies. With `settles`, also removes them from `paper.json`.
  */
 export async function findTakenBack(
-  { network }: Desk,
+  desk: Desk,
   election: DeskElection,
   settles: boolean,
 ): Promise<readonly KnownVoter[]> {
   const { members } = election
-  if (election.reading.problem || !members.some((member) => strikesOf(member).unstrikes.length > 0)) return []
+  if (election.reading.problem || !members.some(hasUnstrikes)) return []
 
-  const paper = paperFileOf(election.folder)
-  const file = await paper.read()
+  const file = await loadPaperFile(election)
   if (file.sent.length === 0 || withUnstrikesSeen(file, members) === file) return []
 
   try {
-    const client = await network!.client()
-    const matched = new Set<KnownVoter>()
-    for (const box of await loadRegisterElections(election)) {
-      const keys = await fetchUnseenUnstrikes(client, box.read, file.unstrikes ?? [])
-      for (const voter of file.sent) if (isAmongIn(box, keys, voter)) matched.add(voter)
-    }
-    const voters = [...matched]
-    if (settles) await paper.change((before) => withUnstrikesSeen(unsigned(before, voters), members))
+    const lookUp = await fetchStrikeLookup(desk, election, undefined, (client, member) =>
+      fetchUnseenUnstrikes(client, member, file.unstrikes),
+    )
+    const voters = file.sent.filter((voter) => lookUp(voter).some(({ isStruck }) => isStruck))
+    if (settles)
+      await changePaperFile(election, (before) => withUnstrikesSeen(unsigned(before, voters), members))
     return voters
   } catch (error) {
     // The next page tries again.

@@ -10,6 +10,7 @@ import { type Html, userText } from '../../../office/base/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/base/limits.ts'
 import { readList } from '../../../office/importing/tables/read.ts'
 import { attendanceWorkbook } from '../../../office/register/turnout/attendance.ts'
+import { valueIn } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { fetchParticipation } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
@@ -25,23 +26,20 @@ import {
 } from '../../store/attendance.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import {
-  actions,
-  block,
-  facts,
-  heading,
-  lead,
-  linkButton,
-  type PageContent,
-  paragraph,
-  table,
-} from '../frame/components.ts'
+import { actions, block, facts, heading, lead, linkButton, paragraph, table } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { messageScreen, submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
+} from '../page.ts'
 import { drawFinality, sideButton } from '../parts.ts'
 import { timeText } from '../phrases.ts'
 import { checkForm, redrawing } from '../refusals.ts'
@@ -60,31 +58,25 @@ export const attendancePage: DeskPage = electionPage({
  */
 export const attendanceFilePage: DeskPage = electionPage({
   path: 'attendance-file',
-  show: async (request, election) => {
-    if ((await loadDeletionDay(election.folder)) === undefined) return unknownElection(request)
-    const content = await readInput(attendancePath(election.folder), VOTERS_BYTES_MAX)
-    if (request.query.print === undefined) return savedFile('who-voted.xlsx', content, 'xlsx')
-    return showPrintout(request.texts.attendance.print, await drawPrintout(request, election, content))
-  },
+  show: showList,
 })
 
-async function drawPrintout(
-  { texts }: DeskPageRequest,
-  { name, folder }: DeskElection,
-  list: Uint8Array,
-): Promise<Html> {
-  const t = texts.attendance
-  const read = readList(list)
-  const [head, ...rows] = read.ok ? (read.value.sheets[0]?.rows ?? []) : []
+async function showList(request: DeskPageRequest, { name, folder }: DeskElection): Promise<PageResponse> {
+  if ((await loadDeletionDay(folder)) === undefined) return unknownElection(request)
+  const content = await readInput(attendancePath(folder), VOTERS_BYTES_MAX)
+  if (request.query.print === undefined) return savedFile('who-voted.xlsx', content, 'xlsx')
+
+  const t = request.texts.attendance
+  const [head, ...rows] = valueIn(readList(content))?.sheets[0]?.rows ?? []
   const { reason, until } = await attendanceFile(folder).read()
   const columns = head?.cells ?? []
-
-  return block({ class: 'printout', id: 'attendance' }, [
+  const printout = block({ class: 'printout', id: 'attendance' }, [
     heading([t.title, ': ', userText(name)]),
     facts([[t.reason, userText(reason)]]),
-    lead(t.deleteOn({ day: formatOf(texts).day(until) })),
+    lead(t.deleteOn({ day: formatOf(request.texts).day(until) })),
     table({ columns, rows: rows.map(({ cells }) => columns.map((_, i) => userText(cells[i] ?? ''))) }),
   ])
+  return showPrintout(t.print, printout)
 }
 
 async function showAttendance(
@@ -99,26 +91,31 @@ async function showAttendance(
   const common = { title: t.title, errors }
   const until = await loadDeletionDay(folder)
 
-  if (until !== undefined)
-    return {
-      ...common,
-      notices: [
-        {
-          rank: 'act',
-          when: isDue(until, request.now),
-          deadline: Date.parse(until),
-          content: paragraph(t.isDue),
-        },
-      ],
-      statesDeadline: true,
-      body: await drawMadeList(request, election, until),
-    }
+  const { reason, deletedAt } = await attendanceFile(folder).read()
 
-  const { slowest } = snapshot
-  if (slowest === undefined || !hasCountBegun(slowest))
-    return messageScreen(common, texts.elections.obstacles['not-closed'])
+  if (until !== undefined) {
+    const { result, places } = texts.afterwards
+    const when = isDue(until, request.now)
+    const body = [
+      facts([
+        [t.reason, userText(reason)],
+        [t.until, formatOf(texts).day(until)],
+      ]),
+      actions(
+        linkButton(linkTo('attendance-file', uuid, { print: 1 }), t.print, 'secondary'),
+        sideButton('attendance-file', uuid, result.saveTable),
+      ),
+      paragraph(t.copies),
+      electionForm('attendance', uuid, [
+        drawFinality(texts),
+        submitRow(places.attendance.destroy, 'destroy', when ? undefined : 'secondary'),
+      ]),
+    ]
+    const notices = [{ rank: 'act', when, deadline: Date.parse(until), content: paragraph(t.isDue) }] as const
+    return { ...common, notices, statesDeadline: true, body }
+  }
 
-  const { deletedAt } = await attendanceFile(folder).read()
+  if (!hasCountBegun(snapshot.slowest)) return messageScreen(common, texts.elections.obstacles['not-closed'])
   const gone = deletedAt !== undefined && paragraph(texts.deletedOn({ time: timeText(texts, deletedAt) }))
   if (!isRegistrar(snapshot) || (await registerOf(election)) === undefined)
     return { ...common, body: [gone, paragraph(t.noRegister)] }
@@ -135,38 +132,12 @@ async function showAttendance(
       paragraph(t.story),
       electionForm('attendance', uuid, [
         drawField('reason', 'text', ''),
-        drawField('until', 'date', contestDay({}, slowest)),
+        drawField('until', 'date', contestDay({}, snapshot.slowest!)),
         await unlockField(request, 'registrar', errors),
         submitRow(t.make, 'make'),
       ]),
     ],
   }
-}
-
-async function drawMadeList(
-  { texts, now }: DeskPageRequest,
-  { uuid, folder }: DeskElection,
-  until: string,
-): Promise<PageContent> {
-  const t = texts.attendance
-  const { result, places } = texts.afterwards
-  const { reason } = await attendanceFile(folder).read()
-
-  return [
-    facts([
-      [t.reason, userText(reason)],
-      [t.until, formatOf(texts).day(until)],
-    ]),
-    actions(
-      linkButton(linkTo('attendance-file', uuid, { print: 1 }), t.print, 'secondary'),
-      sideButton('attendance-file', uuid, result.saveTable),
-    ),
-    paragraph(t.copies),
-    electionForm('attendance', uuid, [
-      drawFinality(texts),
-      submitRow(places.attendance.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'),
-    ]),
-  ]
 }
 
 async function destroy({ now }: DeskPageRequest, { folder }: DeskElection): Promise<undefined> {
@@ -177,9 +148,8 @@ async function makeList(request: DeskPageRequest, election: DeskElection, form: 
   const { texts, network, work, now } = request
   const { uuid, folder, snapshot } = election
   const t = texts.attendance
-  const isThere = (await loadDeletionDay(folder)) !== undefined
-  const mayMake = hasCountBegun(snapshot.slowest) && isRegistrar(snapshot)
-  if (isThere || (await registerOf(election)) === undefined || !mayMake) return undefined
+  const mayMake = hasCountBegun(snapshot.slowest) && isRegistrar(snapshot) && (await registerOf(election))
+  if (!mayMake || (await loadDeletionDay(folder)) !== undefined) return undefined
 
   const reason = form.text('reason')
   const until = form.text('until')

@@ -9,6 +9,7 @@
 import type { Member } from '../../../../client/group/member.ts'
 import type { CertifiedVoter } from '../../../../client/types.ts'
 import { fromHex } from '../../../../core/base/bytes.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { findValidCode } from '../../../office/acts/code-change/code-change.ts'
 import { type Html, userText } from '../../../office/base/format/html.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
@@ -16,7 +17,7 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { type Box, loadRegisterElections } from '../../model/paper/boxes.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { type KnownVoter, loadPaperFile } from '../../store/paper.ts'
-import { lead, list, panel, paragraph, stack, subheading } from '../frame/components.ts'
+import { lead, list, type PageContent, panel, paragraph, stack, subheading } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
 
@@ -29,45 +30,41 @@ export async function lookUpVoter(
   const boxes = (await loadRegisterElections(election)).filter((box) =>
     credentialIn(box, fromHex(voter.credential)!),
   )
-  const parts = await Array.fromAsync(boxes, (box) => drawStanding(box, request, election, voter))
+  const parts = await Array.fromAsync(boxes, async (box) => [
+    election.papers && subheading(userText(box.read.title)),
+    await drawStanding(box, request, election, voter),
+  ])
   return stack([parts, callsLink(request.texts, election)])
 }
 
 /** Draws what the clerk can say to a caller who is not on the list. */
-export function drawUnlistedAdvice(request: DeskPageRequest, election: DeskElection): Html {
-  const { voting, spares } = request.texts
+export function drawUnlistedAdvice({ texts }: DeskPageRequest, election: DeskElection): Html {
+  const { voting, spares } = texts
   const canAdd = election.members.some((member) => member.hasLettersLeft)
-  return drawAdvice(request, canAdd ? [voting.sayNobody[0]!, spares.sayAdd] : voting.sayNobody)
+  return drawAdvice(texts, canAdd ? [voting.sayNobody[0]!, spares.sayAdd] : voting.sayNobody)
 }
 
 async function drawStanding(
   box: Box,
-  request: DeskPageRequest,
+  { texts, network }: DeskPageRequest,
   election: DeskElection,
   voter: KnownVoter,
-): Promise<Html> {
-  const { texts, network } = request
-
+): Promise<PageContent> {
   const member = box.read
   const current = findValidCode(box, fromHex(voter.credential)!)
-  const paperName = election.papers && subheading(userText(member.title))
-  if (current === undefined) return stack([paperName, lead(texts.spares.removed)])
+  if (current === undefined) return lead(texts.spares.removed)
 
-  const reading = await network!.voter(member.uuid, current.credential)
-  const hasSpare = current.isSpare
+  const { value, problem } = await network!.voter(member.uuid, current.credential)
   // Do not fall back to a cached answer, because the voter may have voted since.
-  if (reading.value === undefined || reading.problem !== undefined)
-    return stack([paperName, panel(texts.errors['no-peer'])])
+  if (!value || problem) return panel(texts.errors['no-peer'])
 
-  const isTicked = tickedIn(await loadPaperFile(election), [member.uuid])(voter)
-  const standing = findCase(reading.value, isTicked)
-  return stack([
-    paperName,
+  const standing = findCase(value, tickedIn(await loadPaperFile(election), [member.uuid])(voter))
+  return [
     lead(texts.voting.cases[standing]),
     standing === 'voted' && member.terms.returnCodes && paragraph(texts.digits.lookUp.unknown),
-    hasSpare && paragraph(texts.spares.hasSpare),
-    drawAdvice(request, chooseAdvice(request, standing, member, hasSpare)),
-  ])
+    current.isSpare && paragraph(texts.spares.hasSpare),
+    drawAdvice(texts, chooseAdvice(texts, standing, member, current.isSpare)),
+  ]
 }
 
 /** The place of the offer to print a letter again, among the sentences for a person who has not voted. */
@@ -76,7 +73,7 @@ const REPRINT = 3
 const ON_PAPER = 4
 
 function chooseAdvice(
-  { texts }: DeskPageRequest,
+  texts: Texts,
   standing: VoterCase,
   { hasLettersLeft, terms }: Member,
   hasSpare: boolean,
@@ -101,7 +98,7 @@ function chooseAdvice(
   return offer.length > 0 ? [again, ...offer, onPaper] : [again, onPaper, late]
 }
 
-function drawAdvice({ texts }: DeskPageRequest, sentences: readonly string[]): Html {
+function drawAdvice(texts: Texts, sentences: readonly string[]): Html {
   return stack([paragraph(texts.voting.whatToSay), list(sentences)])
 }
 

@@ -4,7 +4,9 @@
  */
 
 import { fromHex, utf8 } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
 import { csvLine } from '../../../../core/base/csv.ts'
+import { sha256Hex } from '../../../../core/crypto/hash.ts'
 import { hasResult } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isHandover } from '../../../office/acts/handover.ts'
@@ -13,17 +15,17 @@ import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { readHolders } from '../../../office/register/codes/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../../office/register/codes/register.ts'
 import { COPIES_MARK, copiesIn } from '../../../office/register/turnout/copy-decisions.ts'
+import { valueIn } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
 import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
 import { changeTicks } from '../../model/paper/namesakes.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { takesCodes } from '../../model/paper/strike.ts'
-import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
+import { sourcesIn, ticked } from '../../model/paper/ticks.ts'
 import { heldExchanges } from '../../model/tasks/enrolment.ts'
 import { listNames } from '../../store/lists.ts'
-import { type KnownVoter, loadPaperFile, type PaperFile } from '../../store/paper.ts'
+import { type KnownVoter, loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, list, strong, withDetailBelow } from '../frame/components.ts'
@@ -40,18 +42,19 @@ export const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
 
 /** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
-async function formatSentVoters(election: DeskElection): Promise<Uint8Array> {
-  const { sent } = await loadPaperFile(election)
-  const more = election.papers ? ['copies'] : []
+async function formatSentVoters({ folder, papers, members }: DeskElection): Promise<Uint8Array> {
+  const { sent } = await paperFileOf(folder).read()
   const rows = sent.map(({ name, about, credential, code = '', copies }) => {
     const answers = Object.entries(copies ?? {}).map((entry) => entry.join('='))
-    return [name, about, credential, code, ...more.map(() => (copies ? answers.join(' ') || 'none' : ''))]
+    return [name, about, credential, code, copies ? answers.join(' ') || 'none' : '']
   })
 
   const isLeftOut = (uuid: string): boolean => sent.some(({ copies }) => copies?.[uuid] !== 'yes')
-  if (election.papers && copiesAmong(election.members).some(isLeftOut))
-    rows.push([COPIES_MARK, '', '', '', ''])
-  const lines = [['name', 'about', 'credential', 'code', ...more], ...rows].map((row) => csvLine(row))
+  if (papers && copiesAmong(members).some(isLeftOut)) rows.push([COPIES_MARK, '', '', '', ''])
+  // Only ballot papers have the last column.
+  const lines = [['name', 'about', 'credential', 'code', 'copies'], ...rows].map((row) =>
+    csvLine(papers ? row : row.slice(0, -1)),
+  )
   return utf8(`\ufeff${lines.join('\n')}\n`)
 }
 
@@ -88,19 +91,18 @@ export async function drawTakeOver(
  * Offers to remove each imported file whose voters are not struck off yet. Shows the first few voters of each
  * file, so that the clerk can recognise it.
  */
-export function drawSources({ texts }: DeskPageRequest, uuid: string, file: PaperFile): Html | undefined {
+export function drawSources(texts: Texts, uuid: string, file: PaperFile): Html | undefined {
   const sources = sourcesIn(file)
   if (sources.length === 0) return undefined
 
   const t = texts.paper
-  const untick = button(t.untickFile, 'untick-file', 'plain')
   const rows = sources.map((source) => {
     const names = listNames(file.waiting.filter((line) => line.source === source))
     const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
     return [
       html`${strong(drawSource(texts, sources, source))}<br>`,
       withDetailBelow(t.waiting({ count: names.length }), first),
-      electionForm('paper', uuid, [hidden('source', source), untick]),
+      electionForm('paper', uuid, [hidden('source', source), button(t.untickFile, 'untick-file', 'plain')]),
     ]
   })
   return details(t.takenFiles, list(rows, 'rows'))
@@ -126,46 +128,42 @@ export async function takeOver(
   { people, absent }: DeskElectorate,
   form: SubmittedForm,
 ): Promise<void> {
-  const { texts, network } = request
+  const { texts } = request
   const t = texts.paper
-  const file = await requireFile(request, form, 'file')
-  if (election.papers && people.length === 0) refuseForm({ file: texts.noRegister })
+  const { name, bytes } = await requireFile(request, form, 'file')
+  if (election.papers && people.length === 0) refuseFile(texts.noRegister)
 
-  const opened = isHandover(file.bytes)
-    ? orRefuse(await handoverParts(request, election, form, STEP, file.bytes))
+  const opened = isHandover(bytes)
+    ? orRefuse(await handoverParts(request, election, form, STEP, bytes))
     : undefined
-  const voters = parseVoters(opened?.parts[PLAIN_NAME] ?? file.bytes)
-  if (voters === undefined || voters.length === 0) refuseForm({ file: t.badFile })
-  if (!takesCodes(election) && voters.some(({ code }) => code !== undefined))
-    refuseForm({ file: t.onlyNames })
+  const voters = parseVoters(opened?.parts[PLAIN_NAME] ?? bytes)
+  if (voters.length === 0) refuseFile(t.badFile)
+  if (!takesCodes(election) && voters.some(({ code }) => code !== undefined)) refuseFile(t.onlyNames)
 
-  const kinds = new Map<string, Kind>(
-    people.map(({ credential, isTicket }) => [credential, isTicket ? 'ticket' : 'credential']),
-  )
-  for (const { credential } of voters) {
-    const kind = kinds.get(credential) ?? (await fetchKind(network!, election, fromHex(credential)!))
-    if (kind === undefined) refuseForm({ file: texts.errors['no-peer'] })
-    if (kind === 'unknown') refuseForm({ file: t.otherElection })
-    kinds.set(credential, kind)
-  }
+  const areTickets = new Map(people.map(({ credential, isTicket }) => [credential, isTicket === true]))
+  for (const { credential } of voters)
+    if (!areTickets.has(credential))
+      areTickets.set(credential, await checkKey(request, election, fromHex(credential)!))
 
   const { voters: checked, contradicting } = checkLines(texts, election.uuid, voters, people, absent)
-  if (contradicting.length > 0)
-    refuseForm({ file: t.contradicts({ names: namesText(texts, contradicting) }) })
+  if (contradicting.length > 0) refuseFile(t.contradicts({ names: namesText(texts, contradicting) }))
 
-  const source = identifyFile(file.name, voters)
+  const source = identifyFile(name, voters)
   const refused = refusedIn(await loadPaperFile(election))
   const uuids = uuidsOf(election.versions)
-  const copyAnswers = new Map(
-    voters.map((voter) => [voter.credential, voter.copies && Object.entries(voter.copies)]),
-  )
+  const lines = indexBy(voters, ({ credential }) => credential)
   const imported = checked.map((voter) => {
-    const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'
-    const answers = election.papers && copyAnswers.get(voter.credential)?.filter(([id]) => uuids.includes(id))
-    return { ...voter, source, isTicket, copies: answers && Object.fromEntries([...refused, ...answers]) }
+    const isTicket = voter.code === undefined && areTickets.get(voter.credential)
+    const stated = election.papers && lines.get(voter.credential)!.copies
+    const answers = stated && Object.entries(stated).filter(([id]) => uuids.includes(id))
+    return { ...voter, source, isTicket, copies: answers && { ...refused, ...Object.fromEntries(answers) } }
   })
 
   await changeTicks(election, people, (before) => ticked(before, imported))
+}
+
+function refuseFile(file: string): never {
+  refuseForm({ file })
 }
 
 /**
@@ -175,41 +173,31 @@ export async function takeOver(
  */
 function identifyFile(name: string, lines: readonly KnownVoter[]): string {
   const plainName = name.replace(/[\s\p{C}]+/gu, ' ')
-  return `${plainName} (${digestOf(lines).match(/.{8}/g)!.join(' ')})`.trim()
+  // A shorter hash is unsafe, because another registrar writes the lines and could search for a collision.
+  return `${plainName} (${sha256Hex(JSON.stringify(lines)).match(/.{8}/g)!.join(' ')})`.trim()
 }
 
-type Kind = 'ticket' | 'credential' | 'unknown'
-
 /**
- * Says whether a key is a ticket in a finished exchange, a credential on the election's roll, or unknown.
- * Returns undefined if the network does not answer.
+ * Returns true for a ticket in a finished exchange, and false for a credential on the election's roll. Refuses the
+ * file if the key is neither, or if the network does not answer.
  */
-async function fetchKind(
-  network: Pick<NetworkCache, 'voter'>,
+async function checkKey(
+  { texts, network }: DeskPageRequest,
   { uuid, snapshot, papers }: DeskElection,
-  credential: Uint8Array,
-): Promise<Kind | undefined> {
+  key: Uint8Array,
+): Promise<boolean> {
   // For several ballot papers, only a register knows the voters.
-  if (papers) return 'unknown'
-
-  const held = heldExchanges(snapshot).filter(hasResult)
-  for (const id of [...uuidsOf(held), uuid]) {
-    const { value } = await network.voter(id, credential)
-    if (value === undefined) return undefined
-    if (value.isOnRoll) return id === uuid ? 'credential' : 'ticket'
+  for (const id of papers ? [] : [...uuidsOf(heldExchanges(snapshot).filter(hasResult)), uuid]) {
+    const { value = refuseFile(texts.errors['no-peer']) } = await network!.voter(id, key)
+    if (value.isOnRoll) return id !== uuid
   }
-  return 'unknown'
+  refuseFile(texts.paper.otherElection)
 }
 
-/**
- * Parses another registrar's file of people who voted on paper. Returns undefined if the bytes are not such a
- * file.
- */
-function parseVoters(bytes: Uint8Array): readonly KnownVoter[] | undefined {
-  const holders = readHolders(bytes)
-  if (!holders.ok) return undefined
-  const lines = holders.value.filter(({ name }) => name !== COPIES_MARK)
-  if (lines.some(({ credential }) => fromHex(credential, CREDENTIAL_BYTES) === undefined)) return undefined
+/** Parses another registrar's file of people who voted on paper. Returns no voters if the bytes are not such a file. */
+function parseVoters(bytes: Uint8Array): readonly KnownVoter[] {
+  const lines = valueIn(readHolders(bytes))?.filter(({ name }) => name !== COPIES_MARK) ?? []
+  if (!lines.every(({ credential }) => fromHex(credential, CREDENTIAL_BYTES))) return []
   // Collapse white space. Long runs of it are invisible on the page, but could push `paper.json` over its
   // size limit.
   return lines.map(({ name, credential, columns }) => ({

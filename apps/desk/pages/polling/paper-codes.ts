@@ -13,7 +13,6 @@
  */
 
 import { toHex } from '../../../../core/base/bytes.ts'
-import { present } from '../../../../core/base/present.ts'
 import { strikesOf } from '../../../office/acts/strike/standing.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
 import { firstKey } from '../../../office/register/turnout/double-votes.ts'
@@ -23,7 +22,7 @@ import { ownerOfCode } from '../../model/paper/checked.ts'
 import { loadPaperPeople } from '../../model/paper/people.ts'
 import { isStrikeable, takesCodes } from '../../model/paper/strike.ts'
 import { ticked } from '../../model/paper/ticks.ts'
-import { type KnownVoter, type PaperFile, paperFileOf, ticksIn } from '../../store/paper.ts'
+import { changePaperFile, type KnownVoter, type PaperFile, paperFileOf, ticksIn } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { panel, paragraph } from '../frame/components.ts'
@@ -31,8 +30,13 @@ import { choices, electionForm, field, VERBATIM } from '../frame/fields.ts'
 import { goToPage, submitRow, toOptions } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { namedField } from '../parts.ts'
+import { redrawing, refuseForm } from '../refusals.ts'
 
-export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: showScanner, submit })
+export const paperCodesPage: DeskPage = electionPage({
+  path: 'paper-codes',
+  show: showScanner,
+  submit: redrawing(submit, showScanner),
+})
 
 /**
  * Whether the desk has accepted a scanned code whose owner is not among `people`. Ticking voters off by name
@@ -44,28 +48,24 @@ export function hasNamelessCodes(file: PaperFile, people: readonly KnownVoter[])
   )
 }
 
-function hasNames(file: PaperFile): boolean {
-  return file.unclear.length > 0 || ticksIn(file).some(({ code }) => code === undefined)
-}
-
 async function showScanner(
-  request: DeskPageRequest,
+  { texts, query }: DeskPageRequest,
   { uuid, folder, snapshot }: DeskElection,
   errors: FieldErrors = {},
-  { station = '', only = '' } = request.query,
+  form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const t = request.texts.paperCodes
+  const t = texts.paperCodes
+  const typed = (name: string): string => form?.text(name) ?? query[name] ?? ''
   const back = linkTo('paper', uuid)
   if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: back }
 
-  const { waiting } = await paperFileOf(folder).read()
-  const last = request.query.taken === undefined ? undefined : waiting.at(-1)
-  const weight = last && /^[\d./]+$/.exec(request.query.weight ?? '')?.[0]
-  const options = toOptions(['yes', 'no'], { yes: t.only, no: request.texts.noOrUnsure })
+  const last = query.taken === undefined ? undefined : (await paperFileOf(folder).read()).waiting.at(-1)
+  const weight = last && /^[\d./]+$/.exec(query.weight ?? '')?.[0]
+  const options = toOptions(['yes', 'no'], { yes: t.only, no: texts.noOrUnsure })
 
   return {
     title: t.title,
-    back: [back, request.texts.paper.title],
+    back: [back, texts.paper.title],
     errors,
     body: [
       last && panel(html`${t.taken} ${userText(last.name)}`, { role: 'status' }),
@@ -73,8 +73,8 @@ async function showScanner(
       paragraph(t.story),
       paragraph(t.oneDesk),
       electionForm('paper-codes', uuid, [
-        choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, errors),
-        namedField(t, 'station', station, errors),
+        choices({ name: 'only', legend: t.onlyQuestion, value: typed('only'), options }, errors),
+        namedField(t, 'station', typed('station'), errors),
         field({ name: 'code', label: t.code, more: VERBATIM }, errors),
         submitRow(t.take),
       ]),
@@ -84,54 +84,50 @@ async function showScanner(
 }
 
 async function submit(
-  request: DeskPageRequest,
+  { texts, network }: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const { uuid, folder, snapshot } = election
-  const t = request.texts.paperCodes
+  const { uuid, snapshot } = election
+  const t = texts.paperCodes
   const station = form.text('station')
   const only = form.text('only')
-  const refuse = (errors: FieldErrors): Promise<PageResponse> =>
-    showScanner(request, election, errors, { station, only })
 
   if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return goToPage('paper', uuid)
-  if (only !== 'yes') return refuse({ only: only === 'no' ? t.noCodes : request.texts.paper.noAnswer })
-  if (station === '') return refuse({ station: t.noStation })
-  const scanned = readPaperCode(form.text('code'), { uuid, station })
-  if (scanned === undefined) return refuse({ code: t.noCode })
-  if ('fault' in scanned) return refuse({ code: t.wrong })
+  if (only !== 'yes') refuseForm({ only: only === 'no' ? t.noCodes : texts.paper.noAnswer })
+  if (station === '') refuseForm({ station: t.noStation })
+  const scanned = readPaperCode(form.text('code'), { uuid, station }) ?? refuseCode(t.noCode)
+  if ('fault' in scanned) refuseCode(t.wrong)
 
   // Check the roll, because anybody can make a valid code for an invented credential.
-  const { value, problem } = await request.network!.voter(uuid, scanned.credential)
-  if (value === undefined || problem !== undefined) return refuse({ code: request.texts.errors['no-peer'] })
+  const { value, problem } = await network!.voter(uuid, scanned.credential)
+  if (!value || problem) refuseCode(texts.errors['no-peer'])
   const member = snapshot.slowest!
-  const { isValid, weight } = describeScan(member, scanned.credential, value)
-  if (!isValid) return refuse({ code: t.notOnRoll })
-  if (value.isStruckOff) return refuse({ code: t.again })
+  const weighted = describeScan(member, scanned.credential, value) ?? refuseCode(t.notOnRoll)
+  if (value.isStruckOff) refuseCode(t.again)
 
   const credential = toHex(scanned.credential)
   const first = firstKey(member, credential)
-  const owner = ownerOfCode((await loadPaperPeople(election)) ?? [], first)
+  const owner = ownerOfCode(await loadPaperPeople(election), first)
   // Remove white space. A valid code can contain any amount of it, which could make the exported file
   // unreadable for the other registrars.
   const code = form.text('code').replace(/\s+/g, '')
   const voter = owner ?? { name: t.voter({ code: credential.slice(0, 8) }), about: station, credential, code }
-  const { hasTickets } = strikesOf(member)
-  let fault: string | undefined
 
   // Check and save in one step, because another window can tick off the same voter at the same moment.
-  await paperFileOf(folder).change((file) => {
-    if (ticksIn(file).some((tick) => firstKey(member, tick.credential) === first)) fault = t.again
-    else if (owner === undefined && (hasTickets || hasNames(file))) fault = t.afterNames
-    return fault === undefined ? ticked(file, [voter]) : file
+  await changePaperFile(election, (file) => {
+    const ticks = ticksIn(file)
+    if (ticks.some((tick) => firstKey(member, tick.credential) === first)) refuseCode(t.again)
+    const hasNames = file.unclear.length > 0 || ticks.some((tick) => tick.code === undefined)
+    if (!owner && (hasNames || strikesOf(member).hasTickets)) refuseCode(t.afterNames)
+    return ticked(file, [voter])
   })
-  if (fault !== undefined) return refuse({ code: fault })
 
   // Show the clerk the weight of the scanned credential. The paper ballot must get this weight and not the
   // voter's own, because the voter might have shown the code of someone who has fewer votes.
+  return { goTo: `${linkTo('paper-codes', uuid, { station, only, taken: '1', ...weighted })}#code` }
+}
 
-  return {
-    goTo: `${linkTo('paper-codes', uuid, { station, only, taken: '1', ...present({ weight }) })}#code`,
-  }
+function refuseCode(code: string): never {
+  refuseForm({ code })
 }

@@ -13,7 +13,7 @@ import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import type { WordedBallot, WordedQuestion } from '../../../office/acts/draft/worded-ballot.ts'
 import { wordBallotPaper } from '../../../office/acts/paper/view.ts'
 import type { ViewLocale } from '../../../office/acts/view.ts'
-import { type Html, html, listed, userText } from '../../../office/base/format/html.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../../office/base/format/html.ts'
 import { type CountingSheet, labelParts, sheetOf } from '../../../office/counting/paper/paper-figures.ts'
 import { lineHtml } from '../../../office/documents/report/custody.ts'
 import { languageOf, votersTexts } from '../../languages.ts'
@@ -37,7 +37,6 @@ import { isolatedParagraphs } from '../frame/patterns.ts'
 import { drawBallot } from '../frame/sheet.ts'
 import { loadViewLocale, numbersTable } from '../frame/view.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
-import type { LabelledNumbers } from '../results/totals-form.ts'
 
 /** The number of empty lines for different rankings on a counting sheet. */
 const RANKING_LINES = 12
@@ -50,9 +49,7 @@ export const paperFormsPage: DeskPage = electionPage({
     const locale = await loadViewLocale(texts)
     const forms = liveAmong(election.members).map(async (member) => {
       const worded = wordBallotPaper(member, locale, await loadChangeLocale(texts, member))
-      const form = isSheet
-        ? drawSheet(texts, sheetOf(member), worded, locale)
-        : drawPaperBallot(sheetOf(member), worded, locale)
+      const form = (isSheet ? drawSheet : drawPaperBallot)(sheetOf(member), worded, locale, texts)
       const content = stack([heading(userText(member.title)), form])
       return html`<div class="sheet printout"${languageOf(texts)}>${content}</div>`
     })
@@ -83,10 +80,10 @@ function drawPaperBallot(
 }
 
 function drawSheet(
-  { paperTotals: t, tag }: Texts,
   sheet: CountingSheet,
   { questions = [] }: WordedBallot,
   locale: ViewLocale,
+  { paperTotals: t, tag }: Texts,
 ): PageContent {
   // A budget has a table for its projects.
   const rows = rowsLeft(sheet, { settled: {} }).filter((row) => {
@@ -99,8 +96,6 @@ function drawSheet(
     rows
       .filter((row) => row.question === question)
       .map((row) => paragraph(listed(labelParts(sheet, row, ALL_TEXTS[tag])), { class: 'count' }))
-  const lines = (answers: readonly string[]): readonly LabelledNumbers[] =>
-    tabulate(RANKING_LINES, () => ['x', ...answers.map(() => '')])
 
   return [
     drawRows(),
@@ -112,11 +107,16 @@ function drawSheet(
             subheading(userText(question.question)),
             sheet.hasDetails &&
               isNumbers(question) &&
-              numbersTable([[t.equalBallots, ...question.answers.map(userText)], ...lines(question.answers)]),
+              drawEmptyLines(t.equalBallots, question.answers.map(userText), RANKING_LINES),
           ],
       drawRows(i),
     ]),
   ]
+}
+
+/** Draws a table in whose lines the counters write how often they have found which ballot. */
+function drawEmptyLines(equalBallots: string, columns: readonly HtmlPart[], lines: number): Html {
+  return numbersTable([[equalBallots, ...columns], ...tabulate(lines, () => ['x', ...columns.map(() => '')])])
 }
 
 /** The number of empty lines for packed ballots on a counting sheet. */
@@ -125,8 +125,7 @@ const BALLOT_LINES = 20
 /** Draws the projects under their first category, each with a box. */
 function drawBudgetBallot(budget: BudgetQuestion, worded: WordedQuestion, locale: ViewLocale): PageContent {
   const { ballot, categories = [] } = budget.rule
-  const projects = listProjects(budget, locale)
-  const groups = groupBy(projects, ({ inside }) => inside[0])
+  const groups = groupBy(listProjects(budget, locale), ({ inside }) => inside[0])
   const lists = [...unique(categories.map(({ name }) => name)), undefined].map((name) => {
     const items = groups
       .get(name)
@@ -154,10 +153,10 @@ function drawBudgetSheet(
     project.cost,
     ...boxes.map(() => ''),
   ])
-  const lines = [[equalBallots, t.numbers], ...tabulate(BALLOT_LINES, () => ['x', ''])]
+
   return [
     drawRules(budget, { ...worded, decision: [] }, locale),
-    isPacked && block({ class: 'packed' }, numbersTable(lines)),
+    isPacked && block({ class: 'packed' }, drawEmptyLines(equalBallots, [t.numbers], BALLOT_LINES)),
     block({ class: 'projects' }, numbersTable([[t.project, t.cost, ...boxes], ...rows])),
   ]
 }

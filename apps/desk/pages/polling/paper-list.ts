@@ -4,6 +4,8 @@
  */
 
 import { setOf } from '../../../../core/base/collections.ts'
+import { intersect, unique } from '../../../../core/base/lists.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { VoterList } from '../../../office/importing/voters/voter-list.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
@@ -75,31 +77,27 @@ function readStationList(
 }
 
 function matchLines(electorate: DeskElectorate, list: VoterList): Matches {
-  const voters = new Set<RegisteredVoter>()
-  const unclear: Matches['unclear'][number][] = []
   const rows = matchPaperList(list, electorate, chooseMatchOptions(list))
-  for (const row of rows) {
-    if ('voter' in row) voters.add(row.voter)
-    else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
-  }
   const named = setOf(rows, (row) => 'absent' in row && row.absent)
-  return { voters: [...voters], unclear, unenrolled: electorate.absent.filter((voter) => named.has(voter)) }
+  return {
+    voters: unique(rows.flatMap((row) => ('voter' in row ? row.voter : []))),
+    unclear: rows.flatMap((row) => ('voter' in row ? [] : { name: labelOf(row.written), doubt: row.doubt })),
+    unenrolled: intersect(electorate.absent, named),
+  }
 }
 
-function describeDoubt({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear'][number]): string {
-  const texts = {
-    unknown: t.noPerson,
-    several: t.severalPeople,
-    numbered: t.severalPeople,
-    differs: t.otherDetails,
-    absent: t.absentPerson,
-    note: t.likeHeading,
-  }
-  return texts[doubt]({ name })
-}
+/** The text for each doubt. */
+const DOUBTS = {
+  unknown: 'noPerson',
+  several: 'severalPeople',
+  numbered: 'severalPeople',
+  differs: 'otherDetails',
+  absent: 'absentPerson',
+  note: 'likeHeading',
+} as const
 
 /** Draws the form that imports a list. */
-export function drawImportForm({ texts }: DeskPageRequest, uuid: string, errors: FieldErrors): Html {
+export function drawImportForm(texts: Texts, uuid: string, errors: FieldErrors): Html {
   const t = texts.paper
   return details(
     t.byList,
@@ -160,7 +158,7 @@ export async function showPreview(
       unclear.length > 0 && [
         t.unclear,
         countedLines(
-          unclear.map((line) => describeDoubt(texts, line)),
+          unclear.map(({ name, doubt }) => t[DOUBTS[doubt]]({ name })),
           NAMES_SHOWN,
         ),
       ],
@@ -189,14 +187,10 @@ export async function submitList(
   form: SubmittedForm,
 ): Promise<DeskScreen | undefined> {
   const { texts } = request
-  const does = form.does
+  const { does } = form
   const paper = paperFileOf(election.folder)
   const offer = async (offered?: OfferedList): Promise<undefined> => void (await paper.set({ offered }))
 
-  if (does === 'discard') {
-    await returnPastedList(request, election.folder, 'paper', (await paper.read()).offered)
-    return offer()
-  }
   if (does === 'bring') {
     const uploaded = await storeUploadedList(request, election, 'paper', form)
     return offer(uploaded ?? refuseForm({ list: texts.voters.nothing }))
@@ -204,6 +198,10 @@ export async function submitList(
 
   const file = await paper.read()
   const { offered } = file
+  if (does === 'discard') {
+    await returnPastedList(request, election.folder, 'paper', offered)
+    return offer()
+  }
   if (offered === undefined) return undefined
   const current = await readStationList(request, election, electorate, offered)
   if (does !== 'take') return submitMapping(current, form, offer)

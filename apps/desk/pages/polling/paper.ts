@@ -7,6 +7,7 @@
  * 3. The registrar signs that plan there. If the totals can follow at once, their page signs both.
  */
 
+import { indexBy } from '../../../../core/base/collections.ts'
 import { mapAsync } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
 import { canStrikeVotersOff, hasCountBegun } from '../../../../core/ledger/record/status.ts'
@@ -19,11 +20,11 @@ import { nameKey } from '../../../office/importing/voters/names.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { liveAmong } from '../../model/members.ts'
-import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copies.ts'
+import { loadUncheckedTest } from '../../model/paper/checked.ts'
+import { copiesAmong, dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { carryOver } from '../../model/paper/earlier-paper.ts'
 import { canJoinActs, planJoinedStrikes } from '../../model/paper/joined-acts.ts'
-import { fetchLapsed, fetchLate, findDoubleVoters, unconfirmedIn } from '../../model/paper/late.ts'
+import { fetchLapsed, fetchUnstruck, findDoubleVoters, unconfirmedIn } from '../../model/paper/late.ts'
 import { changeTicks } from '../../model/paper/namesakes.ts'
 import { type DeskElectorate, loadPaperElectorate, loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople, type RegisteredVoter } from '../../model/paper/search.ts'
@@ -32,6 +33,7 @@ import { hasNoPaper, labelOf, offerAt, pollingMember, takesCodes } from '../../m
 import {
   sourcesIn,
   ticked,
+  tickedIn,
   tickOf,
   unticked,
   waitingIn,
@@ -41,7 +43,14 @@ import {
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isOwnKey, isRegistrar } from '../../model/tasks/task.ts'
 import { oneOf } from '../../store/lists.ts'
-import { loadPaperFile, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
+import {
+  changePaperFile,
+  type KnownVoter,
+  loadPaperFile,
+  type PaperFile,
+  ticksIn,
+  type UnenrolledVoter,
+} from '../../store/paper.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { drawOtherRoll } from '../enrolment/agreement.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -94,7 +103,6 @@ import {
   drawSearchField,
   drawSearchForm,
   drawVoterChoice,
-  loadTicks,
   type SearchResult,
 } from './search.ts'
 import { drawUnclearNames, showUnclearSearch } from './unclear.ts'
@@ -132,39 +140,51 @@ async function showPaper(
   wanted: string | undefined = request.query.view,
 ): Promise<DeskScreen> {
   const { texts } = request
+  const { uuid } = election
+  const t = texts.paper
   const { errors = {} } = outcome
-  const common = { title: texts.paper.title, errors }
-  const obstacle = findObstacle(texts, election)
-  if (obstacle !== undefined) return messageScreen(common, obstacle)
+  const common = { title: t.title, errors }
+  const member = pollingMember(election)
+  if (member === undefined) return messageScreen(common, texts.errors['no-peer'])
+  // After the count has begun, the page looks for double votes.
+  const isLate = hasCountBegun(member) && isRegistrar(election.snapshot) && !hasNoPaper(election)
+  const offer = offerAt(checkStrike, election.snapshot)
+  if (!isLate && !offer.ok) return messageScreen(common, errorText(texts, offer.error))
 
   const file = await loadPaperFile(election)
   const status = await fetchStatus(request, election)
-  const notices = listNotices(request, election, status)
+  const { problem, readAt } = election.reading
+  const asOf = problem && texts.elections.asOf({ time: formatOf(texts).recentTime(readAt!, request.now) })
+  const notices: ScreenNotice[] = [
+    warnOfRisk(texts, election, status),
+    { rank: 'know', when: asOf !== undefined, content: paragraph(asOf) },
+  ]
   if (status.step === 'uncopied')
     return { ...common, notices, body: await askAboutCopy(request, election, file) }
-  if (hasCountBegun(pollingMember(election))) {
+  if (hasCountBegun(member)) {
     const late = status.step
-      ? [
-          drawUnclearNames(request, election.uuid, file),
-          drawSearchForm(texts, 'paper', election.uuid, errors),
-          outcome.found,
-        ]
+      ? [drawUnclearNames(texts, uuid, file), drawSearchForm(texts, 'paper', uuid, errors), outcome.found]
       : await drawLateVoters(request, election, file)
-    return { ...common, body: [heading(texts.paper.lateTitle), late] }
+    return { ...common, body: [heading(t.lateTitle), late] }
   }
 
   const electorate = await loadPaperElectorate(election)
   if (electorate && file.offered) return showPreview(request, election, electorate, file)
 
-  const views = listViews(texts, election, status, electorate !== undefined)
+  const hasOthers = member.registrars.length > 1
+  const views = new Map<View, string>([['tick', t.tick]])
+  if (hasOthers || !electorate) views.set('take-over', t.takeOver)
+  if (hasOthers && status.sent > 0) views.set('handover', t.saveFile)
   const view = oneOf([...views.keys()], wanted) ?? (status.step && VIEW_OF_STEP[status.step]) ?? 'tick'
   views.delete(view)
+
   const body = [
     status.step === 'lapsed'
-      ? drawLapsed(texts, election.uuid)
-      : status.sent > 0 && paragraph(texts.paper.struck({ count: status.sent })),
-    view === 'tick' && (await drawTickView(request, election, file, status, outcome)),
-    view === 'take-over' && (await drawTakeOver(request, election.uuid, errors)),
+      ? drawLapsed(texts, uuid)
+      : status.sent > 0 && paragraph(t.struck({ count: status.sent })),
+    view === 'tick' &&
+      (await drawTickView(request, election, file, status, outcome, electorate !== undefined)),
+    view === 'take-over' && (await drawTakeOver(request, uuid, errors)),
     view === 'handover' && (await handoverForm(request, election, 'paper', errors)),
     drawOtherWays(texts, election, status, views),
   ]
@@ -179,28 +199,6 @@ function showMistakes(
   { does }: SubmittedForm,
 ): Promise<DeskScreen> {
   return showPaper(request, election, { errors }, does === 'handover' || does === 'take-over' ? does : 'tick')
-}
-
-/** Says why this desk can tick off nobody; undefined if it can. After the count has begun, it looks for double votes. */
-function findObstacle(texts: Texts, election: DeskElection): string | undefined {
-  const member = pollingMember(election)
-  if (member === undefined) return texts.errors['no-peer']
-  if (hasCountBegun(member) && isRegistrar(election.snapshot) && !hasNoPaper(election)) return undefined
-  const offer = offerAt(checkStrike, election.snapshot)
-  return offer.ok ? undefined : errorText(texts, offer.error)
-}
-
-function listNotices(
-  { texts, now }: DeskPageRequest,
-  election: DeskElection,
-  status: PaperStatus,
-): ScreenNotice[] {
-  const { problem, readAt } = election.reading
-  const asOf = problem && texts.elections.asOf({ time: formatOf(texts).recentTime(readAt!, now) })
-  return [
-    warnOfRisk(texts, election, status),
-    { rank: 'know', when: asOf !== undefined, content: paragraph(asOf) },
-  ]
 }
 
 /** Asks whether the paper ballots from before a correction still count. */
@@ -224,22 +222,8 @@ async function askAboutCopy(
       paragraph(isCarried ? texts.ending.carries({ isCarried }) : t.uncopied),
       actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary')),
     ]),
-    listIfAny([...voters.map((voter) => drawCheckedName(texts, voter, false)), ...unenrolled.map(drawName)]),
+    listIfAny([...voters.map((voter) => drawCheckedName(texts, voter)), ...unenrolled.map(drawName)]),
   ]
-}
-
-/** Returns the views that this registrar needs, with their titles. */
-function listViews(
-  { paper: t }: Texts,
-  election: DeskElection,
-  { sent }: PaperStatus,
-  hasRegister: boolean,
-): Map<View, string> {
-  const hasOthers = pollingMember(election)!.registrars.length > 1
-  const views = new Map<View, string>([['tick', t.tick]])
-  if (hasOthers || !hasRegister) views.set('take-over', t.takeOver)
-  if (hasOthers && sent > 0) views.set('handover', t.saveFile)
-  return views
 }
 
 /** Leads to the other `views`, and to the ways of taking a strike back. */
@@ -253,9 +237,10 @@ function drawOtherWays(
   const { uuid } = election
   const addressOf = (view: View): string => linkTo('paper', uuid, { view })
   // Each registrar may have signed for voters that the other lacks, so files must pass both ways.
-  const swaps = sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
-  const urgent = [...views].filter(([view]) => swaps && view !== 'tick')
-  const others = [...views].filter(([view]) => !swaps || view === 'tick')
+  const swaps = sent > 0 && step?.startsWith('awaits')
+  const { urgent, others = [] } = Object.groupBy(views, ([view]) =>
+    swaps && view !== 'tick' ? 'urgent' : 'others',
+  )
   const canTakeBack =
     sent > 0 && step && step !== 'lapsed' && offerAt(checkStrikeRetraction, election.snapshot).ok
   const dismissal = [
@@ -264,8 +249,7 @@ function drawOtherWays(
   ]
 
   return [
-    urgent.length > 0 &&
-      actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
+    urgent && actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
     list([
       ...others.map(([view, title]) => link(addressOf(view), title)),
       canTakeBack && linkToPage('retract-strike', uuid, translate(say.strike.retraction.title, texts.tag)),
@@ -279,8 +263,7 @@ function drawOtherWays(
 async function fetchStatus(request: DeskPageRequest, election: DeskElection): Promise<PaperStatus> {
   const { uuid, slowest, takenBack } = election
   const status = await loadPaperStatus(request, uuid, election.members, slowest!.time, takenBack)
-  const isWaiting = status.step === 'awaits-me' || status.step === 'awaits-others'
-  if (!isWaiting || election.reading.problem) return status
+  if (!status.step?.startsWith('awaits') || election.reading.problem) return status
   return (await fetchLapsed(request, election)).length > 0 ? { ...status, step: 'lapsed' } : status
 }
 
@@ -288,38 +271,30 @@ async function fetchStatus(request: DeskPageRequest, election: DeskElection): Pr
 function warnOfRisk(
   texts: Texts,
   { snapshot }: DeskElection,
-  { step, atRisk, deadline, sent }: PaperStatus,
+  { step, atRisk: count, deadline, sent }: PaperStatus,
 ): ScreenNotice {
+  const t = texts.paper
   const { registrars, registrarThreshold } = snapshot.slowest!
   const format = formatOf(texts)
-  const others = registrars.filter((key) => !isOwnKey(snapshot, key))
+  const names = format.names(registrars.filter((key) => !isOwnKey(snapshot, key)).map(snapshot.nameOf))
   const isFirst =
-    registrarThreshold > 1 &&
-    !liveAmong(snapshot.members).some(({ undecidedStrikes }) => undecidedStrikes > 0)
-  const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
-  const names = format.names(others.map(snapshot.nameOf))
+    registrarThreshold > 1 && liveAmong(snapshot.members).every((member) => member.undecidedStrikes === 0)
+  const ownTurn = step === 'awaits-me' ? (sent > 0 ? 'swap' : 'file') : isFirst ? 'both' : 'own'
+  const turn = step === 'awaits-others' ? 'others' : ownTurn
+  const time = deadline !== undefined && format.time(deadline)
 
-  const search = [
-    paragraph(strong(texts.paper.toFind({ count: atRisk }))),
-    deadline !== undefined && paragraph(texts.deadlines.plain({ time: format.time(deadline) })),
-  ]
-  const content = [
-    paragraph(strong(texts.paper.atRisk({ count: atRisk }))),
-    paragraph(
-      deadline === undefined
-        ? texts.paper.turnUntimed({ isFirst, names })
-        : texts.paper.turn({
-            turn: turn === 'file' && sent > 0 ? 'swap' : turn,
-            names,
-            time: format.time(deadline),
-          }),
-    ),
-  ]
+  const content =
+    step === 'unclear'
+      ? [paragraph(strong(t.toFind({ count }))), time && paragraph(texts.deadlines.plain({ time }))]
+      : [
+          paragraph(strong(t.atRisk({ count }))),
+          paragraph(time ? t.turn({ turn, names, time }) : t.turnUntimed({ isFirst, names })),
+        ]
   return {
     rank: 'act',
     when: step !== undefined && snapshot.members.some(canStrikeVotersOff),
     deadline,
-    content: step === 'unclear' ? search : content,
+    content,
   }
 }
 
@@ -329,18 +304,18 @@ async function drawTickView(
   file: PaperFile,
   { deadline = Infinity }: PaperStatus,
   { found, errors = {} }: SearchResult,
+  hasRegister: boolean,
 ): Promise<PageContent> {
   const { texts, now } = request
   const { uuid, snapshot } = election
   const t = texts.paper
-  const people = await loadPaperPeople(election)
   const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
   const isFirst = file.sent.length + file.waiting.length === 0
   const search = [
     drawSearchField({ name: 'name', label: texts.voting.name }, errors),
     submitRow(t.tick, 'tick', 'secondary'),
   ]
-  const offersCodes = !election.papers && takesCodes(election) && (people === undefined || logsIn(snapshot))
+  const offersCodes = !election.papers && takesCodes(election) && (!hasRegister || logsIn(snapshot))
 
   return [
     isFirst && paragraph(t.story),
@@ -349,39 +324,39 @@ async function drawTickView(
       drawMessage(texts, say.totals.published),
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await drawOtherRoll(request, election),
-    people === undefined
-      ? noRegisterHtml(request, election)
-      : section({ id: 'tick', tabindex: '-1' }, [electionForm('paper#tick', uuid, search), found]),
-    drawUnclearNames(request, uuid, file),
-    drawWaiting(request, election, file, people),
-    drawSources(request, uuid, file),
-    people && drawImportForm(request, uuid, errors),
+    hasRegister
+      ? section({ id: 'tick', tabindex: '-1' }, [electionForm('paper#tick', uuid, search), found])
+      : noRegisterHtml(request, election),
+    drawUnclearNames(texts, uuid, file),
+    await drawWaiting(texts, election, waitingIn(file)),
+    drawSources(texts, uuid, file),
+    hasRegister && drawImportForm(texts, uuid, errors),
     linkLine('paper-forms', uuid, texts.paperTotals.printBallot),
     offersCodes && linkLine('paper-codes', uuid, texts.paperCodes.title),
     !snapshot.slowest!.terms.reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
 }
 
-function drawWaiting(
-  { texts }: DeskPageRequest,
+async function drawWaiting(
+  texts: Texts,
   election: DeskElection,
-  file: PaperFile,
-  people: readonly RegisteredVoter[] | undefined,
-): PageContent {
+  waiting: readonly KnownVoter[],
+): Promise<PageContent> {
   const t = texts.paper
   const { uuid } = election
-  const waiting = waitingIn(file)
   if (waiting.length === 0) return paragraph(t.nobodyWaiting)
 
-  const latest = waiting.slice(-LATEST).toReversed()
-  const unchecked = uncheckedAmong(latest, people)
-  const rows = latest.map((voter) => {
-    const untick = rowButton(t.untick, t.untickName({ name: voter.name }), 'untick')
-    return [
-      html`<span>${drawCheckedName(texts, voter, unchecked.includes(voter))}</span>`,
-      electionForm('paper', uuid, [hidden('voter', tickOf(voter)), untick]),
-    ]
-  })
+  const isUnchecked = await loadUncheckedTest(election)
+  const rows = waiting
+    .slice(-LATEST)
+    .toReversed()
+    .map((voter) => [
+      html`<span>${drawCheckedName(texts, voter, isUnchecked(voter))}</span>`,
+      electionForm('paper', uuid, [
+        hidden('voter', tickOf(voter)),
+        rowButton(t.untick, t.untickName(voter), 'untick'),
+      ]),
+    ])
   const review = [linkTo('strike', uuid), t.goOn({ count: waiting.length })] as const
   const count = linkButton(linkTo('totals', uuid), texts.elections.tasks.totals)
 
@@ -394,10 +369,10 @@ function drawWaiting(
 }
 
 async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const { uuid, folder, snapshot, slowest } = election
+  const { uuid, snapshot, slowest } = election
   if (slowest === undefined || hasNoPaper(election) || !isRegistrar(snapshot)) return undefined
 
-  const does = form.does
+  const { does } = form
   const address = linkTo('paper', uuid)
   const isUntick = does.startsWith('untick')
   // The search for double votes waits until the clerk has said who voted on paper.
@@ -414,7 +389,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
 
   const electorate = (await loadPaperElectorate(election)) ?? { people: [], absent: [] }
   const change = async (edit: (file: PaperFile) => PaperFile): FormOutcome =>
-    void (await paperFileOf(folder).change(edit))
+    void (await changePaperFile(election, edit))
   switch (does) {
     case 'untick':
       return change((file) => unticked(file, [form.text('voter')]))
@@ -435,14 +410,15 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
       const joins = canJoinActs(election) && typeof (await planJoinedStrikes(request, election)) === 'object'
       return goToPage(joins ? 'totals' : 'strike', uuid)
     }
-  }
 
-  if (does === 'note' || does === 'forget') {
-    const isMeant = (voter: UnenrolledVoter): boolean => labelOf(voter) === form.text('absent')
-    const noted = does === 'note' ? votingNow(election, electorate.absent.filter(isMeant)) : []
-    return change((file) =>
-      withUnenrolled({ ...file, unenrolled: file.unenrolled?.filter((voter) => !isMeant(voter)) }, noted),
-    )
+    case 'note':
+    case 'forget': {
+      const isMeant = (voter: UnenrolledVoter): boolean => labelOf(voter) === form.text('absent')
+      const noted = does === 'note' ? votingNow(election, electorate.absent.filter(isMeant)) : []
+      return change((file) =>
+        withUnenrolled({ ...file, unenrolled: file.unenrolled?.filter((voter) => !isMeant(voter)) }, noted),
+      )
+    }
   }
   if (does === 'find' || does === 'tick' || form.text('voter') !== '')
     return tickVoter(request, election, electorate, form)
@@ -456,27 +432,38 @@ async function tickVoter(
   electorate: DeskElectorate,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const { uuid, folder } = election
-  const does = form.does
+  const { uuid } = election
+  const { does } = form
   const unclear = form.text('unclear')
-  const paper = paperFileOf(folder)
   // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
   // voters off by name. Unclear names from an imported list are an exception, because those voters have
   // already received a paper ballot and must be struck off.
   const isBarred = (file: PaperFile): boolean => unclear === '' && hasNamelessCodes(file, electorate.people)
-  const barred = { errors: { name: request.texts.paperCodes.afterCodes } }
+  const errors = { name: request.texts.paperCodes.afterCodes }
 
-  const named = does === 'tick' ? await findByWholeName(election, electorate, form.text('name')) : undefined
-  if (does === 'find' || (does === 'tick' && named === undefined)) {
-    const result = isBarred(await paper.read())
-      ? barred
-      : await searchVoters(request, election, electorate, form)
+  const before = await loadPaperFile(election)
+  const isTicked = tickedIn(before, copiesAmong(election.members))
+  const name = form.text('name')
+  const matches = { people: findPeople(electorate.people, name), absent: findPeople(electorate.absent, name) }
+
+  // A whole name needs no choice, if the search finds nobody else.
+  const only = matches.people.length + matches.absent.length === 1 ? matches.people[0] : undefined
+  const isNamed =
+    does === 'tick' &&
+    only &&
+    nameKey(only.name) === nameKey(name) &&
+    only.revoked !== 'removed' &&
+    !isTicked(only)
+  if (does === 'find' || (does === 'tick' && !isNamed)) {
+    const result = isBarred(before)
+      ? { errors }
+      : drawFound(request.texts, uuid, before, isTicked, matches, form)
     return unclear === ''
       ? showPaper(request, election, result, 'tick')
       : showUnclearSearch(request.texts, uuid, unclear, result)
   }
 
-  const credential = named?.credential ?? form.text('voter')
+  const credential = isNamed ? only.credential : form.text('voter')
   const chosen = electorate.people.filter((voter) => voter.credential === credential)
   const after = await changeTicks(election, electorate.people, (file) => {
     if (isBarred(file) || chosen.length === 0) return file
@@ -485,41 +472,24 @@ async function tickVoter(
     return ticked(file, ticks, [unclear])
   })
   // Focus the search field for the next voter.
-  return isBarred(after) ? refuseForm(barred.errors) : { goTo: `${linkTo('paper', uuid)}#name` }
+  return isBarred(after) ? refuseForm(errors) : { goTo: `${linkTo('paper', uuid)}#name` }
 }
 
-/** Returns the voter with exactly this name, if the search finds nobody else and the voter can be ticked off. */
-async function findByWholeName(
-  election: DeskElection,
-  { people, absent }: DeskElectorate,
-  name: string,
-): Promise<RegisteredVoter | undefined> {
-  const [voter, ...others] = findPeople(people, name)
-  if (voter === undefined || others.length + findPeople(absent, name).length > 0) return undefined
-
-  const isTicked = await loadTicks(election)
-  const isNamed = nameKey(voter.name) === nameKey(name)
-  return isNamed && voter.revoked !== 'removed' && !isTicked(voter) ? voter : undefined
-}
-
-/** Searches for people by name, so that the clerk can select the right person and tick that person off. */
-async function searchVoters(
-  { texts }: DeskPageRequest,
-  election: DeskElection,
+/** Draws the people whom a search has found, so that the clerk can select the right person and tick that person off. */
+function drawFound(
+  texts: Texts,
+  uuid: string,
+  file: PaperFile,
+  isTicked: (voter: KnownVoter) => boolean,
   { people, absent }: DeskElectorate,
   form: SubmittedForm,
-): Promise<SearchResult> {
+): SearchResult {
   const t = texts.paper
-  const name = form.text('name')
-  const matches = findPeople(people, name)
-  const unregistered = findPeople(absent, name)
-  const errors = checkSearch(texts, name, matches.length + unregistered.length, t.nobody)
+  const errors = checkSearch(texts, form.text('name'), people.length + absent.length, t.nobody)
   if (errors) return { errors }
 
-  const file = await loadPaperFile(election)
-  const isTicked = await loadTicks(election)
-  const findSource = (voter: RegisteredVoter): string | undefined =>
-    waitingIn(file).find((tick) => tickOf(tick) === tickOf(voter))?.source
+  const waiting = indexBy(waitingIn(file), tickOf)
+  const findSource = (voter: RegisteredVoter): string | undefined => waiting.get(tickOf(voter))?.source
   // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
   // imported tick would vanish if the clerk removed that file.
   const canChoose = (voter: RegisteredVoter): boolean =>
@@ -537,7 +507,7 @@ async function searchVoters(
   const drawAbsent = (voter: UnenrolledVoter): Html => {
     const label = labelOf(voter)
     const remove = rowButton(t.dropShort, t.drop({ name: label }), 'forget')
-    return electionForm('paper', election.uuid, [
+    return electionForm('paper', uuid, [
       hidden('absent', label),
       noted.has(label)
         ? html`${drawName(voter)} ${strong(t.isTicked)} ${remove}`
@@ -548,15 +518,15 @@ async function searchVoters(
     ])
   }
 
-  const rows = matches.length > 0 && drawMatches(texts, matches, drawRow, t.found({ count: matches.length }))
+  const rows = people.length > 0 && drawMatches(texts, people, drawRow, t.found({ count: people.length }))
   const found = [
-    matches.some(canChoose)
-      ? electionForm('paper', election.uuid, [hidden('unclear', form.text('unclear')), rows])
+    people.some(canChoose)
+      ? electionForm('paper', uuid, [hidden('unclear', form.text('unclear')), rows])
       : rows,
     // Without this note, the clerk might take a namesake for a person who is on the list, but in no register.
-    unregistered.length > 0 && [
+    absent.length > 0 && [
       paragraph(t.absentStory, { role: 'status' }),
-      drawMatches(texts, unregistered, drawAbsent),
+      drawMatches(texts, absent, drawAbsent),
     ],
   ]
   return { found }
@@ -570,21 +540,22 @@ async function drawLateVoters(
 ): Promise<PageContent> {
   const { texts } = request
   const t = texts.paper
-  const { waiting, sent, twice } = file
-  if (waiting.length + sent.length === 0) return paragraph(t.noneTicked)
+  const { twice } = file
+  if (ticksIn(file).length === 0) return paragraph(t.noneTicked)
 
-  const late = await unlessFailed(fetchLate(request, election, file))
+  const unconfirmed = unconfirmedIn(election, file)
+  const late = await unlessFailed(fetchUnstruck(request, election, unconfirmed))
   if (!late) return panel(texts.errors['no-peer'])
 
   const count = late.length
   const form = electionForm('paper', election.uuid, submitRow(count ? t.lookTwice : texts.continue, 'twice'))
-  if (count === 0) return [paragraph(t.allDone), !twice && unconfirmedIn(election, file).length > 0 && form]
+  if (count === 0) return [paragraph(t.allDone), !twice && unconfirmed.length > 0 && form]
   if (twice === undefined) return [lead(t.late({ count })), form]
   if (twice.length === 0) return paragraph(t.noneTwice)
 
-  const unchecked = new Set(uncheckedAmong(twice, await loadPaperPeople(election)))
+  const isUnchecked = await loadUncheckedTest(election)
   const rows = twice.map((voter) => [
-    drawCheckedName(texts, voter, unchecked.has(voter)),
+    drawCheckedName(texts, voter, isUnchecked(voter)),
     voter.papers && html`: ${listed(voter.papers)}`,
   ])
   return [lead(t.twice({ count: twice.length })), list(rows), list(t.twiceSteps, 'numbers')]

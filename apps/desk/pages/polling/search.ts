@@ -79,7 +79,11 @@ export function drawName({ name, about }: Pick<KnownVoter, 'name' | 'about'>): H
 }
 
 /** Draws a voter's name, with a mark if this desk could not check the name. */
-export function drawCheckedName(texts: Texts, { name, about, code }: KnownVoter, isUnchecked: boolean): Html {
+export function drawCheckedName(
+  texts: Texts,
+  { name, about, code }: KnownVoter,
+  isUnchecked?: boolean,
+): Html {
   const label = code === undefined ? undefined : `${translate(say.strike.station, texts.tag)} `
   const mark = isUnchecked ? html` ${strong(translate(say.strike.unchecked, texts.tag))}` : undefined
   return html`${userText(name)} ${quiet([label, userText(about)])}${mark}`

@@ -5,16 +5,12 @@ import { userText } from '../../../office/base/format/html.ts'
 import type { PaperFile } from '../../store/paper.ts'
 import { heading, type PageContent } from '../frame/components.ts'
 import { electionForm, hidden, hiddenFields, rowButton } from '../frame/fields.ts'
-import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { type DeskScreen, linkTo } from '../page.ts'
 import { listBelow } from '../parts.ts'
 import { drawSearchForm, type SearchResult } from './search.ts'
 
 /** Lists the unclear names. A search leaves out the details, so that it finds all people with the name. */
-export function drawUnclearNames(
-  { texts }: DeskPageRequest,
-  uuid: string,
-  { unclear }: PaperFile,
-): PageContent {
+export function drawUnclearNames(texts: Texts, uuid: string, { unclear }: PaperFile): PageContent {
   const t = texts.paper
   const rows = unclear.map((name) => [
     userText(name),

@@ -8,8 +8,7 @@ import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
 import { type AnyStatus, idOf } from '../../../office/network/queries/request-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'
-import { uncheckedAmong } from '../../model/paper/checked.ts'
-import { loadPaperPeople } from '../../model/paper/people.ts'
+import { loadUncheckedTest } from '../../model/paper/checked.ts'
 import { findPeople } from '../../model/paper/search.ts'
 import { offerAt, paperVoterOf } from '../../model/paper/strike.ts'
 import { tickOf, unsigned, unticked } from '../../model/paper/ticks.ts'
@@ -69,10 +68,10 @@ async function showUnstrike(
     return showSearch({}, electionForm(PATH, uuid, rows))
   }
 
-  const fields = { voter: tickOf(voter) }
-  const waiting = await findRequests(election, [voter])
-  if (waiting.length > 0)
-    return showSigning(request, election, { requests: waiting, voters: [voter], fields }, form)
+  const sign = (plan: Omit<Unstriking, 'voters' | 'fields'>): Promise<PageResponse> =>
+    showSigning(request, election, { ...plan, voters: [voter], fields: { voter: tickOf(voter) } }, form)
+  const requests = await findRequests(election, [voter])
+  if (requests.length > 0) return sign({ requests })
   try {
     // The voter has cast no paper ballot, so the strikes of corrected ballot papers go, too.
     const { copies: _, ...chosen } = paperVoterOf(voter)
@@ -84,7 +83,7 @@ async function showUnstrike(
       { publicKey: snapshot.registrar! },
       { reason: t.reason, now },
     )
-    return await showSigning(request, election, { ...plan, voters: [voter], fields }, form)
+    return await sign(plan)
   } catch (error) {
     if (error instanceof Refusal) return showSearch({ name: errorText(texts, error) })
     throw error
@@ -115,12 +114,10 @@ async function showCosigning(
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const asked = listOpenRequests(election).find((status) => idOf(status) === id)
-  const voters = asked && (await votersOfRequest(election, asked))
-  if (asked === undefined || voters === undefined)
-    return {
-      title: request.texts.unstrike.agreed,
-      body: asked ? noRegisterHtml(request, election) : paragraph(request.texts.plans.gone),
-    }
+  const { unstrike, plans } = request.texts
+  if (!asked) return messageScreen(unstrike.agreed, plans.gone)
+  const voters = await votersOfRequest(election, asked)
+  if (!voters) return { title: unstrike.agreed, body: noRegisterHtml(request, election) }
 
   const others = (await findRequests(election, voters)).filter(
     ({ member }) => member.uuid !== asked.member.uuid,
@@ -139,8 +136,8 @@ async function showSigning(
   { requests, problems = [], voters, fields }: Unstriking,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const unchecked = uncheckedAmong(voters, await loadPaperPeople(election))
-  const named = voters.map((voter) => paperVoterOf(voter, unchecked.includes(voter)))
+  const isUnchecked = await loadUncheckedTest(election)
+  const named = voters.map((voter) => paperVoterOf(voter, isUnchecked(voter)))
   return signAct(
     request,
     {

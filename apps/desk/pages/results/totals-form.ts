@@ -13,13 +13,11 @@ import { type Html, type HtmlPart, html, listed, userText } from '../../../offic
 import { PAPER_DIFFERENCES_MAX, PAPER_ERRORS_MAX } from '../../../office/base/limits.ts'
 import {
   ballotParts,
-  type CountingSheet,
   countPiledBallots,
   kindOf,
   labelParts,
   pileParts,
   rowScale,
-  type TotalsRow,
 } from '../../../office/counting/paper/paper-figures.ts'
 import { describeFaulty } from '../../../office/counting/paper/paper-projects.ts'
 import {
@@ -31,17 +29,16 @@ import {
   lineDifferences,
   linesIn,
 } from '../../../office/counting/paper/typed-lines.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { type TotalsProgress, versionOfStep } from '../../model/paper/counting.ts'
 import {
   numberInRow,
   personOf,
   type RankedField,
+  rankedForFiles,
   rankedLeft,
   rankedOf,
   rowsLeft,
   takeOnce,
-  takesFiles,
   totalsOf,
   typedSheetOf,
 } from '../../model/paper/double-entry.ts'
@@ -52,7 +49,6 @@ import {
   details,
   facts,
   heading,
-  type LabelledValue,
   largePanel,
   list,
   type PageContent,
@@ -66,16 +62,17 @@ import {
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, field, fieldGroup, fileField, foldedFields, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
-import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
+import { drawSavingStatus, paragraphs, submitRow } from '../frame/patterns.ts'
 import { numbersTable } from '../frame/view.ts'
-import { type DeskPageRequest, type FieldErrors, hasErrors } from '../page.ts'
+import { type FieldErrors, hasErrors } from '../page.ts'
 import { listBelow } from '../parts.ts'
+import { translateAll } from '../phrases.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
 
 /** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
 export function drawTypingForm(
-  { texts }: DeskPageRequest,
-  { uuid }: DeskElection,
+  texts: Texts,
+  uuid: string,
   papers: readonly TotalsProgress[],
   errors: FieldErrors,
 ): Html {
@@ -84,7 +81,7 @@ export function drawTypingForm(
   const isOnce = papers.every((paper) => paper.isOnce)
   const withLines = papers.filter(({ sheet, typed }) => rankedLeft(sheet, typed).length > 0)
   const isLong = withLines.length > 0 || papers.length > 1
-  const isCorrecting = !isOnce && withLines.some(({ typed }) => typed.compared !== undefined)
+  const isCorrecting = !isOnce && withLines.some(({ typed }) => typed.compared)
 
   const form = [
     hidden('seen', versionOfStep(papers)),
@@ -115,30 +112,42 @@ function sheetFields(
   { sheet, typed, prefix }: TotalsProgress,
   errors: FieldErrors,
 ): PageContent {
-  const rows = rowsLeft(sheet, typed)
   const fields = typed.drafts?.[personOf(typed)] ?? {}
-  const drawField = (row: TotalsRow): Html => {
-    const label = labelParts(sheet, row, ALL_TEXTS[texts.tag]).join()
-    // Turn off autocomplete, so that the browser does not suggest what the other person typed.
-    const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
-    return block(
-      { class: 'count' },
-      field({ name: prefix + row.key, label, value: fields[row.key] ?? '', more }, errors),
-    )
-  }
+  const drawRows = (question?: number): readonly Html[] =>
+    rowsLeft(sheet, typed)
+      .filter((row) => row.question === question)
+      .map((row) => {
+        const label = labelParts(sheet, row, ALL_TEXTS[texts.tag]).join()
+        // Turn off autocomplete, so that the browser does not suggest what the other person typed.
+        const more = {
+          class: 'short',
+          inputmode: rowScale(sheet, row) ? 'text' : 'numeric',
+          autocomplete: 'off',
+        }
+        return block(
+          { class: 'count' },
+          field({ name: prefix + row.key, label, value: fields[row.key] ?? '', more }, errors),
+        )
+      })
 
   const groups = sheet.questions.map(({ question }, i) => {
     const lines = rankedLeft(sheet, typed)
       .filter(({ index }) => index === i)
-      .map((one) => linesField(texts, { ...one, key: prefix + one.key }, fields[one.key] ?? '', errors))
-    const content = [...lines, ...rows.filter((row) => row.question === i).map(drawField)]
+      .map(({ key, question }) => linesField(texts, prefix + key, question, fields[key] ?? '', errors))
+    const content = [...lines, ...drawRows(i)]
     return content.length > 0 && fieldGroup(strong(userText(question)), content)
   })
-  return [rows.filter(({ question }) => question === undefined).map(drawField), groups]
+  return [drawRows(), groups]
 }
 
 /** Draws the field for the ballots of a ranked or graded question, below an example with its answers. */
-function linesField(texts: Texts, { key, question }: RankedField, value: string, errors: FieldErrors): Html {
+function linesField(
+  texts: Texts,
+  key: string,
+  question: RankedField['question'],
+  value: string,
+  errors: FieldErrors,
+): Html {
   const t = texts.paperTotals
   const more = { autocomplete: 'off', spellcheck: 'false' }
   const lines = [
@@ -157,7 +166,6 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
   const boxes = boxesOf(example, labels)
   const blank = translate(say.totals.rows.blank, texts.tag)
 
-  const shown = (line: string, meaning: Html | string): LabelledValue => [verbatim(line), meaning]
   const grades = (statedMethod(question)?.grades ?? []).map((grade, i) =>
     grade === labels[i] ? grade : `${labels[i]} = ${grade}`,
   )
@@ -166,12 +174,12 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
     paragraph(t.linesStory({ kind })),
     list(question.answers.map(userText)),
     grades.length > 0 && paragraph(listed(grades)),
-    facts([shown(boxes, listed(ballotParts(question, example, blank)))]),
+    facts([[verbatim(boxes), listed(ballotParts(question, example, blank))]]),
     details(t.otherLines, [
       facts([
-        hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
-        shown(`12 x ${boxes}`, t.twelveBallots),
-        shown('-', blank),
+        hasSingleDigits(question) && [verbatim(boxes.replaceAll(' ', '')), t.sameBallot],
+        [verbatim(`12 x ${boxes}`), t.twelveBallots],
+        [verbatim('-'), blank],
       ]),
       remark(t.asWritten),
     ]),
@@ -190,7 +198,7 @@ function fileFields(
   errors: FieldErrors,
 ): PageContent {
   const fields = papers.flatMap(({ sheet, typed, prefix, member }) =>
-    (takesFiles(sheet, typed) ? rankedOf(sheet) : []).map((one) => {
+    rankedForFiles(sheet, typed).map((one) => {
       const label = (prefix && `${member.title}: `) + one.question.question
       return fileField(prefix + fileKey(one), label, errors)
     }),
@@ -200,11 +208,7 @@ function fileFields(
       question.budget ? translate(say.paperBudgets.layout, tag) : t.fileStory,
     ),
   )
-  const content = [
-    unique(stories).map((story) => paragraph(story)),
-    fields,
-    submitRow(t.readFile, 'save', 'secondary'),
-  ]
+  const content = [paragraphs(unique(stories)), fields, submitRow(t.readFile, 'save', 'secondary')]
   return fields.length > 0 && foldedFields(t.fromFile, content)
 }
 
@@ -214,7 +218,11 @@ function drawDisagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageC
   const { compared } = typed
   if (compared === undefined) return undefined
 
-  const places = rowsLeft(sheet, typed).map((row) => rowLabel(texts, sheet, row))
+  const places = rowsLeft(sheet, typed).map((row) => {
+    const question = sheet.questions[row.question ?? -1]
+    const label = listed(labelParts(sheet, row, ALL_TEXTS[texts.tag]))
+    return question ? html`${userText(question.question)} ${label}` : label
+  })
   const tables = rankedLeft(sheet, typed).map(({ key, question }) => {
     const differences = lineDifferences(question, compared.first?.[key] ?? '', compared.second?.[key] ?? '')
     const rows = differences.map(({ numbers, people }): LabelledNumbers => {
@@ -252,32 +260,35 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
 
   for (const { key, question } of rankedLeft(sheet, typed)) {
     const unread = linesIn(question, fields[key] ?? '').filter(({ pile, faulty }) => !pile && !faulty)
-    const named = unread.slice(0, PAPER_ERRORS_MAX).map(({ line, text }) => t.unreadLine({ line, text }))
+    if (unread.length === 0) continue
+
     const count = question.answers.length
     const labels = labelsOf(question)
-    const needs = arePositions(labels)
+    const boxes = arePositions(labels)
       ? t.lineNeeds({ count })
       : t.lineNeedsGrades({ count, grades: labels.join(' ') })
-    const projects =
-      question.budget && say.paperBudgets.lineNeeds({ count: question.budget.rule.costs.length })
-    if (named.length > 0)
-      errors[key] = [...named, projects ? translate(projects, texts.tag) : needs].join(' ')
+    const { budget } = question
+    const needs = budget
+      ? translate(say.paperBudgets.lineNeeds({ count: budget.rule.costs.length }), texts.tag)
+      : boxes
+    errors[key] = [...unread.slice(0, PAPER_ERRORS_MAX).map(t.unreadLine), needs].join(' ')
   }
 
-  if (hasErrors(errors)) return errors
-  return findImpossible(texts, counting, fields)
+  return hasErrors(errors) ? errors : findImpossible(texts, counting, fields)
 }
 
 function findImpossible(
-  { paperTotals: t, tag }: Texts,
+  texts: Texts,
   { findFaults, sheet, typed }: TotalsProgress,
   fields: TotalsFields,
 ): FieldErrors {
+  const t = texts.paperTotals
   const totals = totalsOf(typedSheetOf(sheet), takeOnce(sheet, typed, fields))!
-  const rows = rowsLeft(sheet, typed)
-  const left = rankedLeft(sheet, typed)
   const keyOf = (question?: number): string =>
-    (left.find(({ index }) => index === question) ?? rows.find((row) => row.question === question))?.key ?? ''
+    (
+      rankedLeft(sheet, typed).find(({ index }) => index === question) ??
+      rowsLeft(sheet, typed).find((row) => row.question === question)
+    )?.key ?? ''
 
   for (const { key, index, question } of rankedOf(sheet)) {
     const { numbers, invalid } = totals.details!
@@ -291,16 +302,17 @@ function findImpossible(
     const count = typed.files?.[key]?.spoiled ?? sumOf(faulty, ({ count }) => count)
     const isBalanced = sums.entered + sums.invalid === sums.ballots
     if (isBalanced && count <= sums.invalid) continue
-    const faults = describeFaulty(faulty, PAPER_ERRORS_MAX).map((fault) => translate(fault, tag))
+    const faults = translateAll(texts, describeFaulty(faulty, PAPER_ERRORS_MAX))
     const spoiled = count > 0 && (faults.join(' ') || t.spoiled({ count }))
     return { [keyOf(index)]: joinSentences([spoiled, !isBalanced && t.otherSum(sums)]) }
   }
 
-  const errors = findFaults(totals).map(({ field: path, message }) => [
-    keyOf(path && Number(path[1])),
-    translate(message, tag),
-  ])
-  return Object.fromEntries(errors)
+  return Object.fromEntries(
+    findFaults(totals).map(({ field: path, message }) => [
+      keyOf(path && Number(path[1])),
+      translate(message, texts.tag),
+    ]),
+  )
 }
 
 /** A row's label and its numbers. */
@@ -317,11 +329,4 @@ export function differencesTable(
     numbersTable([columns, ...rows.slice(0, PAPER_DIFFERENCES_MAX)]),
     count > 0 && drawMessage(texts, say.totals.moreDifferences({ count })),
   ])
-}
-
-/** Returns the label of a row, preceded by the text of its question. */
-function rowLabel(texts: Texts, sheet: CountingSheet, row: TotalsRow): Html {
-  const question = sheet.questions[row.question ?? -1]
-  const label = listed(labelParts(sheet, row, ALL_TEXTS[texts.tag]))
-  return question === undefined ? label : html`${userText(question.question)} ${label}`
 }

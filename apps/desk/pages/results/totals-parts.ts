@@ -1,14 +1,15 @@
 /** Draws the signed totals of the paper ballots, and the parts that the form and the signing page share. */
 
+import { countDistinct, sortDescending } from '../../../../core/base/lists.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { listAgreed, listRivals, listStated } from '../../../office/acts/paper/view.ts'
 import { type Part, wordParts } from '../../../office/acts/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import { type Html, html, userText } from '../../../office/base/format/html.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../office/base/limits.ts'
 import { countPiledBallots } from '../../../office/counting/paper/paper-figures.ts'
 import { describeFaulty } from '../../../office/counting/paper/paper-projects.ts'
 import { faultyIn, pilesIn } from '../../../office/counting/paper/typed-lines.ts'
-import type { TotalsOutcome } from '../../../office/network/queries/totals-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf } from '../../model/paper/double-entry.ts'
@@ -28,9 +29,9 @@ import {
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
 import { drawParts, loadViewLocale } from '../frame/view.ts'
 import type { DeskPageRequest } from '../page.ts'
+import { translateAll } from '../phrases.ts'
 
 /** Names a ballot paper, if the vote has several. */
 export function paperHeading({ member, prefix }: TotalsProgress): PageContent {
@@ -55,10 +56,10 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: To
 }
 
 /** Names the typed ballots that break the rule of a budget. */
-export function faultyHtml({ tag }: LocalTexts, { sheet, typed }: TotalsProgress): PageContent {
+export function faultyHtml(texts: Texts, { sheet, typed }: TotalsProgress): PageContent {
   return rankedOf(sheet).map(({ key, question }) => {
     const faults = describeFaulty(faultyIn(question, typed.drafts?.first?.[key]), PAPER_DIFFERENCES_MAX)
-    return !typed.files?.[key] && drawFaults(faults.map((fault) => translate(fault, tag)))
+    return !typed.files?.[key] && drawFaults(translateAll(texts, faults))
   })
 }
 
@@ -87,33 +88,33 @@ export async function totalsStatusHtml(
 ): Promise<Html> {
   const { texts } = request
   const t = texts.paperTotals
-  const { snapshot } = election
-  const parts = papers.map((one) => {
-    const plan = one.review()
-    return { one, fate: one.fate!, plan, isDisputed: one.fate !== 'agreed' && plan.rivals.length > 0 }
+  const parts = papers.map((paper) => {
+    const plan = paper.review()
+    return { ...paper, plan, isDisputed: paper.fate !== 'agreed' && plan.rivals.length > 0 }
   })
 
-  const isUniform = parts.every(({ fate }) => fate === parts[0]!.fate)
-  const verdictOf = (fate: TotalsOutcome): string =>
+  const isUniform = countDistinct(papers, ({ fate }) => fate) === 1
+  const verdictOf = ({ fate }: TotalsProgress): string =>
     fate === 'agreed' ? t.agreed : fate === 'waiting' ? t.stated : t.challenging
-  const task = findTask(snapshot, 'totals')
+  const task = findTask(election.snapshot, 'totals')
   const genesis = await request.network!.knownOffices()
   const locale = await loadViewLocale(texts)
   const draw = (part: Part): PageContent => drawParts(wordParts(part, locale))
 
   return stack([
-    isUniform && lead(verdictOf(parts[0]!.fate)),
+    isUniform && lead(verdictOf(papers[0]!)),
     task && awaitedHtml(request, election, task),
-    parts
-      .sort((a, b) => Number(b.isDisputed) - Number(a.isDisputed))
-      .map(({ one, fate, plan, isDisputed }) => [
-        paperHeading(one),
-        !isUniform && paragraph(verdictOf(fate)),
-        isDisputed && drawMessage(texts, (all) => all.totals.differ),
-        fate === 'agreed' ? details(texts.ending.figures, draw(listStated(plan))) : draw(listStated(plan)),
+    sortDescending(parts, ({ isDisputed }) => Number(isDisputed)).map(({ plan, isDisputed, ...paper }) => {
+      const figures = draw(listStated(plan))
+      return [
+        paperHeading(paper),
+        !isUniform && paragraph(verdictOf(paper)),
+        isDisputed && drawMessage(texts, say.totals.differ),
+        paper.fate === 'agreed' ? details(texts.ending.figures, figures) : figures,
         draw([listAgreed(plan), listRivals(plan, { genesis })]),
-        plan.content.totals.details === undefined && one.sheet.hasDetails && paragraph(t.withoutRankings),
-        restartForm(texts, election, one),
-      ]),
+        !plan.content.totals.details && paper.sheet.hasDetails && paragraph(t.withoutRankings),
+        restartForm(texts, election, paper),
+      ]
+    }),
   ])
 }

@@ -32,9 +32,9 @@ export async function answerSigning(
   const t = texts.paperTotals
   const papers = all.filter(({ step }) => step === 'sign')
   const mayRelease = (form?.text('release') ?? request.query.release) !== 'no'
-  const fields = { election: election.uuid }
+  const { uuid } = election
   const plan = await planSigning(request, election, papers, mayRelease)
-  if (plan === undefined) return goToPage('strike', fields)
+  if (plan === undefined) return goToPage('strike', uuid)
 
   const { strikes, release } = plan
   // Unless its strikes are complete, this registrar must pass them on.
@@ -55,7 +55,7 @@ export async function answerSigning(
       ],
       more: [
         papers.map((paper) => restartForm(texts, election, paper)),
-        release && linkParagraph(linkTo('totals', { ...fields, release: 'no' }), t.noRelease),
+        release && linkParagraph(linkTo('totals', uuid, { release: 'no' }), t.noRelease),
         hasFiles &&
           details(
             texts.details,
@@ -63,12 +63,12 @@ export async function answerSigning(
           ),
       ],
       path: 'totals',
-      fields: { ...fields, does: 'sign', ...(!mayRelease && { release: 'no' }) },
-      next: linkTo(next, fields),
+      fields: { election: uuid, does: 'sign', ...(!mayRelease && { release: 'no' }) },
+      next: linkTo(next, uuid),
     },
     form,
   )
-  return 'goTo' in response && next === 'paper' ? goToPage(next, fields, { onward: 'yes' }) : response
+  return 'goTo' in response && next === 'paper' ? goToPage(next, uuid, { onward: 'yes' }) : response
 }
 
 /** Plans the totals of these papers, and the acts that join them. Undefined if strikes must be signed first. */

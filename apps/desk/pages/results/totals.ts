@@ -5,8 +5,9 @@
  * The handlers take turns, because two windows can send the form at the same time.
  */
 
-import { hasFields } from '../../../../core/base/collections.ts'
+import { hasFields, objectFrom } from '../../../../core/base/collections.ts'
 import { mapAsync, without } from '../../../../core/base/lists.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { inTurn } from '../../../office/base/files/change-file.ts'
 import { linesOf } from '../../../office/counting/paper/typed-lines.ts'
@@ -20,14 +21,12 @@ import {
 import {
   areBlank,
   hasEntries,
-  rankedLeft,
-  rankedOf,
+  listOpenKeys,
+  rankedForFiles,
   reopened,
   restarted,
-  rowsLeft,
   takeFields,
   takeOnce,
-  takesFiles,
   withDraft,
 } from '../../model/paper/double-entry.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
@@ -36,7 +35,7 @@ import type { BroughtFile, TotalsFields } from '../../store/totals.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
+import { actions, link, paragraph } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
 import { translate } from '../frame/message.ts'
 import { linkToPage } from '../frame/patterns.ts'
@@ -48,7 +47,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
-import { describeObstacle } from '../phrases.ts'
+import { describeObstacle, translateAll } from '../phrases.ts'
 import { drawTypingForm, fileKey, typingErrors } from './totals-form.ts'
 import { restartForm, totalsStatusHtml } from './totals-parts.ts'
 import { answerSigning } from './totals-signing.ts'
@@ -70,97 +69,72 @@ async function showTotals(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { texts } = request
+  const { uuid, name, snapshot, slowest } = election
   const t = texts.paperTotals
-  const papers = await loadCountings(request, election.snapshot)
+  const title = texts.elections.tasks.totals
+  const papers = await loadCountings(request, snapshot)
   if (papers.length === 0) {
-    const task = findTask(election.snapshot, 'totals')
-    const other = describeObstacle(texts, task) ?? t.ofOthers
-    const final = election.slowest?.status === 'declared' && texts.ending.isDeclared
-    const why =
-      election.slowest === undefined
-        ? whyNoRecord(request, election)
-        : hasNoPaper(election)
-          ? translate(say.striking.noPaper({ name: election.name }), texts.tag)
-          : final || other
-    return {
-      title: texts.elections.tasks.totals,
-      body: [paragraph(why), task && awaitedHtml(request, election, task)],
-    }
+    const task = findTask(snapshot, 'totals')
+    let why = describeObstacle(texts, task) ?? t.ofOthers
+    if (slowest === undefined) why = whyNoRecord(request, election)
+    else if (hasNoPaper(election)) why = translate(say.striking.noPaper({ name }), texts.tag)
+    else if (slowest.status === 'declared') why = texts.ending.isDeclared
+    return { title, body: [paragraph(why), task && awaitedHtml(request, election, task)] }
   }
 
   const open = papersToType(papers)
   if (open.length === 0 && papers.some(({ step }) => step === 'sign'))
     return answerSigning(request, election, papers)
   const stated = papers.filter(({ step }) => step === 'stated')
+  const count = snapshot.files.paper?.waiting ?? 0
   const areAgreed = open.length > 0 && open.every(({ member }) => member.hasPaperTotals)
   return {
-    title: open[0]?.step === 'second' ? t.secondTitle : texts.elections.tasks.totals,
+    title: open[0]?.step === 'second' ? t.secondTitle : title,
     errors,
     notices: [{ rank: 'know', when: areAgreed, content: paragraph(t.agreed) }],
     body: [
-      open.length > 0 && drawTypingForm(request, election, open, errors),
-      open.map((paper) => hasEntries(paper.typed) && restartForm(texts, election, paper)),
-      open.length > 0 && drawOtherWays(request, election),
+      open.length > 0 && [
+        drawTypingForm(texts, uuid, open, errors),
+        open.map((paper) => hasEntries(paper.typed) && restartForm(texts, election, paper)),
+        actions(
+          link(linkTo('paper-forms', uuid, { sheet: 'yes' }), t.printSheet),
+          // The id keeps a second main button, for the task of striking off, from the page.
+          count > 0 && paragraph(linkToPage('strike', uuid, texts.paper.goOn({ count })), { id: 'due' }),
+        ),
+      ],
       stated.length > 0 && (await totalsStatusHtml(request, election, stated)),
     ],
   }
 }
 
-/** Links to the counting sheet, and to the strikes of the ticked voters alone. */
-function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageContent {
-  const count = snapshot.files.paper?.waiting ?? 0
-  const strikes = linkToPage('strike', uuid, texts.paper.goOn({ count }))
-  return actions(
-    link(linkTo('paper-forms', uuid, { sheet: 'yes' }), texts.paperTotals.printSheet),
-    // The id keeps a second main button, for the task of striking off, from the page.
-    count > 0 && paragraph(strikes, { id: 'due' }),
-  )
-}
-
 function restart(request: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
   return inTurn(request.folder.path, async () => {
-    const counting = (await loadCountings(request, snapshot)).find(
-      ({ prefix }) => prefix === form.text('paper'),
-    )
-    if (counting === undefined) return undefined
-    const after = counting.stated?.number
-    await counting.file.change((typed) => (counting.isOnce ? reopened : restarted)(typed, after))
+    for (const { prefix, file, isOnce, stated } of await loadCountings(request, snapshot))
+      if (prefix === form.text('paper'))
+        await file.change((typed) => (isOnce ? reopened : restarted)(typed, stated?.number))
     return undefined
   })
 }
 
-/** Returns the papers of a form; none if another window has taken a step since the form was drawn. */
-async function loadSeenPapers(
-  request: DeskPageRequest,
-  { snapshot }: DeskElection,
-  form: SubmittedForm,
-): Promise<readonly TotalsProgress[]> {
-  const open = papersToType(await loadCountings(request, snapshot))
-  return form.text('seen') === versionOfStep(open) ? open : []
-}
-
-function fieldsOf({ sheet, typed, prefix }: TotalsProgress, form: SubmittedForm): TotalsFields {
-  const open = [...rowsLeft(sheet, typed), ...rankedLeft(sheet, typed)]
-  return Object.fromEntries(open.map(({ key }) => [key, form.exact(prefix + key)]))
-}
-
 async function takeTyped(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const errors = await inTurn(request.folder.path, async () =>
-    saveForm(request, await loadSeenPapers(request, election, form), form),
-  )
+  const errors = await inTurn(request.folder.path, async () => {
+    const open = papersToType(await loadCountings(request, election.snapshot))
+    // Another window can have taken a step since the form was drawn.
+    return form.text('seen') === versionOfStep(open) ? saveForm(request.texts, open, form) : {}
+  })
   return hasErrors(errors) ? showTotals(request, election, errors) : undefined
 }
 
 /** Saves the form. Then reads its files if it has any, or ends the person's turn. Returns the mistakes. */
 async function saveForm(
-  request: DeskPageRequest,
+  texts: Texts,
   open: readonly TotalsProgress[],
   form: SubmittedForm,
 ): Promise<FieldErrors> {
   const parts = await mapAsync(open, async (paper) => ({
     ...paper,
-    fields: fieldsOf(paper, form),
-    ...(await takeFiles(request, paper, form)),
+    fields: objectFrom(listOpenKeys(paper.sheet, paper.typed), (key) => form.exact(paper.prefix + key)),
+    ...(await takeFiles(texts, paper, form)),
   }))
   const hasFiles = parts.some(({ files, refused }) => hasFields({ ...files, ...refused }))
   const isDone = form.does !== 'save' && !hasFiles
@@ -171,7 +145,7 @@ async function saveForm(
   const errors: Record<string, string> = {}
   for (const part of without(parts, skipped)) {
     const { prefix, member, fields, refused } = part
-    for (const [key, text] of Object.entries(isDone ? typingErrors(request.texts, part, fields) : refused))
+    for (const [key, text] of Object.entries(isDone ? typingErrors(texts, part, fields) : refused))
       errors[key && prefix + key] ??= prefix === '' ? text : `${member.title}: ${text}`
   }
 
@@ -191,7 +165,7 @@ async function saveForm(
 
 /** Reads the ballot files of a form. */
 async function takeFiles(
-  { texts }: DeskPageRequest,
+  texts: Texts,
   { readRankings, sheet, typed, prefix }: TotalsProgress,
   form: SubmittedForm,
 ): Promise<{ piles: TotalsFields; files: Record<string, BroughtFile>; refused: FieldErrors }> {
@@ -199,8 +173,9 @@ async function takeFiles(
   const piles: Record<string, string> = {}
   const files: Record<string, BroughtFile> = {}
 
-  for (const ranked of takesFiles(sheet, typed) ? rankedOf(sheet) : []) {
-    const file = await form.file(prefix + fileKey(ranked))
+  for (const ranked of rankedForFiles(sheet, typed)) {
+    const name = fileKey(ranked)
+    const file = await form.file(prefix + name)
     if (file === undefined) continue
     const read = readRankings(file.bytes, ranked.index)
     if (read.ok) {
@@ -210,17 +185,18 @@ async function takeFiles(
         name: file.name,
         spoiled,
         account: [...warnings, ...account],
-        faults: faults?.map((fault) => translate(fault, texts.tag)),
+        faults: faults && translateAll(texts, faults),
       }
-    } else refused[fileKey(ranked)] = texts.paperTotals.fileRefused({ reason: errorText(texts, read.error) })
+    } else refused[name] = texts.paperTotals.fileRefused({ reason: errorText(texts, read.error) })
   }
   return { refused, piles, files }
 }
 
 async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
   // A second click can come between two acts, when the plan has changed.
-  const pages = OUTCOMES.map((path) => linkTo(path, election.uuid))
-  const goTo = pages.find((page) => request.work.isRunningAt(page))
+  const goTo = OUTCOMES.map((path) => linkTo(path, election.uuid)).find((page) =>
+    request.work.isRunningAt(page),
+  )
   if (goTo !== undefined) return { goTo }
 
   const papers = await loadCountings(request, election.snapshot)

@@ -7,6 +7,7 @@ import { toHex } from '../../../../core/base/bytes.ts'
 import { compact, countWhere } from '../../../../core/base/lists.ts'
 import { allowsVoterChanges, unseenProblems } from '../../../office/acts/code-change/code-change.ts'
 import { entryText } from '../../../office/acts/code-change/view.ts'
+import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { VoterChangeRow } from '../../../office/register/codes/voter-register.ts'
 import { unlessFailed } from '../../model/failures.ts'
@@ -77,8 +78,7 @@ async function drawChanges(
 ): Promise<DeskScreen> {
   const { texts } = request
   const { title, ...t } = texts.spares
-  if (!election.members.some(allowsVoterChanges))
-    return { title, body: drawMessage(texts, (all) => all.spares.fixed) }
+  if (!election.members.some(allowsVoterChanges)) return { title, body: drawMessage(texts, say.spares.fixed) }
   const register = await loadSignersRegister(election)
   if (register === undefined) return { title, body: noRegisterHtml(request, election) }
 
@@ -94,7 +94,6 @@ async function drawChanges(
   })
   // The waiting changes and the latest made one stand first.
   const current = countWhere(register.changes, ({ state }) => state === 'waiting') + 1
-  const [latest, earlier] = [rows.slice(0, current), rows.slice(current)].map(compact)
 
   const hasSpares = offerVoterChange('add', election).ok
   const isAdding =
@@ -111,13 +110,13 @@ async function drawChanges(
     })),
     body: [
       due,
-      latest!.map(lead),
-      rows.length > 0 && hasDigits(election) && drawMessage(texts, (all) => all.returnCodes.handOut),
+      compact(rows.slice(0, current)).map(lead),
+      rows.length > 0 && hasDigits(election) && drawMessage(texts, say.returnCodes.handOut),
       buttonLine('all-voters', election.uuid, t.change, 'secondary'),
       hasSpares &&
         details(t.add, [paragraph(t.addStory), additionForm(request, election, errors, form)], isAdding),
       hasSpares && paragraph(t.unused({ count: register.lettersLeft })),
-      listIfAny(earlier!, 'rows'),
+      listIfAny(compact(rows.slice(current)), 'rows'),
     ],
   }
 }
@@ -140,8 +139,10 @@ function additionForm(
     typed('person'),
     typed('number'),
     members.some(({ roll }) => roll?.isWeighted) && typed('weight'),
-    papers && paragraph(texts.spares.noPaper),
-    papers && members.map(({ uuid, title }) => checkbox(uuid, title, form?.text(uuid) === 'yes')),
+    papers && [
+      paragraph(texts.spares.noPaper),
+      members.map(({ uuid, title }) => checkbox(uuid, title, form?.text(uuid) === 'yes')),
+    ],
     submitRow(texts.continue, 'check', 'secondary'),
   ])
 }
@@ -154,8 +155,7 @@ export async function drawCodeChange(
 ): Promise<PageContent> {
   const { texts } = request
   const t = texts.spares
-  const isTicked = tickedIn(await loadPaperFile(election))(person)
-  if (isTicked) return paragraph(texts.voting.onPaper)
+  if (tickedIn(await loadPaperFile(election))(person)) return paragraph(texts.voting.onPaper)
   if (!offerVoterChange('remove', election).ok || person.revoked === 'removed') return false
 
   // The list of all strikes is public. A question about one voter would tell the network whom the clerk looks at.
@@ -167,10 +167,16 @@ export async function drawCodeChange(
   const causes: readonly VoterChangeCause[] = offerVoterChange('replace', election, voter).ok
     ? ['lost', 'stolen', 'proxy', 'remove']
     : ['stolen', 'remove']
-  const options = toOptions(causes, t.causes)
+
   return electionForm('spares', election.uuid, [
     hidden('voter', person.credential),
-    choices({ name: 'cause', legend: t.change, hint: t.reason, value: causes[0]!, options }),
+    choices({
+      name: 'cause',
+      legend: t.change,
+      hint: t.reason,
+      value: causes[0]!,
+      options: toOptions(causes, t.causes),
+    }),
     submitRow(texts.continue, 'check', 'secondary'),
   ])
 }

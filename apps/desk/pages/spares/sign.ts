@@ -1,6 +1,5 @@
 /** Shows the clerk what a change of one voter does, and signs exactly the change that was shown. */
 
-import type { Member } from '../../../../client/group/member.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import {
   planVoterChange,
@@ -8,6 +7,7 @@ import {
   type VoterDecision,
   type VoterStanding,
 } from '../../../office/acts/code-change/code-change.ts'
+import type { LoadMotionRolls } from '../../../office/acts/code-change/motions.ts'
 import { meetingOf } from '../../../office/acts/meeting/acts.ts'
 import { type Offer, offerOf } from '../../../office/acts/offer.ts'
 import { Refusal } from '../../../office/base/diagnostics/refusal.ts'
@@ -15,7 +15,6 @@ import { cleanName, voterNameError } from '../../../office/importing/voters/name
 import { weightIn } from '../../../office/importing/voters/weights.ts'
 import { uuidsOf } from '../../../office/network/queries/records.ts'
 import { notePerson } from '../../../office/register/codes/changes/added.ts'
-import type { MotionRolls } from '../../../office/register/codes/motion-rolls.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadMotions } from '../../model/meeting.ts'
@@ -58,20 +57,13 @@ export async function loadSignersRegister(election: DeskElection): Promise<Voter
   )
 }
 
-async function loadMotionRolls(
-  request: DeskPageRequest,
-  { membership }: Member,
-): Promise<MotionRolls | undefined> {
-  const { value: meeting } = await request.network!.meeting(membership!.id)
-  return meeting && (await loadMotions(request, meetingOf(meeting)))?.rolls
-}
-
 /** Handles the form of a change. Refuses it if it has mistakes. */
 export async function takeDecision(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
+  const { texts, network } = request
   const cause = form.text('cause') as VoterChangeCause
   let register = await loadSignersRegister(election)
   if (register === undefined || !Object.hasOwn(KINDS, cause)) refuseForm({})
@@ -87,12 +79,15 @@ export async function takeDecision(
   }
 
   try {
-    const client = await request.network!.client()
-    const newReason = request.texts.spares.causes[cause]
+    const newReason = texts.spares.causes[cause]
+    const loadRolls: LoadMotionRolls = async ({ membership }) => {
+      const { value } = await network!.meeting(membership!.id)
+      return value && (await loadMotions(request, meetingOf(value)))?.rolls
+    }
     const plan = await planVoterChange(
-      client,
+      await network!.client(),
       register,
-      { ...decision, newReason, loadMotions: (roster) => loadMotionRolls(request, roster) },
+      { ...decision, newReason, loadMotions: loadRolls },
       { publicKey: election.snapshot.registrar! },
     )
     if (plan.requests.length === 0) return goToPage('spares', election.uuid)
@@ -105,7 +100,7 @@ export async function takeDecision(
       form,
     )
   } catch (error) {
-    if (error instanceof Refusal) refuseForm({ '': errorText(request.texts, error) })
+    if (error instanceof Refusal) refuseForm({ '': errorText(texts, error) })
     throw error
   }
 }
@@ -140,10 +135,9 @@ async function takeChoice(
   const person =
     people.find((one) => toHex(one.credentialOf()) === chosen) ?? refuseForm({ '': texts.voting.nobody })
 
-  const file = await loadPaperFile(election)
-  const isTicked = ticksIn(file).some(({ credential }) => credential === chosen)
+  const ticks = ticksIn(await loadPaperFile(election))
+  if (ticks.some(({ credential }) => credential === chosen)) refuseForm({ '': texts.voting.onPaper })
   // If no new code could vote, a stolen one can still be revoked.
   const isRevoked = cause === 'stolen' && !offerVoterChange('add', election).ok
-  if (isTicked) refuseForm({ '': texts.voting.onPaper })
   return { kind: isRevoked ? 'remove' : KINDS[cause], person }
 }

@@ -119,10 +119,10 @@ export async function planVoterChange(
       (codes) => awaitsCount(codes.record) && !isLive(codes, kind) && register.currentCode(person, codes),
     ),
   )
-  const acts = wishes.map(({ record, change }) => ({ record, act: change, missedPapers }))
+
   return {
     ...changePlan(planRequests(wishes, reason, signer)),
-    acts,
+    acts: wishes.map(({ record, change }) => ({ record, act: change, missedPapers })),
     problems,
     spare,
     view: (_, plan) => viewVoterChange(plan, summary),
@@ -145,45 +145,46 @@ async function chooseCodes(
 }> {
   const { kind, person, papers } = decision
   const name = labelOf(person)
-  const problems = kind === 'add' ? [...unseenProblems(register)] : []
+  const isAddition = kind === 'add'
+  const problems = isAddition ? [...unseenProblems(register)] : []
   const isNoted = register.added.some((added) => personKey(added) === personKey(person))
   const live = register.elections.filter((codes) => isLive(codes, kind))
-  if (kind === 'add' && isNoted && live.length === 0) return { elections: [], problems }
+  if (isAddition && isNoted && live.length === 0) return { elections: [], problems }
   const check = VOTER_CHECKS[kind]
   const scope = { selected: register.elections.map(({ record }) => memberFor(record)), members: motions }
   const asker = { registrar: signer.publicKey }
   check(scope, asker)
 
   const group = await fetchPapersAround(client, register.elections[0]!.record)
-  if (group) requireAllPapers(group, register)
+  // One ballot paper alone, or its copy, cannot see which spares the others gave out.
+  const { registers } = register
+  if (group && registers.papers.some((paper) => paper.register === registers.all))
+    refuseChange(say.spares.ofSeries({ name: group.name, id: group.id }))
   const missed = group ? endedPaperWarnings(group) : []
 
   const withCode = live.filter((codes) => register.currentCode(person, codes))
-  if (kind === 'add') requireNew(register, person, withCode.length > 0)
+  if (isAddition) requireNew(register, person, withCode.length > 0)
   else if (withCode.length === 0)
-    throw new Refusal('change-invalid', (t) =>
-      [t.spares.noCode({ name }), ...missed.map((warning) => warning(t))].join(' '),
-    )
+    refuseChange((t) => [t.spares.noCode({ name }), ...missed.map((warning) => warning(t))].join(' '))
 
-  const isChosen = (codes: ElectionCodes): boolean =>
-    !codes.firsts.has(personKey(person)) && (papers?.includes(codes.record.draft.uuid) ?? true)
-  const targets = kind === 'add' ? live.filter(isChosen) : withCode
+  const isChosen = ({ firsts, record }: ElectionCodes): boolean =>
+    !firsts.has(personKey(person)) && (!papers || papers.includes(record.draft.uuid))
+  const targets = isAddition ? live.filter(isChosen) : withCode
   const { held, begun, elections } = progressOf(register, decision, targets)
   if (elections.length === 0) return { elections, spare: held, problems }
 
   if (kind !== 'remove' && !targets.some(({ record }) => givesCodes(memberFor(record))))
-    throw new Refusal('change-invalid', say.spares.fixed)
-  if (kind === 'add') {
+    refuseChange(say.spares.fixed)
+  let { weight = 1n } = decision
+  if (isAddition) {
     requireSamePapers(register, elections, person, signer)
     if (group) requireCompatible(group, register, elections, person)
-  }
-
-  let { weight = 1n } = decision
-  for (const codes of kind === 'add' ? [] : elections) {
-    const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
-    check(scope, asker, { name, ...standing })
-    if (standing.isOnRoll) weight = standing.weight
-  }
+  } else
+    for (const codes of elections) {
+      const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
+      check(scope, asker, { name, ...standing })
+      if (standing.isOnRoll) weight = standing.weight
+    }
 
   problems.push(...toProblems('missed-paper', missed))
   if (held !== undefined) problems.push({ code: 'has-spare', message: say.spares.held({ number: held }) })
@@ -191,16 +192,14 @@ async function chooseCodes(
 
   const spare = await chooseLetter(client, register, { person, weight, begun, elections, signer })
   if (spare === undefined)
-    throw new Refusal(
-      'change-invalid',
-      say.spares.usedUp({ weight: votesText(weight, register.weightScale) }),
-    )
+    refuseChange(say.spares.usedUp({ weight: votesText(weight, register.weightScale) }))
 
-  for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
-    problems.push({
-      code: 'own-letters',
-      message: say.spares.ownLetters({ paper: record.draft.name }),
-    })
+  for (const { record, hasOwnLetters } of elections)
+    if (hasOwnLetters)
+      problems.push({
+        code: 'own-letters',
+        message: say.spares.ownLetters({ paper: record.draft.name }),
+      })
   return { elections, spare, problems }
 }
 
@@ -221,20 +220,20 @@ type VoterCheck = (group: VoterScope, asker: Pick<Asker, 'registrar'>, voter?: V
 /** Returns the elections from which a voter can be removed now. */
 export const checkVoterRemoval: VoterCheck = ({ selected }, asker, voter) => {
   requireCurrent(selected)
-  const members = selected.filter(takesVoterChanges)
-  if (members.length === 0) throw new Refusal('change-invalid', say.spares.fixed)
+  const scope = requireSome(selected.filter(takesVoterChanges))
   requireSeat(selected, asker.registrar)
 
-  if (voter?.isOnRoll === false) throw new Refusal('change-invalid', say.spares.noCode({ name: voter.name }))
-  if (voter?.isStruckOff) throw new Refusal('change-invalid', say.spares.onPaper({ name: voter.name }))
-  return { members }
+  if (voter?.isOnRoll === false) refuseChange(say.spares.noCode({ name: voter.name }))
+  if (voter?.isStruckOff) refuseChange(say.spares.onPaper({ name: voter.name }))
+  return scope
 }
 
 /** Returns the elections that can give a spare code to a further voter now. */
-export const checkVoterAddition: VoterCheck = (group, asker, voter) => {
-  const members = checkVoterRemoval(group, asker, voter).members.filter(givesCodes)
-  if (members.length === 0) throw new Refusal('change-invalid', say.spares.fixed)
-  return { members }
+export const checkVoterAddition: VoterCheck = (group, asker, voter) =>
+  requireSome(checkVoterRemoval(group, asker, voter).members.filter(givesCodes))
+
+function requireSome(members: readonly Member[]): Scope {
+  return members.length > 0 ? { members } : refuseChange(say.spares.fixed)
 }
 
 /** Returns the elections in which a voter, or a proxy, can get a new code now. */
@@ -269,10 +268,8 @@ export function unseenProblems({ unseenAdditions: count }: VoterRegister): reado
   return count > 0 ? [{ code: 'unseen-additions', message: say.spares.unseen({ count }) }] : []
 }
 
-/** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
-function requireAllPapers({ id, name }: PaperGroup, { registers }: VoterRegister): void {
-  if (registers.papers.some(({ register }) => register === registers.all))
-    throw new Refusal('change-invalid', say.spares.ofSeries({ name, id }))
+function refuseChange(message: TranslatableMessage): never {
+  throw new Refusal('change-invalid', message)
 }
 
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
@@ -289,8 +286,7 @@ function requireCompatible(
   )
   const numbers = collect([...held, ...recordsIn(chosen)], (record) => findMember(group, record)?.number)
   const names = exclusivePapers(group.series, numbers)
-  if (names.length > 0)
-    throw new Refusal('change-invalid', say.spares.exclusive({ papers: names.join(', ') }))
+  if (names.length > 0) refuseChange(say.spares.exclusive({ papers: names.join(', ') }))
 }
 
 /**
@@ -312,17 +308,17 @@ function requireSamePapers(
     )
 
   const asked = unique(requests.map(({ codes }) => codes))
-  const coversAll = includesAll(chosen, asked)
-  if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
+  if (includesAll(chosen, asked) && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn)))
+    return
   const papers = draftNames(recordsIn(asked)).map(oneLine).join(', ')
-  throw new Refusal('change-invalid', say.spares.otherPapers({ name: labelOf(person), papers }))
+  refuseChange(say.spares.otherPapers({ name: labelOf(person), papers }))
 }
 
 /** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
 function requireNew({ people, added, tagOf }: VoterRegister, person: ListedPerson, hasCode: boolean): void {
   if (hasCode && includesBytes(added.map(tagOf), tagOf(person))) return
   const known = lookalikesIn(people)(person)
-  if (known !== undefined) throw new Refusal('change-invalid', say.spares.onList({ name: labelOf(known) }))
+  if (known !== undefined) refuseChange(say.spares.onList({ name: labelOf(known) }))
 }
 
 function addsPerson(

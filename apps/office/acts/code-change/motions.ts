@@ -16,8 +16,6 @@ import { isBeforeCount, takesBallots } from '../../../../core/ledger/record/stat
 import type { ElectionRecord, VoterChange } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { oneLine } from '../../base/format/text.ts'
-import { recordsIn } from '../../network/queries/records.ts'
 import { revocationsSince } from '../../register/codes/changes/later-changes.ts'
 import { pointAt } from '../../register/codes/issue.ts'
 import type { MotionRolls } from '../../register/codes/motion-rolls.ts'
@@ -38,8 +36,9 @@ export async function fetchOpenMotions(
 
 /** Fails if one of these elections is an open motion, because a new code could not vote there. */
 export function requireNoOpenMotion(members: readonly Pick<Member, 'record'>[]): void {
-  const open = recordsIn(members).find((record) => isMeetingMotion(record) && takesBallots(record))
-  if (open) throw new Refusal('motion-open', say.spares.motionOpen({ name: open.draft.name }))
+  for (const { record } of members)
+    if (isMeetingMotion(record) && takesBallots(record))
+      throw new Refusal('motion-open', say.spares.motionOpen({ name: record.draft.name }))
 }
 
 /** Whether a motion has missed a revocation. It can open between the signatures, or an earlier release has signed it. */
@@ -75,10 +74,7 @@ export async function fetchMotionRemovals(
     equalBytes(credential, change.credential),
   )
   if (line === undefined)
-    throw new Refusal(
-      'motions-unfit',
-      say.spares.needsMotions({ name: oneLine(motions[0].record.draft.name) }),
-    )
+    throw new Refusal('motions-unfit', say.spares.needsMotions({ name: motions[0].record.draft.name }))
 
   const removals: ProposedChange<VoterChange>[] = []
   for (const { record, number } of motions) {

@@ -1,7 +1,6 @@
 /** Plans a change for one voter. The command gives the voter's name and the files of the registers. */
 
 import { dirname, join } from 'node:path'
-import type { Member } from '../../../../client/group/member.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { usageError } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'
@@ -12,10 +11,11 @@ import { weightIn } from '../../importing/voters/weights.ts'
 import { draftNames, recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { notePerson } from '../../register/codes/changes/added.ts'
-import { MOTIONS_FILE, type MotionRolls, motionRollsIn } from '../../register/codes/motion-rolls.ts'
+import { MOTIONS_FILE, motionRollsIn } from '../../register/codes/motion-rolls.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { checkOwnRegisters } from '../release/noted-registers.ts'
 import { planVoterChange, type VoterDecision, type VoterPlan } from './code-change.ts'
+import type { LoadMotionRolls } from './motions.ts'
 import { fetchVoterGroup, findVoter, withRegistersOf } from './voter-group.ts'
 
 export interface NamedVoterChange {
@@ -37,40 +37,25 @@ export async function planNamedVoterChange(
   options: NamedVoterChange,
 ): Promise<VoterPlan & { readonly person: ListedPerson }> {
   const { client, key } = session
+  const { register, reason, motions } = options
   const typed = kind === 'add' ? checkNewVoter(voter, options) : undefined
   const group = await fetchVoterGroup(client, id)
-  const { voters, doubts } = await withRegistersOf(client, group, options.register, async (registers) => {
-    const papers = [...registers.papers, ...(registers.cancelled ?? [])]
-    const doubts = await checkOwnRegisters(session, papers)
+  const { voters, doubts } = await withRegistersOf(client, group, register, async (registers) => {
+    const doubts = await checkOwnRegisters(session, registers.papers.concat(registers.cancelled ?? []))
     if (typed) await notePerson(registers, typed)
     return { voters: await loadVoterRegister(registers), doubts }
   })
 
   const person = typed ?? findVoter(voters.people, voter)
-  requireNameless(options.reason, person)
+  requireNameless(reason, person)
   const addition = typed && { weight: chooseWeight(voters, options), papers: choosePapers(voters, options) }
-  const plan = await planVoterChange(
-    client,
-    voters,
-    {
-      kind,
-      person,
-      reason: options.reason,
-      loadMotions: (roster) => loadMotions(roster, options),
-      ...addition,
-    },
-    key,
-  )
+  const loadMotions: LoadMotionRolls = async (roster) => {
+    const path = motions ?? join(dirname(register[0]!), MOTIONS_FILE)
+    if (motions === undefined && !(await pathExists(path))) return undefined
+    return motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), roster, path)
+  }
+  const plan = await planVoterChange(client, voters, { kind, person, reason, loadMotions, ...addition }, key)
   return { ...plan, person, group, warnings: [...doubts, ...(plan.warnings ?? [])] }
-}
-
-async function loadMotions(
-  roster: Member,
-  { register, motions }: NamedVoterChange,
-): Promise<MotionRolls | undefined> {
-  const path = motions ?? join(dirname(register[0]!), MOTIONS_FILE)
-  if (motions === undefined && !(await pathExists(path))) return undefined
-  return motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), roster, path)
 }
 
 function checkNewVoter(typed: string, { number = '' }: NamedVoterChange): ListedPerson {

@@ -9,7 +9,7 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { groupBy, sumOf } from '../../../../core/base/collections.ts'
-import { collect, unique } from '../../../../core/base/lists.ts'
+import { collect, compact, unique } from '../../../../core/base/lists.ts'
 import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { votersOnPaper } from '../../../../core/ledger/record/course.ts'
@@ -65,13 +65,15 @@ export async function withConsequences<P extends ActPlan>(
   let { disclosure } = plan
   for (const planned of plan.acts ?? []) {
     const discarded = await fetchDiscardedBallots(client, planned, reporter)
-    const subtotals = await fetchSmallSubtotals(client, planned, reporter)
-    disclosure = addDisclosure(disclosure, planned, subtotals)
+    const subtotal = await fetchSmallSubtotal(client, planned, reporter)
+    if (subtotal) disclosure = addDisclosure(disclosure, planned, subtotal)
     consequences.push(
-      ...listLostBallots(planned, discarded),
-      ...listDroppedSealed(planned),
-      ...(await fetchValidRevokedCodes(client, planned)),
-      ...subtotals,
+      ...compact([
+        ...listLostBallots(planned, discarded),
+        findDroppedSealed(planned),
+        ...(await fetchValidRevokedCodes(client, planned)),
+        subtotal,
+      ]),
     )
   }
 
@@ -81,46 +83,38 @@ export async function withConsequences<P extends ActPlan>(
   return { ...plan, acts: undefined, disclosure, problems: [...problems, ...plan.problems] }
 }
 
-/** Adds an act to a plan's disclosure, if it has a subtotal of too few voters. */
+/** Adds an act with a subtotal of too few voters to a plan's disclosure. A strike has no subtotal. */
 function addDisclosure(
-  known: Disclosure | undefined,
+  { elections = [], codes = [], isOptional = true, sealing, asked }: Partial<Disclosure> = {},
   planned: PlannedAct,
-  [subtotal]: readonly Consequence[],
-): Disclosure | undefined {
-  const { record, act } = planned
-  if (subtotal === undefined || act.kind === 'strike') return known
+  subtotal: Consequence,
+): Disclosure {
+  const { record, reason } = planned
+  const act = planned.act as Exclude<PlannedAct['act'], { kind: 'strike' }>
+  const { uuid } = record.draft
+  const { code } = subtotal
 
-  const { code, sealing } = subtotal
+  // The planned request, or a waiting one for the same act, can accept the disclosure by its reason.
+  const waiting = waitingActs([record]).flatMap(({ request: { change, reason } }) =>
+    (isHiddenTotals(change) ? act.kind === 'totals' : isSameRegistrarAct(change, act)) ? reason : [],
+  )
   return {
     act: act.kind,
-    elections: [...(known?.elections ?? []), record.draft.uuid],
-    codes: [...(known?.codes ?? []), code],
-    isOptional: (known?.isOptional ?? true) && (code === 'count-sealed' || code === 'totals-sealed'),
-    sealing: { ...known?.sealing, ...(sealing && { [record.draft.uuid]: sealing }) },
-    asked: known?.asked ?? findAcceptingReason(planned),
+    elections: [...elections, uuid],
+    codes: [...codes, code],
+    isOptional: isOptional && (code === 'count-sealed' || code === 'totals-sealed'),
+    sealing: { ...sealing, ...(subtotal.sealing && { [uuid]: subtotal.sealing }) },
+    asked: asked ?? [reason, ...waiting].find(isDisclosureReason),
   }
-}
-
-/** Finds the reason with which the planned request, or a waiting one for the same act, accepts a disclosure. */
-function findAcceptingReason({ record, act, reason }: PlannedAct): string | undefined {
-  const waiting = waitingActs([record])
-    .filter(
-      ({ request }) =>
-        act.kind !== 'strike' &&
-        (isHiddenTotals(request.change) ? act.kind === 'totals' : isSameRegistrarAct(request.change, act)),
-    )
-    .map(({ request }) => request.reason)
-  return [reason, ...waiting].find(isDisclosureReason)
 }
 
 /** Words one kind of harm for all the elections that have it. */
 function toProblem(code: Consequence['code'], consequences: readonly Consequence[]): Problem {
   const records = recordsIn(consequences)
-  const names = unique(draftNames(records))
   const voters = unique(collect(consequences, (consequence) => consequence.voters).map(oneLine))
 
   const message = say.consequences[code]({
-    names,
+    names: unique(draftNames(records)),
     voters,
     count: sumOf(consequences, ({ ballots = 0 }) => ballots),
     hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
@@ -148,51 +142,50 @@ async function fetchDiscardedBallots(
   { record, act }: PlannedAct,
   reporter?: LookUpReporter,
 ): Promise<readonly string[]> {
+  if (record.voted === 0) return []
   const revoked = 'credential' in act ? [{ name: '', key: act.credential }] : []
   const voters = act.kind === 'strike' ? act.voters : revoked
-  if (record.voted === 0) return []
 
   const keys = voters.map(({ key }) => key)
   const standings = await lookUpVoters(client, record, keys, reporter)
 
   // A list can name a voter twice, so the ballots are collected by their trackers.
   const ballots = new Map<string, string>()
-  for (const [i, standing] of standings.entries())
-    if (standing.isOnRoll && standing.tracker !== undefined) ballots.set(standing.tracker, voters[i]!.name)
+  for (const [i, { isOnRoll, tracker }] of standings.entries())
+    if (isOnRoll && tracker) ballots.set(tracker, voters[i]!.name)
   return [...ballots.values()]
 }
 
 /** Lists the cast ballots that stop counting. */
-function listLostBallots(planned: PlannedAct, discarded: readonly string[]): readonly Consequence[] {
+function listLostBallots(
+  planned: PlannedAct,
+  discarded: readonly string[],
+): readonly (Consequence | false)[] {
   const { record, act } = planned
   if (act.kind === 'cancel') {
     const online = record.reconciliation?.sealed?.ballots ?? record.voted
     const ballots = online + (agreedTotals(record)?.ballots ?? votersOnPaper(record))
-    return ballots > 0 ? [{ code: 'ballots-cancelled', record, ballots }] : []
+    return [ballots > 0 && { code: 'ballots-cancelled', record, ballots }]
   }
 
-  const lost: Consequence[] = []
-  if (discarded.length > 0 && !planned.isBallotNamed)
-    lost.push(
-      act.kind === 'strike'
-        ? { code: 'ballots-struck', record, voters: discarded }
-        : { code: 'has-ballot', record },
-    )
-
-  const voted = record.voted - discarded.length
+  const ballots = record.voted - discarded.length
   // From protocol version 7 on, the plan that starts the count offers to accept too few ballots.
   const isOffered = applies('secrecy', record) && isLastBeforeCount(planned)
-  if (!isOffered && causesShortage(planned, voted))
-    lost.push({ code: 'ballots-too-few', record, ballots: voted })
-  return lost
+  return [
+    discarded.length > 0 &&
+      !planned.isBallotNamed &&
+      (act.kind === 'strike'
+        ? { code: 'ballots-struck', record, voters: discarded }
+        : { code: 'has-ballot', record }),
+    !isOffered && causesShortage(planned, ballots) && { code: 'ballots-too-few', record, ballots },
+  ]
 }
 
-/** Lists the sealed paper ballots that new totals no longer mention. No figure may show afterwards that they exist. */
-function listDroppedSealed({ record, act }: PlannedAct): readonly Consequence[] {
-  if (act.kind !== 'totals' || act.totals === undefined || record.secrecy?.sealedPaper === undefined)
-    return []
+/** Finds the sealed paper ballots that new totals no longer mention. No figure may show afterwards that they exist. */
+function findDroppedSealed({ record, act }: PlannedAct): Consequence | false {
+  if (act.kind !== 'totals' || !act.totals || !record.secrecy?.sealedPaper) return false
   const ballots = countKnownPaper(record) - act.totals.ballots - (act.totals.sealed?.ballots ?? 0)
-  return ballots > 0 ? [{ code: 'sealed-dropped', record, ballots }] : []
+  return ballots > 0 && { code: 'sealed-dropped', record, ballots }
 }
 
 /** Whether the ballots after the act are too few for a count, and this act causes that or makes it final. */
@@ -215,21 +208,21 @@ async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Prom
 }
 
 /** Fetches the subtotal of too few voters that the act would publish or seal, if there is one. */
-async function fetchSmallSubtotals(
+async function fetchSmallSubtotal(
   client: Client,
   planned: PlannedAct,
   reporter?: LookUpReporter,
-): Promise<readonly Consequence[]> {
+): Promise<Consequence | false> {
   const { record, act } = planned
   // The ledger and observers take each signature under such a reason for an acceptance.
   const isAccepting = isDisclosureReason(planned.reason)
   if (act.kind === 'totals' && act.totals)
-    return isAccepting ? [{ code: 'totals-accepted', record }] : fetchSmallBox(client, planned, act.totals)
+    return isAccepting ? { code: 'totals-accepted', record } : fetchSmallBox(client, planned, act.totals)
 
-  if (act.kind !== 'release' && act.kind !== 'close') return []
-  if (hasResult(record)) return [{ code: 'sealed-opened', record, ballots: countSealedBallots(record) }]
-  if (isAccepting) return [{ code: 'count-revealing', record }]
-  return isLastBeforeCount(planned) ? fetchSmallCount(client, record, reporter) : []
+  if (act.kind !== 'release' && act.kind !== 'close') return false
+  if (hasResult(record)) return { code: 'sealed-opened', record, ballots: countSealedBallots(record) }
+  if (isAccepting) return { code: 'count-revealing', record }
+  return isLastBeforeCount(planned) && fetchSmallCount(client, record, reporter)
 }
 
 function countSealedBallots({ reconciliation, secrecy }: ElectionRecord): number {
@@ -245,7 +238,7 @@ async function fetchSmallCount(
   client: Client,
   record: ElectionRecord,
   reporter?: LookUpReporter,
-): Promise<readonly Consequence[]> {
+): Promise<Consequence | false> {
   const canSeal = applies('secrecy', record)
   // An older election seals too few ballots for ever, or fails.
   const isShort = findBallotShortage(record) !== undefined
@@ -256,24 +249,23 @@ async function fetchSmallCount(
 
   const paper = hasOpenedPaper(record) ? 0 : countSealedBallots(record)
   const ballots = paper + (isHeld ? record.voted : 0)
-  if (ballots === 0) return []
   const isSealed = canSeal && findFatalBallotShortage(record) === undefined
-  return [{ code: isSealed ? 'count-sealed' : 'count-revealing', record, ballots }]
+  return ballots > 0 && { code: isSealed ? 'count-sealed' : 'count-revealing', record, ballots }
 }
 
 async function fetchSmallBox(
   client: Client,
   { record, isFixed }: PlannedAct,
   totals: PaperTotals,
-): Promise<readonly Consequence[]> {
-  if (totals.ballots === 0 || countsEveryBallot(record)) return []
+): Promise<Consequence | false> {
+  if (totals.ballots === 0 || countsEveryBallot(record)) return false
   const { earlier, ...strikes } = await fetchPaperHistory(client, record)
   const found = findPaperDisclosure(record, { totals, ...strikes }, earlier)
-  if (found === undefined) return []
+  if (found === undefined) return false
 
   const { code, sealing } = found
   const hasSurplus = totals.ballots > votersOnPaper(record)
   return sealing?.sealed && !isFixed
-    ? [{ code: 'totals-sealed', record, ballots: sealing.sealed.ballots, sealing, hasSurplus }]
-    : [{ code, record, hasSurplus }]
+    ? { code: 'totals-sealed', record, ballots: sealing.sealed.ballots, sealing, hasSurplus }
+    : { code, record, hasSurplus }
 }

@@ -15,7 +15,6 @@ import type { WeightFacts } from '../../../../core/ledger/trustee/held-count.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { recordsIn } from '../../network/queries/records.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
 import type { PaperStatement, PublicStatement } from './secrecy.ts'
 
@@ -24,21 +23,22 @@ type HistoryAct = History['acts'][number]
 
 export interface PaperHistory extends Omit<PaperStatement, 'totals'> {
   /** The totals that have been public in the election or its originals, also if they were retracted. */
-  readonly earlier: readonly PublicStatement[]
+  readonly earlier: PublicStatement[]
 }
 
 /** Fetches all public statements about an election's paper ballots, and its present strikes. */
 export async function fetchPaperHistory(client: Client, record: ElectionRecord): Promise<PaperHistory> {
-  const history = await fetchStatements(client, record.draft.uuid)
-  const earlier = [...history.earlier]
-  for (const { draft } of recordsIn(await readOriginals(client, record))) {
-    const statements = (await fetchStatements(client, draft.uuid)).earlier
-    earlier.push(...statements.map((statement) => ({ ...statement, isOwn: false })))
-  }
-  return { ...history, earlier }
+  const { earlier, ...strikes } = await fetchStatements(client, record, true)
+  for (const original of await readOriginals(client, record))
+    earlier.push(...(await fetchStatements(client, original.record, false)).earlier)
+  return { ...strikes, earlier }
 }
 
-async function fetchStatements(client: Client, uuid: string): Promise<PaperHistory> {
+async function fetchStatements(
+  client: Client,
+  { draft: { uuid } }: ElectionRecord,
+  isOwn: boolean,
+): Promise<PaperHistory> {
   const history = await client.acts(uuid)
   const { read, acts, genesis } = history
   const roll = await fetchUnequalRoll(client, history)
@@ -60,7 +60,7 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
     // From protocol version 7 on, only agreed totals are public.
     const isAgreed =
       applies('secrecy', read.record) || (agreed !== undefined && areSameTotals(agreed, totals))
-    earlier.push({ totals, ...listStrikes(index), isAgreed, isOwn: true })
+    earlier.push({ totals, ...listStrikes(index), isAgreed, isOwn })
   }
   return { earlier, ...listStrikes(acts.length) }
 }

@@ -75,13 +75,11 @@ function countStrikes({ uuid }: Member, strikes: StrikePlan | undefined): number
 
 /** Whether this signature is expected to be the last one under the strikes. The record names no voters. */
 export function completesStrikes(strikes: StrikePlan): boolean {
-  return strikes.members.every((member) => {
-    const { registrarThreshold, undecidedStrikes } = member
-    return (
-      undecidedStrikes === (registrarThreshold === 1 ? 0 : countStrikes(member, strikes)) &&
-      registrarThreshold <= 2
-    )
-  })
+  return strikes.members.every(
+    ({ registrarThreshold, undecidedStrikes }, i) =>
+      registrarThreshold <= 2 &&
+      undecidedStrikes === (registrarThreshold === 1 ? 0 : strikes.content[i]!.credentials.length),
+  )
 }
 
 /** Returns the record as it will be once the strikes are made, and these totals are agreed. */

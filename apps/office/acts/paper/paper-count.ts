@@ -81,11 +81,12 @@ export function planTotals(
 ): TotalsPlan {
   requireCurrent([record])
   const fault = totals.details && faultOfTotals(record, totals)
-  if (fault !== undefined) throw new Refusal('totals-invalid', say.fault.wrongTotals({ detail: fault }))
+  if (fault !== undefined)
+    throw new Refusal('totals-invalid', sayFault({ code: 'wrongTotals', values: { detail: fault } }))
 
   const last = lastTotals(record, registrar, time)
-  const standing = statedTotals(record, time).flatMap(({ totals, ...rest }) =>
-    totals ? { ...rest, totals } : [],
+  const standing = statedTotals(record, time).filter(
+    (stated): stated is TotalsPlan['rivals'][number] => stated.totals !== undefined,
   )
   const same = standing.filter((stated) => standsFor(record, stated.totals, totals))
   const isSealedPart = (other: PaperTotals): boolean =>
@@ -104,8 +105,10 @@ export function planTotals(
   const warnings = [...reopeningProblems(group, time)]
   if (sheetOf({ record }).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
 
-  const signers = same.map((stated) => stated.registrar)
-  const signatures = signaturesOf(record, signers)
+  const signatures = signaturesOf(
+    record,
+    same.map((stated) => stated.registrar),
+  )
   const seat = registrarSeatOf(record, registrar)
   const unread = waitingActs([record], time).filter(
     ({ request, signers }) => isHiddenTotals(request.change) && !signers.includes(seat),
@@ -182,14 +185,10 @@ export const TOTALS: Act<JointTotalsPlan, readonly Member[]> = {
   view: viewTotals,
 
   // Each paper has a request of its own, so that a dispute about one ballot box holds up no other.
-  async sign({ parts, disclosure }, session) {
-    const members: Member[] = []
-    for (const part of parts) {
-      const content = { ...part.content, totals: totalsToSign(part, disclosure) }
-      members.push(memberFor(await publishTotals({ ...part, content, disclosure }, session)))
-    }
-    return members
-  },
+  sign: ({ parts, disclosure }, session) =>
+    Array.fromAsync(parts, async (part) =>
+      memberFor(withReadTotals(await publishTotals(part, disclosure, session), session.key)),
+    ),
 
   // Commands and programs state the totals of one paper at a time.
   report(members, { parts, disclosure }, { genesis, publicKey }) {
@@ -211,24 +210,30 @@ export const TOTALS: Act<JointTotalsPlan, readonly Member[]> = {
   },
 }
 
-/** Signs the totals, and returns the record with the hidden totals that this registrar can read. */
-async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
-  const { key } = session
-  const read = await session.client.election(plan.elections[0]!)
-  const reason = plan.disclosure?.elections.includes(plan.elections[0]!) ? plan.disclosure.reason : undefined
+/** Signs the totals, unless this registrar stands for them already. Returns the election's latest record. */
+async function publishTotals(
+  plan: TotalsPlan,
+  disclosure: Disclosure | undefined,
+  session: SigningSession,
+): Promise<ElectionRecord> {
+  const { client, key } = session
+  const { uuid } = plan.member
+  const totals = totalsToSign(plan, disclosure)
+  const read = await client.election(uuid)
+  const reason = disclosure?.elections.includes(uuid) ? disclosure.reason : undefined
   const record = withoutOtherAcceptances(
     withReadTotals(read.record, key),
     reason ?? plan.acts?.[0]?.reason,
     key,
   )
 
-  const next = findNextSignature(record, key.publicKey, plan.content.totals, timeAfter(read.time), reason)
-  if (next === undefined) return withReadTotals(read.record, key)
+  const next = findNextSignature(record, key.publicKey, totals, timeAfter(read.time), reason)
+  if (next === undefined) return read.record
   if ('fault' in next) throw new Refusal('totals-invalid', sayFault(next.fault))
 
   const isNew = applies('secrecy', record) && pendingOf(next.asked) === undefined
-  const asked = isNew ? await hideRequest(next.asked, plan.content.totals, session) : next.asked
-  return withReadTotals((await sendRequests(session, [asked], next.isRetraction))[0]!.record, key)
+  const asked = isNew ? await hideRequest(next.asked, totals, session) : next.asked
+  return (await sendRequests(session, [asked], next.isRetraction))[0]!.record
 }
 
 /** Leaves out the requests that accept a disclosure which the signer has not seen, so that it joins none of them. */
@@ -238,11 +243,12 @@ function withoutOtherAcceptances(
   { publicKey }: SigningKey,
 ): ElectionRecord {
   const { requests } = record
-  const waiting = requests?.waiting.filter(
+  if (requests === undefined) return record
+  const waiting = requests.waiting.filter(
     ({ reason, signers }) =>
       reason === shown || !isDisclosureReason(reason) || signers.includes(registrarSeatOf(record, publicKey)),
   )
-  return requests && waiting ? { ...record, requests: { ...requests, waiting } } : record
+  return { ...record, requests: { ...requests, waiting } }
 }
 
 /**

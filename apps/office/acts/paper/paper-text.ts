@@ -32,19 +32,20 @@ import {
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
 export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, time = 0): object | undefined {
-  const { paper } = record
   const opening = ticketsView(record)
   const stated = statedTotals(record, time)
-  if (!usesPaper(record, time) || (paper === undefined && stated.length === 0)) return opening
+  if (stated.length === 0 && !(record.paper && hasNamedVoters(record))) return opening
+
+  const { named = 0, struck = 0, leftOut = 0 } = record.paper ?? {}
 
   const totals = agreedTotals(record)
   const registrars = namesOf(genesis, 'registrar', registrarsOf(record))
   const hidden = stated.flatMap(({ registrar, totals }) => (totals ? [] : [registrars[registrar]]))
   return {
-    named: paper?.named ?? 0,
-    struck: paper?.struck ?? 0,
+    named,
+    struck,
     withdrawn: withdrawnOnPaper(record),
-    leftOut: (paper?.leftOut ?? 0) - (record.changes?.leftOut ?? 0),
+    leftOut: leftOut - (record.changes?.leftOut ?? 0),
     ...opening,
     ...(totals && totalsView(record, totals)),
     stated: stated.flatMap(({ registrar, number, totals }) => {
@@ -55,11 +56,9 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
   }
 }
 
-/** Whether registrars have dealt with votes on paper. A revoked code's ballot alone also sets `paper`. */
-function usesPaper(record: ElectionRecord, time: number): boolean {
-  const { paper, tickets } = record
-  const voters = (paper?.named ?? 0) + undecidedStrikes(record)
-  return tickets !== undefined || voters + statedTotals(record, time).length > 0
+/** Whether registrars have named paper voters. A revoked code's ballot alone also sets `paper`. */
+function hasNamedVoters(record: ElectionRecord): boolean {
+  return record.tickets !== undefined || (record.paper?.named ?? 0) + undecidedStrikes(record) > 0
 }
 
 function totalsView(record: ElectionRecord, totals: PaperTotals): object {
@@ -80,55 +79,39 @@ function totalsView(record: ElectionRecord, totals: PaperTotals): object {
 
 /** Describes the votes on paper, if there are any. Requests that have expired by `time` are left out. */
 export function paperText(record: ElectionRecord, wording: Wording, time = 0): string | undefined {
-  const { paper, draft } = record
-  if (!usesPaper(record, time) && !provisionsOf(record).paper) return undefined
+  const fates = statedTotals(record, time).map((stated) => totalsOutcome(record, stated))
+  if (fates.length === 0 && !hasNamedVoters(record) && !provisionsOf(record).paper) return undefined
 
-  const { struck = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
-  const struckOff =
-    `${FOR_PERSON.count(struck, 'voter is', 'voters are')} struck off, because they voted on paper. ` +
+  const { waiting, absent } = record.tickets ?? {}
+  let strikes =
+    `${FOR_PERSON.count(record.paper?.struck ?? 0, 'voter is', 'voters are')} struck off, because they voted on paper. ` +
     `${withdrawnOnPaper(record)} of them had also cast an electronic ballot, which does not count.`
-  const subject = undecided === 1 ? 'voter is' : 'voters are'
-  const waiting =
-    undecided > 0
-      ? ` ${undecided} more ${subject} not struck off, ` +
-        `because fewer than ${draft.registrarThreshold} registrars have named them.`
-      : ''
-  const strikes = struckOff + ticketsText(record) + waiting
+  const when = statusOf(record) === 'sorting' ? ', and the count waits for that' : ''
+  if (waiting) strikes += ` ${waiting} more will be once the trustees have opened their tickets${when}.`
+  if (absent) strikes += ` ${absent} more had no credential with which to vote electronically.`
+  if (undecided > 0)
+    strikes +=
+      ` ${undecided} more ${undecided === 1 ? 'voter is' : 'voters are'} not struck off, ` +
+      `because fewer than ${record.draft.registrarThreshold} registrars have named them.`
 
   const takesTotals =
     isDecryptingOrTallied(record) ||
     isCancelledAfterCount(record) ||
     (applies('requests', record) && awaitsCount(record))
-  return takesTotals ? `${strikes} ${countText(record, wording, time)}` : strikes
+  return takesTotals ? `${strikes} ${countText(record, wording, fates)}` : strikes
 }
 
-/**
- * Describes the voters who are not struck off even though the registrars have asked for their tickets to be
- * opened. Either the trustees have yet to open the ticket, or the voter never got a credential.
- */
-function ticketsText(record: ElectionRecord): string {
-  const { waiting = 0, absent = 0 } = record.tickets ?? {}
-  const when = statusOf(record) === 'sorting' ? ', and the count waits for that' : ''
-  return [
-    waiting === 0 ? '' : ` ${waiting} more will be once the trustees have opened their tickets${when}.`,
-    absent === 0 ? '' : ` ${absent} more had no credential with which to vote electronically.`,
-  ].join('')
-}
-
-function countText(record: ElectionRecord, wording: Wording, time: number): string {
+function countText(record: ElectionRecord, wording: Wording, fates: readonly TotalsOutcome[]): string {
   const totals = agreedTotals(record)
-  const fates = statedTotals(record, time).map((stated) => totalsOutcome(record, stated))
-  const count = (wanted: TotalsOutcome): number => countWhere(fates, (fate) => fate === wanted)
+  const excessive = countWhere(fates, (fate) => fate === 'over-roll')
+  const challenging = countWhere(fates, (fate) => fate === 'challenging')
   const { registrarThreshold } = record.draft
   if (fates.length === 0) return 'The paper ballots are not counted yet.'
 
   if (totals === undefined) {
     const alone = applies('standingTotals', record) ? '' : ', and no other totals have as many'
-    const excess =
-      count('over-roll') === 0
-        ? ''
-        : ` The totals of ${count('over-roll')} exceed the roll, and cannot count.`
+    const excess = excessive === 0 ? '' : ` The totals of ${excessive} exceed the roll, and cannot count.`
     return (
       `${wording.count(fates.length, 'registrar has', 'registrars have')} stated totals of the paper ballots. ` +
       `Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
@@ -137,18 +120,17 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
 
   const sealed = totals.sealed?.ballots ?? 0
   const difference = totals.ballots + sealed - votersOnPaper(record)
-  const causes =
-    (record.tickets?.opened ?? 0) === 0
-      ? 'Ask the registrars why.'
-      : 'The cause can be a mistake of the registrars, or a voter who handed in a false credential at the exchange.'
+  const causes = record.tickets?.opened
+    ? 'The cause can be a mistake of the registrars, or a voter who handed in a false credential at the exchange.'
+    : 'Ask the registrars why.'
   const gap = `${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'}`
   const comparison =
     difference === 0 ? 'as many as voters struck off.' : `${gap} than voters struck off. ${causes}`
   const rest = sealed > 0 ? `, and ${wording.count(sealed, 'stays', 'stay')} sealed` : ''
   const counted = `${wording.count(totals.ballots, 'paper ballot was', 'paper ballots were')} counted${rest}: ${comparison}`
-  return count('challenging') === 0
+  return challenging === 0
     ? counted
-    : `${counted} ${wording.count(count('challenging'), 'registrar states', 'registrars state')} other totals, ` +
+    : `${counted} ${wording.count(challenging, 'registrar states', 'registrars state')} other totals, ` +
         `which count only if ${registrarThreshold} agree on them.`
 }
 

@@ -21,6 +21,7 @@ import { count, oneLine } from '../../base/format/text.ts'
 import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
 import { BALLOT_MAPPING } from '../../counting/ballots/mapping.ts'
 import {
+  type CountingSheet,
   choiceLabels,
   countPiledBallots,
   findImbalance,
@@ -46,15 +47,15 @@ export async function planCountedTotals(
   bytes: Uint8Array,
 ): Promise<JointTotalsPlan & { readonly account: readonly string[] }> {
   const { record, time } = await client.election(uuid)
+  const now = timeAfter(time)
   requireCurrent([record])
   const warn = (line: string): void => reporter.warn(`${name}: ${oneLine(line)}`)
   const stated = ofFile(name, readPaperCount(bytes, warn, sheetOf({ record }).weightScale))
   const { totals, account } = await loadTotalsDetails(name, stated, record, reporter)
 
   const group = currentRecords(await readGroupForActs(client, uuid))
-  const plan = planTotals(withReadTotals(record, key), key.publicKey, totals, timeAfter(time), group)
-  if (!plan.isStated)
-    checkTotals({ selected: [plan.member] }, { registrar: key.publicKey, now: timeAfter(time) })
+  const plan = planTotals(withReadTotals(record, key), key.publicKey, totals, now, group)
+  if (!plan.isStated) checkTotals({ selected: [plan.member] }, { registrar: key.publicKey, now })
   return { ...joinTotals([plan]), account }
 }
 
@@ -142,9 +143,8 @@ export async function loadTotalsDetails(
     throw new OfficeError('totals-invalid', `${file}: ${detail}`)
   }
 
-  const misfit = describeWrongLength(counts, record)
-  if (misfit !== undefined) fail(misfit)
-  const { hasDetails, isWeighted } = sheetOf({ record })
+  const { questions, hasDetails, isWeighted } = sheetOf({ record })
+  if (counts.length === questions.length) checkLengths(counts, questions, fail)
   const isPlain = !hasDetails || (!isDetailed && !needsDetails(record))
   // Without a total weight, the votes have nothing to add up to.
   if (isPlain && isWeighted && !isDetailed) return { totals: { ballots, counts }, account: [] }
@@ -153,27 +153,26 @@ export async function loadTotalsDetails(
   if (fault !== undefined) fail(fault)
 
   const weight = BigInt(countFile.weight ?? ballots)
+  const pathOf = (name: string): string => resolve(dirname(file), name)
   const account: string[] = []
   const invalid: bigint[] = []
   const numbers: (readonly PaperPile[])[] = []
-  for (const i of record.draft.questions.keys()) {
+  for (const i of questions.keys()) {
     const name = rankings[i + 1]
     const mapped = mappings[i + 1]
     if (mapped !== undefined && budgetsOf(record)[i])
       fail(`question ${i + 1} is a budget, which takes no mapping; remove it`)
-    const mapping =
-      mapped === undefined ? undefined : await loadMapping(resolve(dirname(file), mapped), BALLOT_MAPPING)
+    const mapping = mapped === undefined ? undefined : await loadMapping(pathOf(mapped), BALLOT_MAPPING)
     const read =
       name === undefined
         ? undefined
-        : await readBytesAs(resolve(dirname(file), name), ARCHIVE_BYTES_MAX, (bytes) =>
+        : await readBytesAs(pathOf(name), ARCHIVE_BYTES_MAX, (bytes) =>
             readPaperRankings(bytes, record, i, mapping),
           )
 
-    const { piles = [], spoiled = 0 } = read ?? {}
-    for (const line of read?.account ?? []) account.push(oneLine(`${name}: ${line}`))
-    for (const line of [...(read?.warnings ?? []), ...(read?.faults ?? []).map(textOf)])
-      reporter.warn(oneLine(`${name}: ${line}`))
+    const { piles = [], spoiled = 0, account: lines = [], warnings = [], faults = [] } = read ?? {}
+    for (const line of lines) account.push(oneLine(`${name}: ${line}`))
+    for (const line of [...warnings, ...faults.map(textOf)]) reporter.warn(oneLine(`${name}: ${line}`))
 
     const inFile = countPiledBallots(piles) + spoiled
     const stated = countFile.invalid?.[i]
@@ -186,27 +185,28 @@ export async function loadTotalsDetails(
 
   const totals = toStoredPoints(budgetsOf(record), { ballots, counts, details: { weight, invalid, numbers } })
   const imbalance = findImbalance(record, totals, !isPlain)
-  if (imbalance !== undefined) fail(`${problemLine(imbalance)} ${ADD_INVALID}`)
+  if (imbalance) fail(`${problemLine(imbalance)} ${ADD_INVALID}`)
   return { totals: isPlain ? { ballots, counts } : totals, account }
 }
 
 const ADD_INVALID = 'The field "invalid" is a list with their number for each question.'
 
-/** Describes the first list of counts that does not fit its question, and names the choices in their order. */
-function describeWrongLength(counts: PaperTotals['counts'], record: ElectionRecord): string | undefined {
-  const { questions } = sheetOf({ record })
-  if (counts.length !== questions.length) return undefined
+/** Fails for the first list of counts that does not fit its question, and names the choices in their order. */
+function checkLengths(
+  counts: PaperTotals['counts'],
+  questions: CountingSheet['questions'],
+  fail: (detail: string) => never,
+): void {
   for (const [i, question] of questions.entries()) {
-    const given = counts[i]?.length ?? 0
+    const given = counts[i]!.length
     const needed = choiceCount(question)
     if (given === needed) continue
 
     const start = `question ${i + 1}: ${given} counts, there are ${needed} choices`
-    if (needed === 0) return `${start}; write [] for a ranked or graded question`
+    if (needed === 0) fail(`${start}; write [] for a ranked or graded question`)
     const names = choiceLabels(question, 'blank').map((name) => `"${oneLine(name)}"`)
-    return `${start}; give them in this order: ${names.join(', ')}`
+    fail(`${start}; give them in this order: ${names.join(', ')}`)
   }
-  return undefined
 }
 
 /** Describes a field that a count lacks, or must not have. */

@@ -6,7 +6,6 @@ import { isLists, isNumbers } from '../../../../core/election/question-types.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { oneLine } from '../../base/format/text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 
 /** Maximum usual shares of a ballot box. Blank ballots are commoner, because voters skip questions. */
@@ -24,19 +23,17 @@ export function findUnusualShares(record: ElectionRecord, totals: PaperTotals): 
     const hasBlank = !isNumbers(asked) && !isLists(asked) && asked.blank
     const votes = { invalid: details?.invalid[question] ?? 0n, blank: hasBlank ? (row[0] ?? 0n) : 0n }
     // Totals without details do not state their weight.
-    const sum = sumBigInts(row)
-    const whole = details?.weight ?? (record.roll?.isWeighted ? sum : BigInt(ballots))
+    const whole = details?.weight ?? (record.roll?.isWeighted ? sumBigInts(row) : BigInt(ballots))
 
     return (['invalid', 'blank'] as const).flatMap((kind): readonly Problem[] => {
       const share = Number(votes[kind]) / Number(whole)
       if (!(share > MAX_USUAL_SHARES[kind] && Math.round(share * ballots) > MAX_USUAL_BALLOTS)) return []
-      const values = {
-        question: oneLine(asked.question),
+      const message = say.totals.unusual({
+        question: asked.question,
         isBlank: kind === 'blank',
         votes: votesText(votes[kind], scale),
         whole: votesText(whole, scale),
-      }
-      const message: Problem['message'] = say.totals.unusual(values)
+      })
       return [{ code: `many-${kind}`, field: ['counts', question], message, isAdvisory: true }]
     })
   })

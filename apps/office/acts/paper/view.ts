@@ -6,7 +6,6 @@ import { votesText } from '../../../../client/format/votes.ts'
 import type { Member } from '../../../../client/group/member.ts'
 import { sortDescending } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
-import { budgetsOf } from '../../../../core/ledger/paper/budget-totals.ts'
 import { areSameTotals } from '../../../../core/ledger/paper/paper-totals.ts'
 import type { ElectionRecord, PaperTotals } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -30,12 +29,15 @@ import type { JointTotalsPlan, TotalsPlan } from './totals-plan.ts'
 
 export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers = parts.length > 1): View {
   const headed = ({ member }: TotalsPlan, part: Part): Part => [hasPapers && { heading: member.title }, part]
-  const records = parts.map(({ member }) => member.record)
+  const members = parts.map(({ member }) => member)
+  const ranked = members.flatMap((member) =>
+    sheetOf(member).questions.filter((one): boolean => isNumbers(one)),
+  )
   const { ballots } = parts[0]!.content.totals
   return {
     title: say.totals.title,
     action: parts.length > 1 ? say.totals.signAll : say.totals.sign({ ballots }),
-    subject: parts.map(({ member }) => member),
+    subject: members,
     parts: [
       parts.map((plan) =>
         headed(plan, [
@@ -48,10 +50,7 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
               : { folded: say.totals.replaces, parts: [listStated(plan, plan.replaced)] }),
         ]),
       ),
-      records.some(({ draft }) => draft.questions.some(isNumbers)) &&
-        (records.some((record) => budgetsOf(record).some((budget) => budget && isNumbers(budget.question)))
-          ? say.paperBudgets.published
-          : say.totals.published),
+      ranked.length > 0 && (ranked.some(({ budget }) => budget) ? say.paperBudgets : say.totals).published,
     ],
     // Below the button, so that the clerk does not take these totals for the ones to sign.
     details: parts.map((plan) => plan.agreed && headed(plan, listAgreed(plan))),

@@ -1,6 +1,6 @@
 /** Finds the voters of a corrected copy who were struck off in its original. Their keys differ. */
 
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import type { Client } from '../../../../client/connection/client.ts'
 import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { allRecords, readOriginals } from '../../../../client/queries/group.ts'
@@ -84,9 +84,8 @@ async function loadAnyOriginalRegister(
     return loadStrikeKeys(client, record!, files.oldRegister, files.otherRegisters)
   }
 
-  const originals = recordsIn(await readOriginals(client, copy))
-  for (const earlier of originals.slice(1).reverse()) {
-    const register = await load(earlier).catch(ignoring('register-unfit'))
+  for (const earlier of (await readOriginals(client, copy)).slice(1).reverse()) {
+    const register = await load(earlier.record).catch(ignoring('register-unfit'))
     if (register) return register
   }
   return load(copy)
@@ -109,13 +108,12 @@ async function fetchRestoredPeople(
     const later = record.unstrikes?.filter(({ time }) => time >= since) ?? []
     if (later.length === 0 || uuid === ended.draft.uuid) continue
 
-    const folder = join(dirname(dirname(files.oldRegister)), uuid)
+    const folder = join(files.oldRegister, '../..', uuid)
     const path =
       record === copy
         ? files.register
         : ((await files.registerOf?.(record)) ?? (await registersIn(folder))[0])
-    const register =
-      path === undefined ? undefined : await loadStrikeKeys(client, record, path, files.otherRegisters)
+    const register = path ? await loadStrikeKeys(client, record, path, files.otherRegisters) : undefined
     const struck = await struckKeys(client, uuid)
     const takenBack = await takenBackKeys(client, record, later)
     for (const key of [...takenBack.credentials, ...takenBack.tickets]) {
@@ -171,8 +169,8 @@ export async function fetchCarriedStrikes(
 
     const inCopy = present.find(person)
     const credential = inCopy && present.currentCode(inCopy)
-    if (inCopy === undefined || credential === undefined) absent.push(labelOf(person))
-    else voters.push({ name: labelOf(inCopy), credential, person: inCopy })
+    if (credential) voters.push({ name: labelOf(inCopy), credential, person: inCopy })
+    else absent.push(labelOf(person))
   }
 
   const restored = firsts.length - voters.length - absent.length
@@ -182,7 +180,7 @@ export async function fetchCarriedStrikes(
   for (const listed of found ? found.voters : []) {
     const person = present.owners.get(toHex(listed.credential))
     const credential = person && present.currentCode(person)
-    if (person === undefined || credential === undefined) continue
+    if (!person || !credential) continue
 
     const earlier = former.find(person)
     if (earlier && (takenBack.has(earlier) || decided.has(toHex(earlier.credentialOf())))) continue
@@ -193,8 +191,8 @@ export async function fetchCarriedStrikes(
   const isTraced =
     kind === 'credentials' && present.kind === kind && (await readRegisterFile('', files.oldRegister)).hasSeal
   const strangers = present.people.filter((person) => !former.find(person))
-  // A stranger can be an absent voter with another name.
-  const areAbsent = showsAllVoters(present, found ? [] : strangers)
+  // The registers must list every person with a code. A stranger can be an absent voter with another name.
+  const areAbsent = present.isWhole && (found || strangers.length === 0) && !mayHaveRejoined(copy)
   return {
     original: record,
     voters,
@@ -204,11 +202,6 @@ export async function fetchCarriedStrikes(
     nameless: kind === 'tickets' && !found ? await countStruckCodes(client, uuid, struck.credentials) : 0,
     registers: [...former.registers, ...present.registers],
   }
-}
-
-/** Whether a copy's registers list every person with a code for it, or for a later copy. */
-function showsAllVoters({ isWhole, record }: StrikeKeys, strangers: readonly ListedPerson[]): boolean {
-  return isWhole && strangers.length === 0 && !mayHaveRejoined(record)
 }
 
 /** Counts the struck-off credentials that registrars have named. The others came out of opened tickets. */

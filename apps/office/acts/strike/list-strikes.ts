@@ -2,10 +2,11 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { votesText } from '../../../../client/format/votes.ts'
+import { memberOf } from '../../../../client/group/member.ts'
 import type { CertifiedElection } from '../../../../client/types.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy, setOf } from '../../../../core/base/collections.ts'
-import { countWhere, mapAsync, unique } from '../../../../core/base/lists.ts'
+import { collect, countWhere, mapAsync, unique } from '../../../../core/base/lists.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -14,12 +15,7 @@ import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, requirePapers } from '../../network/queries/papers.ts'
 import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
-import {
-  type AddedVoter,
-  hasAdditions,
-  singleRegister,
-  warnOfUnseen,
-} from '../../register/codes/changes/added.ts'
+import { hasAdditions, singleRegister, warnOfUnseen } from '../../register/codes/changes/added.ts'
 import { finderOf, labelOf } from '../../register/codes/compare.ts'
 import {
   createRegisterReader,
@@ -100,20 +96,8 @@ export async function findListedVoters(
     return doubts
   }
 
-  const findInRegisters = (
-    registers: readonly string[],
-    added: readonly AddedVoter[],
-    exchanges: readonly string[] = [],
-    latecomers: readonly RegisterEntry[] = [],
-  ) => {
-    warnOfUnseen(added, reporter)
-    return file.findVoters(registers, {
-      ...options,
-      added: [...added, ...latecomers],
-      exchanges,
-      readRegister,
-    })
-  }
+  const findInRegisters = (registers: readonly string[], known: PaperOptions) =>
+    file.findVoters(registers, { ...options, ...known, readRegister })
 
   const group = await fetchCodeGroup(client, id)
   if (group.sharedId)
@@ -129,10 +113,13 @@ export async function findListedVoters(
         )
 
         const corrected = group.members.flatMap((member) => member.corrected)
-        const papers = corrected.filter(({ record }) => record.paper).map(registered)
+        const papers = corrected.filter(({ hasStrikes }) => hasStrikes).map(registered)
         const originals = (await loadVoterRegister({ ...files, papers })).boxes()
 
-        const matched = await findInRegisters([files.all], register.added, [], register.latecomers)
+        warnOfUnseen(register.added, reporter)
+        const matched = await findInRegisters([files.all], {
+          added: [...register.added, ...register.latecomers],
+        })
         const voters = await markEarlier(session, matched.voters, originals)
         const namesakes = await findDoubtfulNamesakes(register, elections, voters, options)
         return { ...matched, file, elections, voters, namesakes, doubts: unique(doubts.flat()) }
@@ -148,7 +135,8 @@ export async function findListedVoters(
 
   const doubts = await checkSigned(read, registers)
   const exchanges = uuidsOf(recordsRead(await client.exchanges(read)))
-  return { ...(await findInRegisters(registers, added, exchanges)), file, elections: [{ read }], doubts }
+  warnOfUnseen(added, reporter)
+  return { ...(await findInRegisters(registers, { added, exchanges })), file, elections: [{ read }], doubts }
 }
 
 /**
@@ -165,20 +153,17 @@ async function findDoubtfulNamesakes(
   const byName = groupBy(people, ({ name }) => nameKey(name))
   const struck = setOf(voters, ({ credential }) => toHex(credential))
   const isStruck = (person: RegisterEntry): boolean => struck.has(toHex(person.credentialOf()))
-  const sharePaper = (...pair: readonly RegisterEntry[]): boolean =>
-    elections.some((election) => pair.every((person) => credentialIn(election, person.credentialOf())))
 
   const list = options.voters && (await readPeople(options.voters, [registers.all], options.votersMapping))
   const find = finderOf(list ? list.voters : [])
-  const areListed = (late: RegisterEntry, other: RegisterEntry): boolean =>
-    Boolean(find(late) && find(other)) && find(late) !== find(other)
+  const areTwo = (...pair: readonly RegisterEntry[]): boolean =>
+    pair.every(({ id }) => id) ||
+    elections.some((election) => pair.every((person) => credentialIn(election, person.credentialOf()))) ||
+    unique(collect(pair, find)).length === 2
 
   return latecomers.flatMap((late) =>
     (byName.get(nameKey(late.name)) ?? [])
-      .filter(
-        (other) => !(late.id && other.id) && isStruck(late) !== isStruck(other) && !sharePaper(late, other),
-      )
-      .filter((other) => !areListed(late, other))
+      .filter((other) => isStruck(late) !== isStruck(other) && !areTwo(late, other))
       .map((other) => oneLine(`"${labelOf(late)}" may be "${labelOf(other)}" with a new address`)),
   )
 }
@@ -214,7 +199,7 @@ export async function planListStrikes(session: SigningSession, listed: ListedVot
   const plan = await planStrikes(session.client, elections, voters, session.reporter)
   requireSeat(plan.members, session.key.publicKey)
   if (list) await requireNoLostBallots(session, list, plan)
-  const warnings = [...findListWarnings(listed), ...(await fetchCodeWarnings(session.client, plan))]
+  const warnings = await fetchWarnings(session.client, listed, plan)
   return withDoubts({ ...plan, warnings }, listed.doubts)
 }
 
@@ -228,63 +213,58 @@ function toProblem(code: string, text: string): Problem {
   return { code, message: () => oneLine(text) }
 }
 
-/** Describes scanned codes, because a voter could show a code that has fewer votes, or that was replaced. */
-async function fetchCodeWarnings(
+/** Warns of voters without a name, on several lines, or from before a correction, and of doubtful scanned codes. */
+async function fetchWarnings(
   client: Client,
+  { file: { path }, elections, voters }: ListedVoters,
   { members, content }: StrikePlan,
 ): Promise<readonly Problem[]> {
   const warnings: Problem[] = []
-  for (const [i, { record }] of members.entries())
-    for (const { voter, key } of content[i]!.credentials.filter((strike) => strike.voter.isCode)) {
-      const standing = record.roll?.isWeighted ? await client.voter(record.draft.uuid, key) : undefined
-      if (standing?.isOnRoll) {
-        const weight = votesText(standing.weight, statedScale(record))
-        warnings.push(
-          toProblem(
-            'code-weight',
-            `"${voter.name}" has weight ${weight}. Hand out a paper ballot of that weight only.`,
-          ),
-        )
-      }
-      if (record.course?.eligible && (await client.status(record.draft.uuid, key)).whyInvalid)
-        warnings.push(
-          toProblem(
-            'code-invalid',
-            `"${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
-          ),
-        )
-    }
-  return warnings
-}
+  const warn = (code: string, text: string) => warnings.push(toProblem(code, text))
 
-/** Warns of voters without a name or on several lines, and of voters whose paper ballot may be older than a corrected paper. */
-function findListWarnings({ file: { path }, elections, voters }: ListedVoters): readonly Problem[] {
-  const warnings: Problem[] = []
   const nameless = countWhere(voters, ({ isNameless }) => isNameless)
   if (nameless > 0)
-    warnings.push(
-      toProblem(
-        'voters-nameless',
-        `Not checked: whose ballots ${nameless} of them are. No register names their codes.`,
-      ),
+    warn(
+      'voters-nameless',
+      `Not checked: whose ballots ${nameless} of them are. No register names their codes.`,
     )
 
-  for (const { name, registered = name, lines } of voters) {
-    if (lines === undefined) continue
-    const text =
-      `${path}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
-      'Find out whether more than one paper ballot was handed out for this voter.'
-    warnings.push(toProblem('listed-twice', text))
-  }
+  for (const { name, registered = name, lines } of voters)
+    if (lines)
+      warn(
+        'listed-twice',
+        `${path}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
+          'Find out whether more than one paper ballot was handed out for this voter.',
+      )
 
   for (const election of elections)
     for (const { name, credential, copies } of voters) {
       if (!credentialIn(election, credential) || isPaperBallotFor(election, copies)) continue
-      const { draft } = election.read.record
-      const text =
-        `${path} does not say whether "${name}" has voted on the corrected "${oneLine(draft.name)}". ` +
-        `If so, strike this voter off ${draft.uuid} with a list of names.`
-      warnings.push(toProblem('copy-undecided', text))
+      const { title, uuid } = memberOf(election.read)
+      warn(
+        'copy-undecided',
+        `${path} does not say whether "${name}" has voted on the corrected "${oneLine(title)}". ` +
+          `If so, strike this voter off ${uuid} with a list of names.`,
+      )
+    }
+
+  // A voter could show a code that has fewer votes, or that was replaced.
+  for (const [i, { record, uuid, roll }] of members.entries())
+    for (const { voter, key } of content[i]!.credentials) {
+      if (!voter.isCode) continue
+      const standing = roll?.isWeighted ? await client.voter(uuid, key) : undefined
+      if (standing?.isOnRoll) {
+        const weight = votesText(standing.weight, statedScale(record))
+        warn(
+          'code-weight',
+          `"${voter.name}" has weight ${weight}. Hand out a paper ballot of that weight only.`,
+        )
+      }
+      if (record.course?.eligible && (await client.status(uuid, key)).whyInvalid)
+        warn(
+          'code-invalid',
+          `"${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
+        )
     }
   return warnings
 }

@@ -1,5 +1,6 @@
 /** Packs strikes into signed lists of voters, sends them, and waits until they are final. */
 
+import type { Client } from '../../../../client/connection/client.ts'
 import { asResult } from '../../../../client/error.ts'
 import { type Member, memberOf } from '../../../../client/group/member.ts'
 import type { CertifiedElection } from '../../../../client/types.ts'
@@ -18,7 +19,6 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, orFail } from '../../base/error.ts'
 import { PROPAGATION_MS } from '../../base/limits.ts'
 import { uniqueBytes } from '../../base/lists.ts'
-import type { NetworkConnection } from '../../network/connection.ts'
 import { fetchExchanges } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { send, UnconfirmedRejectionError } from '../../network/transactions.ts'
@@ -57,10 +57,9 @@ export async function sendStrikes(
   plan: ApprovedPlan<ActPlan<readonly Strikes[]>>,
   session: SigningSession,
 ): Promise<readonly StrikeOutcome[]> {
-  const outcomes: StrikeOutcome[] = []
-  for (const [i, uuid] of plan.elections.entries())
-    outcomes.push(await strikeOff(session, uuid, plan.content[i]!, plan.act === 'strike-retraction'))
-  return outcomes
+  return Array.fromAsync(plan.elections, (uuid, i) =>
+    strikeOff(session, uuid, plan.content[i]!, plan.act === 'strike-retraction'),
+  )
 }
 
 /** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
@@ -107,8 +106,8 @@ async function strikeOff(
     sent += taken.length
     pending.push(...taken)
 
-    const code = list.kind === 'strike' ? 'unknown-credential' : 'unknown-ticket'
     const missed = setOf(unknown, toHex)
+    const code = list.kind === 'strike' ? 'unknown-credential' : 'unknown-ticket'
     for (const strike of list.kind === 'strike' ? credentials : tickets)
       if (missed.has(toHex(strike.key))) leftOut.push({ ...strike, code })
 
@@ -128,8 +127,6 @@ async function strikeOff(
   return { member: memberOf(election), lists: sent, leftOut }
 }
 
-const UNKNOWN_VOTER_CODES: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
-
 /** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
 async function sendKnownVoters(
   session: SigningSession,
@@ -140,20 +137,19 @@ async function sendKnownVoters(
   try {
     return { taken: await sendList(session, sign(list)), unknown: [] }
   } catch (error) {
-    if (!isFailure(error, ...UNKNOWN_VOTER_CODES)) throw error
+    if (!isFailure(error, 'unknown-credential', 'unknown-ticket', 'strike-invalid')) throw error
   }
 
   const held = heldExchanges(await fetchExchanges(session.client, uuid)).filter(hasResult)
   const known: Uint8Array[] = []
-  const unknown: Uint8Array[] = []
   for (const key of list.voters) {
-    const rolls = list.kind === 'strike' ? [uuid] : exchangesFor(key, held)
     let isOnRoll = false
-    for (const roll of rolls) isOnRoll ||= await hasVoter(session, roll, key)
+    for (const roll of list.kind === 'strike' ? [uuid] : exchangesFor(key, held))
+      isOnRoll ||= await hasVoter(session.client, roll, key)
     if (isOnRoll) known.push(key)
-    else unknown.push(key)
   }
-  return { taken: known.length > 0 ? await sendList(session, sign({ ...list, voters: known })) : [], unknown }
+  const taken = known.length > 0 ? await sendList(session, sign({ ...list, voters: known })) : []
+  return { taken, unknown: without(list.voters, known) }
 }
 
 /** Returns the exchanges for the group that a ticket belongs to. The ledger searches only these for it. */
@@ -176,11 +172,7 @@ async function sendList(session: SigningSession, list: Transaction): Promise<rea
 }
 
 /** Whether a voter has or had this credential. Unused spares and removed voters do not count. */
-async function hasVoter(
-  { client }: Pick<NetworkConnection, 'client'>,
-  uuid: string,
-  key: Uint8Array,
-): Promise<boolean> {
+async function hasVoter(client: Client, uuid: string, key: Uint8Array): Promise<boolean> {
   const { isOnRoll, whyInvalid } = await client.status(uuid, key)
   if (whyInvalid !== 'replace' && whyInvalid !== 'proxy') return isOnRoll
   return currentCredential((await client.election(uuid)).record, key) !== undefined
@@ -204,23 +196,13 @@ async function waitForLists(
     const left = Math.max(0, Math.ceil(until - performance.now()))
     const final = await asResult(client.waitFor(uuid, isDone, Math.min(left, PROPAGATION_MS)))
     if (final.ok || final.error.code !== 'not-final-in-time') return orFail(final)
-    if (await areNeedless({ client }, lists)) return client.election(uuid)
+    // Resending the lists shows whether they are needless.
+    let isNeedless = true
+    for (const list of lists) isNeedless &&= await send({ client }, [list]).then(() => false, isAlreadyStruck)
+    if (isNeedless) return client.election(uuid)
     if (performance.now() >= until)
       throw new Refusal(final.error.code, say.striking.notFinal({ seconds: timeoutS }))
   }
-}
-
-/**
- * Whether all voters in the lists are already struck off. The function finds out by resending the lists. It
- * stops at the first list that the peers do not reject with `already-struck`.
- */
-async function areNeedless(
-  connection: Pick<NetworkConnection, 'client'>,
-  lists: readonly Transaction[],
-): Promise<boolean> {
-  for (const list of lists)
-    if (!(await send(connection, [list]).then(() => false, isAlreadyStruck))) return false
-  return true
 }
 
 function isAlreadyStruck(error: unknown): boolean {

@@ -58,17 +58,13 @@ export interface NamedMembers {
   readonly selected: readonly Member[]
 }
 
-/** Whether an election holds up strikes until it is ready, or takes them. The draft of a copy holds up none. */
-function awaitsStrikes(member: Member): boolean {
-  return isBeforeCount(member) && !(isDraft(member) && member.corrects)
-}
-
 /** Returns the elections in which voters can be struck off now. */
 export function checkStrike({ selected }: NamedMembers, asker?: Pick<Asker, 'registrar'>): Scope {
   requireCurrent(selected)
   if (asker) requireSeat(selected, asker.registrar)
 
-  const members = selected.filter(awaitsStrikes)
+  // An election holds up strikes until it is ready, unless it is a copy.
+  const members = selected.filter((member) => isBeforeCount(member) && !(isDraft(member) && member.corrects))
   for (const member of members.length > 0 ? members : selected) {
     const name = member.title
     if (!member.isVotedOn) throw new Refusal('refused', say.striking.meeting, 'remove-voter')

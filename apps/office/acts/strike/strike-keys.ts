@@ -47,7 +47,7 @@ export async function fetchRollExchanges(
   const exchanges = await fetchExchanges(client, draft.uuid)
   const held = heldExchanges(exchanges).filter(hasResult)
   if (!canBeExchanged(held, rollSize)) return []
-  return exchanges.flatMap(({ read }) => (held.includes(read.record) ? [read] : []))
+  return exchanges.flatMap(({ read }) => (held.includes(read.record) ? read : []))
 }
 
 /**
@@ -72,28 +72,23 @@ export async function loadStrikeKeys(
   const registers: RegisteredPaper[] = []
   let people: readonly RegisterEntry[] = []
   for (const read of exchanges) {
-    const { draft, roll } = read.record
+    const { uuid: exchange } = read.record.draft
+    const count = read.record.roll!.voters
     const lines = new Map<string, RegisterEntry>()
     for (const register of files) {
-      if (lines.size >= roll!.voters) break
-      const own = (await readRegisterFile(draft.uuid, register)).people
-      if (!own[0] || !(await client.voter(draft.uuid, own[0].credentialOf())).isOnRoll) continue
+      if (lines.size >= count) break
+      const own = (await readRegisterFile(exchange, register)).people
+      if (!(await beginsOnRoll(client, exchange, own))) continue
       for (const line of own) lines.set(toHex(line.credentialOf()), line)
       registers.push({ read, register })
     }
     // A missing line would look like a voter who has not enrolled.
-    if (lines.size !== roll!.voters)
+    if (lines.size !== count)
       throw new Refusal(
         'register-unfit',
-        say.striking.ticketsMissing({
-          election: uuid,
-          count: roll!.voters,
-          exchange: draft.uuid,
-          path,
-          found: lines.size,
-        }),
+        say.striking.ticketsMissing({ election: uuid, count, exchange, path, found: lines.size }),
         'give-other-register',
-        { election: draft.uuid },
+        { election: exchange },
       )
     people = [...people, ...lines.values()]
   }
@@ -104,6 +99,15 @@ export async function loadStrikeKeys(
   const owners = indexBy(people, (person) => toHex(person.credentialOf()))
   const currentCode: StrikeKeys['currentCode'] = (person) => find(person)?.credentialOf()
   return { record, kind: 'tickets', people, find, currentCode, owners, isWhole: true, registers }
+}
+
+/** Whether the first person of a register is on an election's roll. */
+async function beginsOnRoll(
+  client: Client,
+  uuid: string,
+  [first]: readonly RegisterEntry[],
+): Promise<boolean> {
+  return first !== undefined && (await client.voter(uuid, first.credentialOf())).isOnRoll
 }
 
 /** Reads the first file, and further ones until the roll is full. Voters who make their own credentials have one each. */
@@ -118,13 +122,7 @@ async function loadCredentials(
   let lines = 0
   for (const file of files) {
     const part = await loadVoterRegister(singleRegister(record, file))
-    const [first] = part.people
-    if (
-      parts.length > 0 &&
-      record.roll &&
-      !(first && (await client.voter(uuid, first.credentialOf())).isOnRoll)
-    )
-      continue
+    if (parts.length > 0 && record.roll && !(await beginsOnRoll(client, uuid, part.people))) continue
     parts.push(part)
     lines += part.people.length - part.added.length + part.spares.length
     if (lines >= rollSize) break

@@ -24,14 +24,13 @@ import { toHex } from '../../../../core/base/bytes.ts'
 import { sumOf } from '../../../../core/base/collections.ts'
 import { compact, mapAsync, unique } from '../../../../core/base/lists.ts'
 import { isNumbers } from '../../../../core/election/question-types.ts'
-import { registrarsOf } from '../../../../core/ledger/record/registrars.ts'
 import { hasResult, isDraft } from '../../../../core/ledger/record/status.ts'
 import { say, textOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { table } from '../../base/format/text.ts'
-import { recordsIn, recordsRead } from '../../network/queries/records.ts'
+import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
 import { requestDeadline } from '../../network/queries/requests.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import { withdrawnOnPaper } from '../../network/queries/totals-status.ts'
@@ -88,10 +87,9 @@ export async function planStrikes(
     }))
     return { record, act: { kind: 'strike', voters: named } }
   })
-  const problems = [...plan.problems]
-  if (voters.some((voter) => voter.isUnconfirmed))
-    problems.push({ code: 'names-unchecked', message: say.uncheckedNames, remedy: 'give-own-list' })
-  return { ...plan, acts, problems }
+  if (!voters.some((voter) => voter.isUnconfirmed)) return { ...plan, acts }
+  const unchecked: Problem = { code: 'names-unchecked', message: say.uncheckedNames, remedy: 'give-own-list' }
+  return { ...plan, acts, problems: [...plan.problems, unchecked] }
 }
 
 /** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
@@ -127,25 +125,28 @@ export async function planKeys(
     (one) => !one.credentials || voters.some(({ credential }) => credentialIn(one, credential)),
   )
   const { members } = check({ selected: concerned.map(memberIn) })
-  const open = concerned.filter((one) => members.some(({ uuid }) => uuid === memberIn(one).uuid))
+  const uuids = uuidsOf(members)
 
+  const open: RegisterElection[] = []
   const problems: Problem[] = []
   for (const election of elections) {
-    const paper = memberIn(election).title
+    const member = memberIn(election)
+    const paper = member.title
     const names = election.unmatched?.join(', ')
     if (names) problems.push({ code: 'people-unmatched', message: say.papers.unmatched({ paper, names }) })
-    if (!concerned.includes(election) || open.includes(election)) continue
-    problems.push(
-      isDraft(memberIn(election))
-        ? { code: 'paper-not-ready', message: say.papers.notReady({ paper }) }
-        : { code: 'paper-closed', message: say.papers.closed({ paper }) },
-    )
+    if (uuids.includes(member.uuid)) open.push(election)
+    else if (concerned.includes(election))
+      problems.push(
+        isDraft(member)
+          ? { code: 'paper-not-ready', message: say.papers.notReady({ paper }) }
+          : { code: 'paper-closed', message: say.papers.closed({ paper }) },
+      )
   }
 
   return {
     act: 'strike',
     office: 'registrar',
-    elections: members.map(({ uuid }) => uuid),
+    elections: uuids,
     content: await mapAsync(open, (election) => lookUpKeys(client, election, voters, reporter)),
     problems,
     members,
@@ -171,8 +172,8 @@ async function lookUpKeys(
 ): Promise<Strikes> {
   const { draft, roll } = election.read.record
   const exchanges = await client.exchanges(election.read)
-  const held = heldExchanges(exchanges).filter(hasResult)
-  const isExchanged = canBeExchanged(heldExchanges(exchanges), roll?.voters ?? 0)
+  const held = heldExchanges(exchanges)
+  const isExchanged = canBeExchanged(held, roll?.voters ?? 0)
 
   const reportProgress = reporter && throttleProgress(reporter)
   const credentials: StruckVoter[] = []
@@ -200,7 +201,7 @@ async function lookUpKeys(
     // that case, strike it off both as a ticket and as a credential.
     let ticket: Uint8Array | undefined
     if (credential || others.length > 0)
-      for (const exchange of held) ticket ??= await findOnRoll(exchange.draft.uuid)
+      for (const exchange of held.filter(hasResult)) ticket ??= await findOnRoll(exchange.draft.uuid)
 
     if (credential || exchanges.length === 0) credentials.push({ voter, key: credential ?? first })
     if (ticket || (!credential && exchanges.length > 0)) tickets.push({ voter, key: ticket ?? first })
@@ -232,13 +233,10 @@ export function countTickets({ content }: StrikePlan): number {
 
 function viewStrikes(plan: StrikePlan, viewer: Viewer): View {
   const { members, content, voters, isFirst } = plan
-  const records = recordsIn(members)
-  const first = records[0]!
+  const { record: first, registrars, registrarThreshold: count } = members[0]!
   const tickets = countTickets(plan)
-  const deadline = requestDeadline('strikes', records)
-  const counts = records.map(({ draft }, i) =>
-    joinTexts([draft.name, `${content[i]!.credentials.length}`], ': '),
-  )
+  const deadline = requestDeadline('strikes', members)
+  const counts = members.map(({ title }, i) => joinTexts([title, `${content[i]!.credentials.length}`], ': '))
 
   return {
     title: say.strike.title,
@@ -253,10 +251,7 @@ function viewStrikes(plan: StrikePlan, viewer: Viewer): View {
       first.draft.questions.some(isNumbers) && say.totals.published,
       !isFirst && {
         facts: [
-          [
-            say.strike.signers({ count: first.draft.registrarThreshold }),
-            sayRegistrars(viewer, registrarsOf(first)),
-          ],
+          [say.strike.signers({ count }), sayRegistrars(viewer, registrars)],
           deadline !== undefined && [
             say.signing.deadline,
             (_, { format }) => format.timeWithZone(deadline, zoneOfElection(first)),

@@ -2,6 +2,7 @@
 
 import type { Member } from '../../../../client/group/member.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
+import { indexBy } from '../../../../core/base/collections.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { firstCredential } from '../../../../core/ledger/record/course.ts'
 import { resolveUnstrikeAct } from '../../../../core/ledger/requests/unstrike.ts'
@@ -33,21 +34,21 @@ export function takesUnstrikes(member: Member): boolean {
  * in none. Without `reason`, it joins the waiting requests for exactly the same voters.
  */
 export async function planUnstrike(
-  connection: Pick<NetworkConnection, 'client'>,
+  { client }: Pick<NetworkConnection, 'client'>,
   elections: readonly RegisterElection[],
   voters: readonly PaperVoter[],
   signer: RequestSigner,
   { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): Promise<UnstrikePlan> {
   const listed = voters.map(({ name }) => name)
-  const { members, content, problems } = await planKeys(connection.client, elections, voters, (group) =>
+  const { members, content, problems } = await planKeys(client, elections, voters, (group) =>
     checkUnstrike(group, { registrar: signer.publicKey }, listed),
   )
 
   const struckVoters = new Set<PaperVoter>()
   const wishes = []
-  for (const [i, { record }] of members.entries()) {
-    const struck = await struckKeys(connection.client, record.draft.uuid)
+  for (const [i, { record, uuid }] of members.entries()) {
+    const struck = await struckKeys(client, uuid)
     const listStruckKeys = (kind: 'credentials' | 'tickets'): readonly Uint8Array[] => {
       const strikes = content[i]![kind].map(({ voter, key }) => ({
         voter,
@@ -92,18 +93,16 @@ export function findRequestVoters<
 ): readonly V[] | undefined {
   const { voters, tickets } = request.change as Unstrike
   const election = elections.find(({ read }) => read.record.draft.uuid === record.draft.uuid)
+  // One public key can be a voter's credential and another voter's ticket.
+  const idOf = (key: Uint8Array, isTicket?: boolean): string =>
+    isTicket ? `ticket ${toHex(key)}` : toHex(firstCredential(record, key))
 
-  const byTicket = new Map<string, V>()
-  const byCredential = new Map<string, V>()
-  for (const voter of known) {
-    const key = election && credentialIn(election, fromHex(voter.credential)!)
-    if (key && voter.isTicket) byTicket.set(toHex(key), voter)
-    else if (key) byCredential.set(toHex(firstCredential(record, key)), voter)
-  }
-
-  const matched = [
-    ...voters.map((key) => byCredential.get(toHex(firstCredential(record, key)))),
-    ...tickets.map((key) => byTicket.get(toHex(key))),
-  ]
+  const byId = indexBy(known, ({ credential, isTicket }) => {
+    const key = election && credentialIn(election, fromHex(credential)!)
+    return key && idOf(key, isTicket)
+  })
+  const matched = [...voters.map((key) => idOf(key)), ...tickets.map((key) => idOf(key, true))].map((id) =>
+    byId.get(id),
+  )
   return matched.every((voter) => voter !== undefined) ? matched : undefined
 }

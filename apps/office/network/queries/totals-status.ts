@@ -1,7 +1,7 @@
 /** Tracks the registrars' agreement on the totals of the paper ballots, and checks totals for mistakes. */
 
 import { sumBigInts } from '../../../../core/base/collections.ts'
-import { countWhere } from '../../../../core/base/lists.ts'
+import { countWhere, sortNumbers } from '../../../../core/base/lists.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/question-types.ts'
 import { choiceCount } from '../../../../core/election/setup/questions.ts'
 import type { Question } from '../../../../core/election/types.ts'
@@ -40,15 +40,14 @@ export function statedTotals(record: ElectionRecord, time: number): readonly Sta
   if (!applies('requests', record)) return record.paper?.totals ?? []
 
   const bySeat = new Map((record.ending?.totals?.signers ?? []).map((seat) => [seat, agreedTotals(record)]))
-  for (const {
-    request: { change },
-    signers,
-  } of waitingActs([record], time))
-    if (change.kind === 'totals') for (const seat of signers) bySeat.set(seat, change.totals)
+  for (const { request, signers } of waitingActs([record], time))
+    if (request.change.kind === 'totals') for (const seat of signers) bySeat.set(seat, request.change.totals)
 
-  return [...bySeat]
-    .map(([registrar, totals]) => ({ registrar, number: record.changes?.acts[registrar] ?? 0, totals }))
-    .sort((a, b) => a.registrar - b.registrar)
+  return sortNumbers(bySeat.keys()).map((registrar) => ({
+    registrar,
+    number: record.changes?.acts[registrar] ?? 0,
+    totals: bySeat.get(registrar),
+  }))
 }
 
 /** Returns the totals that the registrar with this public key stands for at `time`. */

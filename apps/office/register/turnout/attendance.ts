@@ -57,8 +57,7 @@ export async function writeAttendance(
   await requireFree(out)
 
   const voters = await readParticipation(client, uuid, register, reporter, otherRegisters)
-  const { heading, rows } = attendanceTable(voters, ENGLISH)
-  await writeTable(out, heading, rows, 0o600)
+  await writeTable(out, ...attendanceTable(voters, ENGLISH), 0o600)
 
   const count = (wanted: Participant['way']): number => countWhere(voters, ({ way }) => way === wanted)
   return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
@@ -69,8 +68,7 @@ export function attendanceWorkbook(
   voters: readonly Participant[],
   texts: AttendanceTexts,
 ): Promise<Uint8Array> {
-  const { heading, rows } = attendanceTable(voters, texts)
-  return encodeWorkbook(heading, rows)
+  return encodeWorkbook(...attendanceTable(voters, texts))
 }
 
 /**
@@ -80,11 +78,11 @@ export function attendanceWorkbook(
 function attendanceTable(
   voters: readonly Participant[],
   { name, number, email, way, ways }: AttendanceTexts,
-): { readonly heading: readonly string[]; readonly rows: readonly (readonly string[])[] } {
+): [heading: readonly string[], rows: readonly (readonly string[])[]] {
   const mark = (['id', 'email'] as const).find((kind) => voters.some((voter) => voter[kind]))
   const heading = compact([name, mark && (mark === 'id' ? number : email), way])
   const rows = voters.flatMap((voter) =>
     voter.way === 'none' ? [] : [compact([voter.name, mark && (voter[mark] ?? ''), ways[voter.way]])],
   )
-  return { heading, rows }
+  return [heading, rows]
 }

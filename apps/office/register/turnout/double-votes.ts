@@ -27,11 +27,10 @@ export interface StruckKeys {
 
 /** Returns the credentials and tickets that enough registrars have asked to strike off, in hexadecimal. */
 export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
-  const struck = { credentials: new Set(await client.struckOff(uuid)), tickets: new Set<string>() }
+  const keys = await client.struckOff(uuid)
   const { record } = await client.election(uuid)
-  // A register has the first credential of a voter whose code was replaced.
-  for (const key of [...struck.credentials]) struck.credentials.add(firstKey({ record }, key))
-  if (record.tickets === undefined) return struck
+  const credentials = withFirstKeys(record, keys)
+  if (record.tickets === undefined) return { credentials, tickets: new Set() }
 
   const history = await client.records(uuid)
   const named = new Map<RecordedAct, readonly string[] | undefined>()
@@ -44,7 +43,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
     const strike = list.kind === 'request' ? { ...list, isRetraction: false } : list
     named.set(act, listStruckTickets(strike, uuid)?.map(toHex))
   }
-  return { ...struck, tickets: madeStrikes(history.read.record, history, (act) => named.get(act)) }
+  return { credentials, tickets: madeStrikes(history.read.record, history, (act) => named.get(act)) }
 }
 
 /** Returns the credentials and tickets whose strikes these acts of an election have taken back. */
@@ -60,8 +59,12 @@ export async function takenBackKeys(
     acts.flatMap(({ request }) =>
       request && ids.has(request.id) ? ((request[field] ?? []) as string[]) : [],
     )
-  const credentials = keysIn('voters').flatMap((key) => [key, firstKey({ record }, key)])
-  return { credentials: new Set(credentials), tickets: new Set(keysIn('tickets')) }
+  return { credentials: withFirstKeys(record, keysIn('voters')), tickets: new Set(keysIn('tickets')) }
+}
+
+/** Adds the first credentials of voters whose codes were replaced, because a register has these. */
+function withFirstKeys(record: ElectionRecord, keys: Iterable<string>): ReadonlySet<string> {
+  return new Set([...keys, ...Array.from(keys, (key) => firstKey({ record }, key))])
 }
 
 /**
@@ -111,7 +114,7 @@ export function firstKey({ record }: Pick<Member, 'record'>, key: string): strin
 export function fetchUnseenUnstrikes(
   client: Client,
   { record }: Member,
-  seen: readonly string[],
+  seen: readonly string[] = [],
 ): Promise<StruckKeys> {
   return takenBackKeys(
     client,

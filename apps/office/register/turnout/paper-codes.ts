@@ -64,18 +64,15 @@ export function readPaperCode(text: string, { uuid, station = '' }: PaperCodeSco
       }
 }
 
-/** What a polling station must know about the credential in a scanned code. */
-export interface ScannedVoter {
-  /** False if the credential is on no roll, is revoked, or is an unused spare. Anybody can make a code for such a one. */
-  readonly isValid: boolean
-  /** The weight that the paper ballot must get; undefined if voters have no weights. */
-  readonly weight: string | undefined
-}
-
-export function describeScan(member: Member, credential: Uint8Array, voter: CertifiedVoter): ScannedVoter {
-  if (!voter.isOnRoll) return { isValid: false, weight: undefined }
-  return {
-    isValid: isValidCode(member.record, credential, voter.place),
-    weight: member.roll?.isWeighted ? votesText(voter.weight, statedScale(member.record)) : undefined,
-  }
+/**
+ * Returns the weight that the paper ballot for a scanned credential must get, if voters have weights. Returns undefined
+ * if the credential is on no roll, is revoked, or is an unused spare. Anybody can make a code for such a one.
+ */
+export function describeScan(
+  { record, roll }: Member,
+  credential: Uint8Array,
+  voter: CertifiedVoter,
+): { readonly weight?: string } | undefined {
+  if (!voter.isOnRoll || !isValidCode(record, credential, voter.place)) return undefined
+  return roll?.isWeighted ? { weight: votesText(voter.weight, statedScale(record)) } : {}
 }

@@ -68,11 +68,10 @@ export function electorateWithMissing<T extends ListedPerson>(
   // so they do match. A looser test is unsafe: two people with the same name can share an address, or differ
   // only in their voter number.
   const marksOf = ({ id, email }: ListedPerson): string => keysOf([id, email]).join('\n')
-  const matchedVoters = new Set<ListedVoter>()
-  for (const person of registered) {
+  const matchedVoters = setOf(registered, (person) => {
     const voter = find(person)
-    if (voter && marksOf(person) === marksOf(voter)) matchedVoters.add(voter)
-  }
+    return voter && marksOf(person) === marksOf(voter) ? voter : undefined
+  })
   return { people: registered, absent: without(missing, matchedVoters) }
 }
 
@@ -159,7 +158,7 @@ export function matchPaperList<T extends RegisteredPerson>(
     return row
   })
 
-  const matchedVoters = new Set(rows.flatMap((row) => ('voter' in row ? [row.voter] : [])))
+  const matchedVoters = setOf(rows, (row) => 'voter' in row && row.voter)
   const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !matchedVoters.has(voter)
   const { sheet, heading } = list.layout
   const leftOut = new Set([heading?.number, ...list.leftOut.map(({ line }) => line)])

@@ -114,13 +114,8 @@ export async function scannedVoters(
   registers: readonly string[],
   options: PaperOptions,
 ): Promise<readonly PaperVoter[]> {
-  const holderOf = holdersAmong(await loadRegisters(uuid, registers, options))
-  return mergeRepeats(
-    scans.map(({ line, credential }) => [
-      line,
-      { ...byCredential(credential, holderOf(credential)), isCode: true },
-    ]),
-  )
+  const voterOf = createCredentialLookup(await loadRegisters(uuid, registers, options))
+  return mergeRepeats(scans.map(({ line, credential }) => [line, { ...voterOf(credential), isCode: true }]))
 }
 
 /** The people in the registers and in the list of voters, as a station's list is compared with them. */
@@ -164,7 +159,7 @@ export function findPaperVoters(
   options: PaperOptions,
 ): readonly PaperVoter[] {
   const { path: file } = list
-  const holderOf = holdersAmong(known.people)
+  const voterOf = createCredentialLookup(known.people)
   const rows = matchPaperList(list, known, known)
 
   const notes = rows.flatMap((row) =>
@@ -178,8 +173,7 @@ export function findPaperVoters(
   const codeFaults: string[] = []
   const isOfDesk = includesAll(list.otherColumns, ['about', 'credential'])
   const copiesAt = list.otherColumns.indexOf('copies')
-  const cells = new Map(list.voters.map(({ others }, i) => [list.lines[i], others?.[copiesAt]]))
-  const citing = new Set(list.lines.filter((_, i) => citesCode(list.voters[i]!)))
+  const byLine = new Map(list.voters.map((voter, i) => [list.lines[i], voter]))
   for (const row of rows) {
     const { line, written: voter } = row
     if (isOfDesk && copiesAt >= 0 && voter.name === COPIES_MARK) continue
@@ -191,11 +185,13 @@ export function findPaperVoters(
     }
 
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
-    const match = bare ? byCredential(bare, holderOf(bare)) : toPaperVoter(row, options)
+    const match = bare ? voterOf(bare) : toPaperVoter(row, options)
     if (typeof match === 'string') faults.push(`line ${line}: "${voter.name}"${match}`)
     else {
-      const copies = isOfDesk && { copies: copiesIn(cells.get(line)) }
-      voters.push([line, { ...match, ...copies, ...(citing.has(line) && { citesCode: true }) }])
+      const { id = '', others = [] } = byLine.get(line)!
+      const copies = isOfDesk && { copies: copiesIn(others[copiesAt]) }
+      const code = [id, ...others].some(isPaperCode) && { citesCode: true }
+      voters.push([line, { ...match, ...copies, ...code }])
     }
   }
 
@@ -238,10 +234,6 @@ function findColumnRemedy(rows: readonly PaperRow<unknown>[], { layout }: Voters
   const role = id === undefined ? 'email' : 'id'
   const canConfirm = !doubts.includes('differs')
   return ['confirm-column', { column: optionValue(column, layout.headings), role, canConfirm }]
-}
-
-function citesCode({ id = '', others = [] }: ListedVoter): boolean {
-  return [id, ...others].some(isPaperCode)
 }
 
 /** Returns each voter once, with the line numbers if the voter is in the file more than once. */
@@ -319,25 +311,17 @@ function isInRow(listed: ListedVoter, name: string, marks: readonly string[]): b
   return cells.includes(nameKey(name)) || unorderedKey(name) === unorderedKey(listed.name)
 }
 
-function byCredential(credential: Uint8Array, holder: ListedPerson | undefined): PaperVoter {
-  const name = toHex(credential)
-  return holder ? { name, credential, registered: labelOf(holder) } : { name, credential, isNameless: true }
-}
-
-/**
- * Returns a function that finds a credential's holder. Building the lookup table can be slow, so it is built
- * on the first call.
- */
-function holdersAmong(
-  people: readonly RegisteredVoter[],
-): (credential: Uint8Array) => ListedPerson | undefined {
+/** Returns a function that gives the voter with a credential. Its table is slow to build, so the first call does that. */
+function createCredentialLookup(people: readonly RegisteredVoter[]): (credential: Uint8Array) => PaperVoter {
   let holders: ReadonlyMap<string, ListedPerson> | undefined
   return (credential) => {
     holders ??= indexBy(
       people.flatMap((person) => [person, ...(person.others ?? [])]),
       (line) => toHex(line.credentialOf()),
     )
-    return holders.get(toHex(credential))
+    const name = toHex(credential)
+    const holder = holders.get(name)
+    return holder ? { name, credential, registered: labelOf(holder) } : { name, credential, isNameless: true }
   }
 }
 

@@ -86,9 +86,10 @@ export async function participationOnPapers(
   listed?: readonly RegisterEntry[],
 ): Promise<readonly Participant[]> {
   const voters = await loadVoterRegister(registers)
-  const boxes: FilledBox[] = []
-  for (const box of voters.boxes())
-    boxes.push({ ...box, ...(await fetchVotes(client, box.read.record.draft.uuid, reporter)) })
+  const boxes = await Array.fromAsync(voters.boxes(), async (box) => ({
+    ...box,
+    ...(await fetchVotes(client, box.read.record.draft.uuid, reporter)),
+  }))
   const people = listed ? [...listed, ...voters.added, ...voters.latecomers] : voters.people
   return listParticipants(people, boxes, registers.origin ?? registers.all)
 }

@@ -1,6 +1,7 @@
 /** Reads a list whose people are to be found in registers that exist already. */
 import { dirname, join } from 'node:path'
-import { compact, countWhere, mapAsync } from '../../../../core/base/lists.ts'
+import { setOf } from '../../../../core/base/collections.ts'
+import { countWhere, flatMapAsync } from '../../../../core/base/lists.ts'
 import type { Result } from '../../../../core/base/result.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { ignoring, ofFile } from '../../base/error.ts'
@@ -40,12 +41,11 @@ export async function readForRegisters(
   if (!byWords.ok || byWords.value.lines.join() !== read.value.lines.join()) return read
 
   // The caller reads the registers too, and reports their faults.
-  const people = await mapAsync(registers, (file) => readRegister('', file).catch(ignoring()))
-  const names = new Set(
-    compact(people)
-      .flat()
-      .map(({ name }) => nameKey(name)),
+  const people = await flatMapAsync(
+    registers,
+    async (file) => (await readRegister('', file).catch(ignoring())) ?? [],
   )
+  const names = setOf(people, ({ name }) => nameKey(name))
   const countKnown = ({ voters }: VoterList): number =>
     countWhere(voters, ({ name }) => names.has(nameKey(name)))
   return countKnown(byWords.value) > countKnown(read.value) ? byWords : read

@@ -31,7 +31,9 @@ export async function readScans(file: string, scope: PaperCodeScope): Promise<re
   const credentials: ScannedCode[] = []
   const faults = new Map<string, number[]>()
   for (const { line, text } of await loadScanLines(file)) {
-    if (text.trim() === '' || (line === 1 && isHeadingOfScans(text))) continue
+    // A heading such as "name" or "code" cannot contain a voter's code.
+    const isHeading = line === 1 && /^[a-z ]+$/i.test(text) && kindOf(text) !== undefined
+    if (isHeading || text.trim() === '') continue
     const code = checkScan(text, scope)
     if ('credential' in code) credentials.push({ line, credential: code.credential })
     else appendTo(faults, code.fault, line)
@@ -65,11 +67,6 @@ async function loadScanLines(
   return sheets.flatMap(({ rows }) =>
     rows.flatMap(({ number, cells }) => cells.map((text) => ({ line: number, text }))),
   )
-}
-
-/** Whether a text is just a heading such as "name" or "code". Such a text cannot contain a voter's code. */
-function isHeadingOfScans(text: string): boolean {
-  return /^[a-z ]+$/i.test(text) && kindOf(text) !== undefined
 }
 
 function checkScan(scan: string, scope: PaperCodeScope): ReadCode {

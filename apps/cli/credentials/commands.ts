@@ -242,6 +242,7 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
       '--undelivered',
       'also delete the codes that no e-mail has delivered, because you have sent letters',
     )
+    .addOption(new Option('--keep-register').hideHelp())
     .yes()
     .explain(`
 The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did

@@ -310,6 +310,8 @@ export async function runForget(
     readonly election?: string
     readonly withoutCorrection?: boolean
     readonly undelivered?: boolean
+    /** Scripts of earlier releases give this option. */
+    readonly keepRegister?: boolean
   },
   context: CommandContext,
 ): Promise<void> {
@@ -322,7 +324,7 @@ export async function runForget(
     await withNetwork(options, context, ({ client }) => requireKeysSent(client, directory))
   }
 
-  const ended = options.election
+  const ended = options.keepRegister ? undefined : options.election
   if (ended === undefined) await requireMotionsFile(directory)
   else
     await withNetwork(options, context, ({ client }) =>

@@ -2,7 +2,7 @@
 
 import type { Member } from '../../../client/group/member.ts'
 import { writeLink } from '../../../client/links.ts'
-import { compact } from '../../../core/base/lists.ts'
+import { compact, sortBy } from '../../../core/base/lists.ts'
 import { applies } from '../../../core/ledger/protocol-version.ts'
 import { isDistrict } from '../../../core/ledger/record/secrecy.ts'
 import { parsePageAddress } from '../../../network/page-addresses.ts'
@@ -12,7 +12,7 @@ import { shortenDescription } from '../documents/letters/description.ts'
 import { createTimeWriter } from '../documents/letters/language.ts'
 import { findRollFiles, needsAcceptance } from '../documents/letters/secrecy.ts'
 import { phrasesIn, textsIn } from '../documents/letters/texts.ts'
-import { type NamedPaper, readVotersPapers } from '../documents/letters/voters-papers.ts'
+import { listNamedPapers, type NamedPaper, readVotersPapers } from '../documents/letters/voters-papers.ts'
 import { isWholeResult } from '../register/codes/weight-report.ts'
 import { COMPLAINT_DAYS } from './limits.ts'
 import type { MailRecipient, RecipientCodes } from './recipients.ts'
@@ -34,7 +34,7 @@ export interface MailContent {
   /** The id of the election, or of all its ballot papers. */
   readonly id: string
   readonly name: string
-  /** The election, or the ballot paper that is furthest behind. */
+  /** The election, or the ballot paper whose times the e-mails announce. */
   readonly member: Member | undefined
   /** Undefined for a plain election. */
   readonly papers: readonly NamedPaper[] | undefined
@@ -50,6 +50,22 @@ export interface MailContent {
   readonly isPractice: boolean
   /** Replaces the default subject or text. */
   readonly own: Partial<MailText> | undefined
+}
+
+/**
+ * Returns what the e-mails say of an election, or of its ballot papers. Of the papers that are furthest behind,
+ * they announce the one that closes first, so that a voter who keeps that deadline misses none of them.
+ */
+export function describeMembers(
+  { members, slowest }: { readonly members: readonly Member[]; readonly slowest: Member | undefined },
+  hasPapers: boolean,
+): Pick<MailContent, 'member' | 'papers' | 'hasPublicBallots'> {
+  const behind = members.filter(({ status }) => status === slowest?.status)
+  return {
+    member: hasPapers ? sortBy(behind, ({ closesAt }) => closesAt)[0] : slowest,
+    papers: hasPapers ? listNamedPapers(members) : undefined,
+    hasPublicBallots: members.some((member) => member.hasPublicBallots),
+  }
 }
 
 /** Composes the e-mail for one voter. */

@@ -23,7 +23,6 @@ import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts
 import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
 import { readLanguage } from '../documents/letters/language.ts'
-import { listNamedPapers } from '../documents/letters/voters-papers.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { labelOf } from '../register/codes/compare.ts'
 import { registerIn } from '../register/codes/credentials-file.ts'
@@ -32,7 +31,7 @@ import { hasOtherRoll } from '../register/codes/roll.ts'
 import { readPages } from '../register/codes/voters-page.ts'
 import { type Audience, type AudienceOptions, fetchAudience, type MissedVoter, toMissed } from './audience.ts'
 import { isMailingInTime } from './cast.ts'
-import { createMailWriter, type MailContent } from './compose.ts'
+import { createMailWriter, describeMembers, type MailContent } from './compose.ts'
 import { RECIPIENTS_VALID_MS, STOP_TIMEOUT_MS } from './limits.ts'
 import { locateMailLog, MailLog, type NewMailEntry } from './mail-log.ts'
 import { viewMailing } from './preview.ts'
@@ -306,7 +305,7 @@ function readContent({ group }: Audience, input: MailingInput): Omit<MailContent
   if (readLanguage(language).templates === undefined && (text === undefined || subject === undefined))
     throw usageError(`psephos has no e-mails in "${language}"; give your own subject and text`)
 
-  const { id, name, members, slowest } = group
+  const { id, name, slowest } = group
   const faults = listMailFaults(
     mailing,
     { subject: subject ?? '-', text: text ?? (mailing === 'codes' ? '{code}' : '-') },
@@ -318,9 +317,7 @@ function readContent({ group }: Audience, input: MailingInput): Omit<MailContent
     mailing,
     id,
     name,
-    member: slowest,
-    papers: group.only ? undefined : listNamedPapers(members),
-    hasPublicBallots: members.some((member) => member.hasPublicBallots),
+    ...describeMembers(group, !group.only),
     directory,
     timeZone: slowest.timeZone ?? machineTimeZone(),
     language,

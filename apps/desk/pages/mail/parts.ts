@@ -3,8 +3,7 @@
 import { isUpcoming } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/format/html.ts'
-import { listNamedPapers } from '../../../office/documents/letters/voters-papers.ts'
-import type { MailContent } from '../../../office/mail/compose.ts'
+import { describeMembers, type MailContent } from '../../../office/mail/compose.ts'
 import type { Mailing } from '../../../office/mail/text.ts'
 import { votersLanguage } from '../../languages.ts'
 import { type ElectionMail, isInTime } from '../../model/mail.ts'
@@ -55,9 +54,7 @@ export function contentOf(request: DeskPageRequest, mails: ElectionMail, mailing
     mailing,
     id: election.uuid,
     name: election.name,
-    member: election.slowest,
-    papers: election.papers && listNamedPapers(election.members),
-    hasPublicBallots: election.members.some((member) => member.hasPublicBallots),
+    ...describeMembers(election, election.papers !== undefined),
     directory: election.folder.credentials,
     timeZone: election.timeZone,
     language: votersLanguage(request, election.progress.letters),

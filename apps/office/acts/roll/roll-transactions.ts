@@ -115,12 +115,13 @@ export async function signRoll(
   acceptsDisclosure = false,
 ): Promise<ElectionRecord> {
   const { publicKey } = sender.key
+  const { hash: rollHash, spares, fingerprint } = roll
   const body = {
     kind: 'rollSignature',
     uuid,
     registrar: publicKey,
-    rollHash: roll.hash,
-    ...present({ spares: roll.spares, fingerprint: roll.fingerprint }),
+    rollHash,
+    ...present({ spares, fingerprint }),
     ...(acceptsDisclosure && { acceptsDisclosure }),
   } as const
   const hasSigned = (record: ElectionRecord): boolean => {

@@ -3,6 +3,7 @@
  * for registrars, and `enrol`, `exchange` and `check` for voters.
  */
 
+import { Option } from 'commander'
 import { TABLE_FORMATS } from '../../office/base/files/table-format.ts'
 import { pairs } from '../../office/base/format/text.ts'
 import { FIELDS } from '../../office/documents/letters/fields.ts'

@@ -5,6 +5,7 @@ import type { Problem } from '../../office/base/diagnostics/problem.ts'
 import { oneLine } from '../../office/base/format/text.ts'
 import { isMailingInTime } from '../../office/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../office/mail/limits.ts'
+import type { MailLog } from '../../office/mail/mail-log.ts'
 import {
   indexChanged,
   loadRecipients,
@@ -12,9 +13,8 @@ import {
   readRecipients,
 } from '../../office/mail/recipients.ts'
 import type { MailRecord } from '../../office/mail/record.ts'
-import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/mail/text.ts'
+import { MAILINGS, type Mailing } from '../../office/mail/text.ts'
 import { findContact } from '../store/letters.ts'
-import { oneOf } from '../store/lists.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
 import { unlessFailed } from './failures.ts'
@@ -36,6 +36,8 @@ export interface ElectionMail {
   readonly obstacle?: TaskObstacle | 'others' | undefined
   /** The voters, in the order of the register. Their e-mail addresses include the clerk's corrections. */
   readonly recipients: readonly MailRecipient[]
+  /** The file of the log, and what it had when it was read. */
+  readonly book: MailLog
   readonly log: MailRecord
   readonly settings: DeskMailSettings
   readonly server: ServerSettings
@@ -50,9 +52,10 @@ export interface ElectionMail {
 
 export async function loadMail(desk: Desk, election: DeskElection): Promise<ElectionMail> {
   const { folder, progress, snapshot } = election
-  const log = await mailLogOf(folder).read()
+  const book = mailLogOf(folder)
+  const log = await book.read()
   const server = await serverFile(desk.folder).read()
-  const common = { election, log, server, settings: await mailFile(folder).read() }
+  const common = { election, book, log, server, settings: await mailFile(folder).read() }
 
   if (checksMaker(election)) {
     // The kept register has the names and addresses of this desk's own list.
@@ -111,9 +114,9 @@ export function mailingsOf(election: DeskElection): readonly Mailing[] {
   return MAILINGS.filter((mailing) => mailing !== 'cast' && (mailing !== 'codes' || !hasDigits(election)))
 }
 
-/** Returns the election's mailing with this name, or undefined if there is none. */
-export function mailingOf(election: DeskElection, name: string): Mailing | undefined {
-  return oneOf(mailingsOf(election), name)
+/** One mailing of an election. */
+export interface ElectionMailing extends ElectionMail {
+  readonly mailing: Mailing
 }
 
 /** Whether a mailing may be sent now. */
@@ -126,14 +129,14 @@ export function isForSome(mailing: Mailing): mailing is 'absent' | 'cast' {
   return mailing === 'absent' || mailing === 'cast'
 }
 
-/** Whether the clerk must accept a warning before sending this mailing. */
-export function needsWarning({ settings }: ElectionMail, mailing: Mailing): mailing is RiskyMailing {
+/** Whether the clerk must accept a warning before sending a mailing. */
+export function needsWarning({ settings, mailing }: ElectionMailing): boolean {
   return (mailing === 'codes' || isForSome(mailing)) && !settings.agreed.includes(mailing)
 }
 
 /** Whether a mailing is ready to be sent. */
-export function isReady(mails: ElectionMail, mailing: Mailing): boolean {
-  const { obstacle, server, settings } = mails
-  const isPossible = obstacle === undefined && isInTime(mails, mailing) && !needsWarning(mails, mailing)
+export function isReady(mails: ElectionMailing): boolean {
+  const { obstacle, server, settings, mailing } = mails
+  const isPossible = obstacle === undefined && isInTime(mails, mailing) && !needsWarning(mails)
   return isPossible && server.isTested && settings.texts[mailing] !== undefined
 }

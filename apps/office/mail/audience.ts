@@ -149,10 +149,7 @@ function checkOptions(options: AudienceOptions): AudienceOptions {
 }
 
 /** Replaces the register's names and addresses with those of a registrar's own list. */
-export function readdress(
-  recipients: readonly MailRecipient[],
-  { voters }: VoterList,
-): readonly MailRecipient[] {
+function readdress(recipients: readonly MailRecipient[], { voters }: VoterList): readonly MailRecipient[] {
   const find = finderOf(voters)
   return recipients.map((recipient) => {
     const { name, id = '', email = '' } = find(recipient) ?? { ...recipient, email: '' }

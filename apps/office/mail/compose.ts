@@ -129,18 +129,22 @@ function writeDefaultText({
   const about = shortenDescription(member?.description ?? '')
     .replaceAll('{', '(')
     .replaceAll('}', ')')
-  const parts = [text(facts), ...(isInvitation(mailing) ? [content.papers && mail.papers, about] : [])]
+  const parts = isInvitation(mailing) ? [text(facts), content.papers && mail.papers, about] : [text(facts)]
   return { subject: subject(facts), text: mail.frame({ ...facts, body: parts.filter(Boolean).join('\n\n') }) }
 }
 
 /** Returns the writer of a mailing. It writes examples with an invented code, unless it gets the `codes`. */
 export async function createMailWriter(content: MailContent, codes?: RecipientCodes): Promise<MailWriter> {
   const { mailing, id, name, directory, page } = content
-  let { subject, text } = await loadMailText(content)
-  if (content.isPractice) {
-    const { mail, phrases } = textsIn(content.language)
-    ;[subject, text] = [`[${mail.practice}] ${subject}`, `${phrases.practice}\n\n${text}`]
-  }
+  const mail = await loadMailText(content)
+  const texts = textsIn(content.language)
+  const template = content.isPractice
+    ? {
+        subject: `[${texts.mail.practice}] ${mail.subject}`,
+        text: `${texts.phrases.practice}\n\n${mail.text}`,
+      }
+    : mail
+  const { text } = template
 
   const ofVoters =
     mailing !== 'cast' &&
@@ -158,9 +162,10 @@ export async function createMailWriter(content: MailContent, codes?: RecipientCo
       link,
       code: codes ? mark + (await codes.of(recipient)) : TRIAL_CODE,
     }
-    return writeMail(
-      { subject, text },
-      { voter: recipient.name, papers: papers.map(quotedName).join('\n'), ...secret },
-    )
+    return writeMail(template, {
+      voter: recipient.name,
+      papers: papers.map(quotedName).join('\n'),
+      ...secret,
+    })
   }
 }

@@ -127,13 +127,23 @@ export async function planMailing(
       sent++
       progress(() => `sent ${sent} of ${count} e-mails`, sent / count)
     }
-    const job = { mailing, book: log, server, password, onHanded, isSingle: input.voter !== undefined }
     const mailTo = await createMailWriter(content, codes)
     const loadJob = async (): Promise<MailingJob> => {
       audience = await fetchNow()
       requireInTime(mailing, audience)
       const recipients = audience.recipients.filter(({ voter }) => work.due.has(voter))
-      return { ...job, mailTo, recipients, validMs: RECIPIENTS_VALID_MS }
+      const isSingle = input.voter !== undefined
+      return {
+        mailing,
+        book: log,
+        server,
+        password,
+        onHanded,
+        isSingle,
+        mailTo,
+        recipients,
+        validMs: RECIPIENTS_VALID_MS,
+      }
     }
 
     if (count > 0) {

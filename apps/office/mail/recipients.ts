@@ -6,7 +6,8 @@
 import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { toHex } from '../../../core/base/bytes.ts'
-import { hasFields, indexBy } from '../../../core/base/collections.ts'
+import { hasFields, indexBy, setOf } from '../../../core/base/collections.ts'
+import { collect } from '../../../core/base/lists.ts'
 import { present } from '../../../core/base/present.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/voters/credentials.ts'
 import { pathExists } from '../../../node/home/home.ts'
@@ -50,11 +51,8 @@ export async function readRecipients(
   const path = await registerIn(directory)
   // The desk writes this file if its list of voters is newer than the register.
   const newer = join(directory, 'register-for-mails.csv')
-  return loadRecipients(
-    (await pathExists(path)) && (await pathExists(newer)) ? newer : path,
-    corrected,
-    added,
-  )
+  const hasBoth = (await pathExists(path)) && (await pathExists(newer))
+  return loadRecipients(hasBoth ? newer : path, corrected, added)
 }
 
 /** Like {@link readRecipients}, for the path of a register. The `added` voters follow those of the register. */
@@ -131,13 +129,13 @@ export function selectAbsent(
   recipients: readonly MailRecipient[],
   people: readonly Participant[],
 ): readonly MailRecipient[] {
-  const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
+  const absent = setOf(people, ({ way, credential }) => way === 'none' && credential)
   return recipients.filter(({ voter, first = voter }) => absent.has(first))
 }
 
 /** Returns each voter whose code has changed, by the first public credential in hexadecimal. */
 export function indexChanged(register: VoterRegister | undefined): ReadonlyMap<string, RegisterEntry> {
-  const people = register?.changes.flatMap(({ person }) => (person && register.find(person)) ?? []) ?? []
+  const people = collect(register?.changes ?? [], ({ person }) => person && register!.find(person))
   const changed = people.filter((person) => hasFields(register!.status(person)))
   return indexBy(changed, (person) => toHex(person.credentialOf()))
 }

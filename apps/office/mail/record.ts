@@ -66,8 +66,10 @@ export class MailRecord {
   readonly #states = new Map<Mailing, Map<string, MailState>>()
   readonly #begun = new Map<Mailing, number>()
   readonly #rounds = new Map<Mailing, number>()
-  readonly #failures = new Map<string, DeliveryFailure>()
-  readonly #addresses = new Map<string, string>()
+  /** The voters whose last e-mail failed, by their public credentials. */
+  readonly failures = new Map<string, DeliveryFailure>()
+  /** Addresses that the clerk has corrected, by voter. */
+  readonly addresses = new Map<string, string>()
   readonly #handedAt = new Map<Mailing, number>()
   /** The voters whose code was sent to an earlier address. */
   readonly #moved = new Set<string>()
@@ -127,19 +129,9 @@ export class MailRecord {
     return voters > 0 && settled >= voters && settled === this.#states.get(mailing)?.size
   }
 
-  /** The voters whose last e-mail failed, by their public credentials. */
-  get failures(): ReadonlyMap<string, DeliveryFailure> {
-    return this.#failures
-  }
-
   /** The number of voters whom the clerk must reach by telephone or letter. */
   get unreached(): number {
-    return countWhere([...this.#failures.values()], ({ isReached }) => !isReached)
-  }
-
-  /** Addresses that the clerk has corrected, by voter. */
-  get addresses(): ReadonlyMap<string, string> {
-    return this.#addresses
+    return countWhere([...this.failures.values()], ({ isReached }) => !isReached)
   }
 
   /** Updates the state with the next entry of the log. */
@@ -157,11 +149,11 @@ export class MailRecord {
         return
       case 'address':
         if (this.hasCodeElsewhere(entry.voter, true)) this.#moved.add(entry.voter)
-        this.#addresses.set(entry.voter, entry.address)
+        this.addresses.set(entry.voter, entry.address)
         return
       case 'reached': {
-        const failure = this.#failures.get(entry.voter)
-        if (failure !== undefined) this.#failures.set(entry.voter, { ...failure, isReached: true })
+        const failure = this.failures.get(entry.voter)
+        if (failure !== undefined) this.failures.set(entry.voter, { ...failure, isReached: true })
         return
       }
       default:
@@ -179,7 +171,7 @@ export class MailRecord {
 
     this.#states.getOrInsert(mailing, new Map()).set(voter, state)
     if (state.what === 'refused' || state.what === 'returned')
-      this.#failures.set(voter, { mailing, state, isReached: false })
-    else if (state.what !== 'sending') this.#failures.delete(voter)
+      this.failures.set(voter, { mailing, state, isReached: false })
+    else if (state.what !== 'sending') this.failures.delete(voter)
   }
 }

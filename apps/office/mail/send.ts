@@ -77,14 +77,39 @@ export async function sendMailing(job: MailingJob, { pause, stop }: StopSignals)
   if (job.isSingle !== true && waiting.length > 0)
     await book.note({ what: 'begun', mailing, voters: record.progressOf(mailing).settled + waiting.length })
 
-  const signal = AbortSignal.any([pause, stop])
-  const pass = new Pass(job, stop)
+  const run = randomUUID()
+  const countFailures = createFailureCounter(server)
   const pacer = new MailPacer(server, password)
+  const signal = AbortSignal.any([pause, stop])
   try {
-    for (let i = 0; i < waiting.length;) {
+    for (let i = 0; i < waiting.length; i++) {
       const connection = await pacer.nextTurn(signal)
       if (connection === undefined) return
-      if ((await pass.send(connection, waiting[i]!)) !== 'lost') i++
+
+      const { voter, address } = waiting[i]!
+      const mail = await job.mailTo(waiting[i]!)
+      // Another pass may have claimed the e-mail first.
+      if (!(await book.claim(mailing, voter, run))) continue
+
+      const outcome = await connection.send(address!, mail, stop).catch(async (error: unknown) => {
+        await book.note({ what: 'waiting', mailing, voter })
+        throw error
+      })
+      // An e-mail with an unknown outcome stays in the state `sending` until the clerk decides what to do.
+      const { what } = outcome
+      if (what === 'handed') {
+        await book.note({ what, mailing, voter })
+        job.onHanded?.()
+      } else if (what !== 'unknown')
+        await book.note({
+          what: what === 'refused' ? what : 'waiting',
+          mailing,
+          voter,
+          reason: outcome.reason,
+        })
+      countFailures(outcome)
+      // After a lost connection, the same e-mail is tried again.
+      if (what === 'lost') i--
     }
   } finally {
     pacer.hangUp()
@@ -125,65 +150,19 @@ export async function sendPatiently(
   }
 }
 
-/** One pass over the voters whose e-mails are waiting. */
-class Pass {
-  readonly #job: MailingJob
-  readonly #stop: AbortSignal
-  readonly #run = randomUUID()
-  #refused = 0
-  #lost = 0
+/** Returns a function that counts failures in a row. It throws after so many that the server must be at fault. */
+function createFailureCounter({ host }: MailServer): (outcome: DeliveryResult) => void {
+  let refused = 0
+  let lost = 0
+  return (outcome) => {
+    refused = outcome.what === 'refused' || outcome.what === 'later' ? refused + 1 : 0
+    lost = outcome.what === 'lost' || outcome.what === 'unknown' ? lost + 1 : 0
+    if (outcome.what === 'handed') return
 
-  constructor(job: MailingJob, stop: AbortSignal) {
-    this.#job = job
-    this.#stop = stop
-  }
-
-  /** Sends an e-mail, unless another pass has claimed it first. */
-  async send(
-    connection: MailConnection,
-    recipient: MailRecipient,
-  ): Promise<DeliveryResult['what'] | undefined> {
-    const { book, mailing, mailTo } = this.#job
-    const { voter, address } = recipient
-    const mail = await mailTo(recipient)
-    if (!(await book.claim(mailing, voter, this.#run))) return undefined
-
-    const outcome = await connection.send(address!, mail, this.#stop).catch(async (error: unknown) => {
-      await book.note({ what: 'waiting', mailing, voter })
-      throw error
-    })
-
-    if (outcome.what === 'handed') {
-      await book.note({ what: 'handed', mailing, voter })
-      this.#job.onHanded?.()
-    } else if (outcome.what !== 'unknown') {
-      // If the e-mail may or may not have been sent, it stays in the state `sending` until the clerk decides
-      // what to do.
-      const what = outcome.what === 'refused' ? 'refused' : 'waiting'
-      await book.note({ what, mailing, voter, reason: outcome.reason })
-    }
-    this.#count(outcome)
-    return outcome.what
-  }
-
-  /**
-   * Counts consecutive failures. Throws, which ends the pass, if there are so many that the problem must lie
-   * with the server rather than with individual addresses.
-   */
-  #count(outcome: DeliveryResult): void {
-    const { host } = this.#job.server
-    const isRefused = outcome.what === 'refused' || outcome.what === 'later'
-    const isLost = outcome.what === 'lost' || outcome.what === 'unknown'
-    this.#refused = isRefused ? this.#refused + 1 : 0
-    this.#lost = isLost ? this.#lost + 1 : 0
-
-    if (isRefused && this.#refused === REFUSED_IN_A_ROW_MAX)
-      throw new Refusal(
-        'mail-all-refused',
-        say.mail.errors.allRefused({ host, count: REFUSED_IN_A_ROW_MAX, reason: outcome.reason }),
-      )
-    if (isLost && this.#lost === LOST_IN_A_ROW_MAX)
-      throw new Refusal('mail-broken-off', say.mail.errors.brokenOff({ host, reason: outcome.reason }))
+    const facts = { host, reason: outcome.reason }
+    if (refused === REFUSED_IN_A_ROW_MAX)
+      throw new Refusal('mail-all-refused', say.mail.errors.allRefused({ ...facts, count: refused }))
+    if (lost === LOST_IN_A_ROW_MAX) throw new Refusal('mail-broken-off', say.mail.errors.brokenOff(facts))
   }
 }
 

@@ -48,6 +48,8 @@ export type DeliveryResult =
 
 type SMTPError = SMTPConnection.SMTPError
 
+const { errors } = say.mail
+
 /** Whether other people on the network could read the server's OAuth token. Such settings are refused. */
 export function exposesToken({
   oauth,
@@ -148,7 +150,7 @@ export class MailConnection {
     const smtp = this.#smtp
     const { host, user, oauth } = this.#server
     if (!smtp.allowsAuth && oauth === undefined)
-      throw new Refusal('mail-login-unavailable', say.mail.errors.loginUnavailable({ host }))
+      throw new Refusal('mail-login-unavailable', errors.loginUnavailable({ host }))
 
     const login = { user, pass: password, ...(oauth && { method: 'TOKEN' }) }
     await this.#wait((done) => smtp.login(login, done)).catch((refusal: SMTPError) => {
@@ -239,8 +241,7 @@ export class MailConnection {
 }
 
 /** Connects with the system's resolver. nodemailer would ask the DNS before the hosts file, even for `localhost`. */
-async function openSocket(server: MailServer): Promise<Socket> {
-  const { host, port } = server
+async function openSocket({ host, port }: MailServer): Promise<Socket> {
   const socket = connect({ host, port, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS })
   try {
     await once(socket, 'connect', { signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) })
@@ -249,11 +250,11 @@ async function openSocket(server: MailServer): Promise<Socket> {
     socket.destroy()
     const { syscall, code } = error as NodeJS.ErrnoException
     if (syscall === 'getaddrinfo')
-      throw new Refusal('mail-host-unknown', say.mail.errors.hostUnknown({ host })).causedBy(error)
+      throw new Refusal('mail-host-unknown', errors.hostUnknown({ host })).causedBy(error)
     const reason = code === 'ABORT_ERR' ? 'ETIMEDOUT' : `${code}`
     throw new Refusal(
       'mail-unreachable',
-      say.mail.errors.unreachable({ host: `${host}, port ${port}`, reason }),
+      errors.unreachable({ host: `${host}, port ${port}`, reason }),
     ).causedBy(error)
   }
 }
@@ -296,25 +297,21 @@ function signInError(server: MailServer, error: SMTPError): Refusal {
   const reason = reasonOf(error)
   if (classifyReply(reason).cause === 'later') return generalError(server, error)
 
-  if (isSignInOff(reason))
-    return new Refusal('mail-sign-in-off', say.mail.errors.signInOff({ host, user, reason }))
-  if (server.oauth !== undefined)
-    return new Refusal('mail-token-refused', say.mail.errors.tokenRefused({ host, user, reason }))
-  if (isPasswordOff(reason))
-    return new Refusal('mail-password-off', say.mail.errors.passwordOff({ host, reason }))
-  return new Refusal('mail-login-refused', say.mail.errors.loginRefused({ host, reason: error.message }))
+  const facts = { host, user, reason }
+  if (isSignInOff(reason)) return new Refusal('mail-sign-in-off', errors.signInOff(facts))
+  if (server.oauth !== undefined) return new Refusal('mail-token-refused', errors.tokenRefused(facts))
+  if (isPasswordOff(reason)) return new Refusal('mail-password-off', errors.passwordOff(facts))
+  return new Refusal('mail-login-refused', errors.loginRefused({ host, reason: error.message }))
 }
 
 /** Returns the error for an answer that holds up all e-mails. */
-function generalError(server: MailServer, error: SMTPError): Refusal {
-  const { host, from } = server
-  const { responseCode = 0 } = error
-  const reason = reasonOf(error)
-  if (responseCode === 530 || responseCode === 538)
-    return new Refusal('mail-login-missing', say.mail.errors.loginMissing({ host, reason }))
-  return classifyReply(reason).cause === 'later'
-    ? new Refusal('mail-busy', say.mail.errors.busy({ host, reason }))
-    : new Refusal('mail-sender-refused', say.mail.errors.senderRefused({ host, from, reason }))
+function generalError({ host, from }: MailServer, error: SMTPError): Refusal {
+  const facts = { host, from, reason: reasonOf(error) }
+  if (error.responseCode === 530 || error.responseCode === 538)
+    return new Refusal('mail-login-missing', errors.loginMissing(facts))
+  return classifyReply(facts.reason).cause === 'later'
+    ? new Refusal('mail-busy', errors.busy(facts))
+    : new Refusal('mail-sender-refused', errors.senderRefused(facts))
 }
 
 /** Matches Node.js' error codes for invalid certificates. */
@@ -328,12 +325,11 @@ function connectionError(server: MailServer, error: SMTPError): Refusal {
 
   const facts = { host: `${host}, port ${port}`, reason: message }
   if (CERTIFICATE.test(originalCode) || /certificate|altnames/i.test(message))
-    return new Refusal('mail-certificate', say.mail.errors.certificate(facts))
+    return new Refusal('mail-certificate', errors.certificate(facts))
   if (/alert protocol version|unsupported protocol/.test(message))
-    return new Refusal('mail-tls-old', say.mail.errors.tlsOld(facts))
+    return new Refusal('mail-tls-old', errors.tlsOld(facts))
   const isOtherProtocol =
     /SSL|TLS|EPROTO/.test(`${code} ${originalCode}`) || timeoutType === 'GREETING_TIMEOUT'
-  if (isOtherProtocol || code === 'EPROTOCOL')
-    return new Refusal('mail-encryption', say.mail.errors.encryption(facts))
-  return new Refusal('mail-unreachable', say.mail.errors.unreachable(facts))
+  if (isOtherProtocol || code === 'EPROTOCOL') return new Refusal('mail-encryption', errors.encryption(facts))
+  return new Refusal('mail-unreachable', errors.unreachable(facts))
 }

@@ -70,8 +70,7 @@ export function mailTextErrors(
   { subject, text }: MailText,
   quoted = '',
 ): Readonly<Partial<Record<keyof MailText, MailTextError>>> {
-  const faults = { subject: checkSubject(subject, quoted), text: checkBody(mailing, text, quoted) }
-  return present(faults)
+  return present({ subject: checkSubject(subject, quoted), text: checkBody(mailing, text, quoted) })
 }
 
 /** Words the errors of {@link mailTextErrors}, each with the part that has it. */
@@ -83,7 +82,7 @@ export function listMailFaults(
   return Object.entries(mailTextErrors(mailing, mail, quoted)).map(([part, fault]) => {
     if (fault !== 'unknown-field') return [part, say.mail.faults[fault]]
     const known = part === 'subject' ? ['voter'] : FIELDS
-    const [word] = without(listFields(part === 'subject' ? mail.subject : mail.text, quoted), known)
+    const [word] = without(listFields(mail[part as keyof MailText], quoted), known)
     const message = mailing === 'cast' ? say.mail.castUnknownField : say.mail.faults[fault]
     return [part, message({ word: `{${word}}` })]
   })

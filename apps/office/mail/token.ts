@@ -29,10 +29,7 @@ export class AccessToken {
     const grant = await buildGrant(oauth, user, secret)
     const { host } = new URL(grant.url)
     const { status, body } = await post(grant).catch((error: Error) => {
-      throw new Refusal(
-        'mail-token-unreachable',
-        say.mail.errors.tokenUnreachable({ host, reason: describeCauses(error) }),
-      ).causedBy(error)
+      throw unreachableError(host, describeCauses(error)).causedBy(error)
     })
 
     const issued = ISSUED.safeParse(body).data
@@ -57,6 +54,10 @@ async function post({
 
   const bytes = await readAtMost(response.body ?? [], TOKEN_RESPONSE_BYTES_MAX)
   return { status: response.status, body: bytes && jsonOf(new TextDecoder().decode(bytes)) }
+}
+
+function unreachableError(host: string, reason: string): Refusal {
+  return new Refusal('mail-token-unreachable', say.mail.errors.tokenUnreachable({ host, reason }))
 }
 
 function describeCauses({ message, cause, code }: NodeJS.ErrnoException): string {
@@ -87,11 +88,7 @@ function explainDenial(host: string, status: number, body: unknown, secrets: rea
     return new Refusal('mail-busy', say.mail.errors.tokenBusy({ host, reason: `HTTP ${status}` }))
 
   const denied = DENIED.safeParse(body).data
-  if (denied === undefined)
-    return new Refusal(
-      'mail-token-unreachable',
-      say.mail.errors.tokenUnreachable({ host, reason: `HTTP ${status} without an OAuth answer` }),
-    )
+  if (denied === undefined) return unreachableError(host, `HTTP ${status} without an OAuth answer`)
   const reason = redact(`${denied.error} ${denied.error_description}`, secrets)
   const advice = ADVICE.find(([words]) => words.test(reason))?.[1] ?? 'check or renew the secret'
   return new Refusal(

@@ -11,18 +11,10 @@ import { loadMailText } from '../../../office/mail/compose.ts'
 import { viewMailing } from '../../../office/mail/preview.ts'
 import type { MailRecipient } from '../../../office/mail/recipients.ts'
 import { waitingAmong } from '../../../office/mail/send.ts'
-import { listMailFaults, type Mailing, type MailText } from '../../../office/mail/text.ts'
+import { listMailFaults, type MailText, type RiskyMailing } from '../../../office/mail/text.ts'
 import { votersLanguage } from '../../languages.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import {
-  type ElectionMail,
-  isForSome,
-  isInTime,
-  isReady,
-  loadMail,
-  mailingOf,
-  needsWarning,
-} from '../../model/mail.ts'
+import { isForSome, isInTime, isReady, needsWarning } from '../../model/mail.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { mailFile } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -55,102 +47,103 @@ import {
 import { namedField } from '../parts.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
-import { contentOf, type MailingView, mailingForm, notYetText, obstacleText, serverFirst } from './parts.ts'
-import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
-import { drawProgress, mailingUrl, startSending, steerMailing } from './sending.ts'
+import {
+  contentOf,
+  mailingForm,
+  notYetText,
+  type OpenMailing,
+  obstacleText,
+  openMailing,
+  serverFirst,
+} from './parts.ts'
+import { missingSecret, secretFrom, secretPrompt } from './secret.ts'
+import { drawProgress, startSending, steerMailing } from './sending.ts'
 
 export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
   show: async (request, election) => {
-    const mailing = mailingOf(election, request.query.mailing ?? '')
-    if (mailing === undefined) return unknownElection(request)
-    const mails = await loadMail(request, election)
-    return drawProgress(request, mails, mailing) ?? drawMailing(request, mails, mailing)
+    const mails = await openMailing(request, election, request.query.mailing ?? '')
+    return mails ? (drawProgress(mails) ?? drawMailing(mails)) : unknownElection(request)
   },
   submit,
 })
 
 async function drawMailing(
-  request: DeskPageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
+  mails: OpenMailing,
   errors: FieldErrors = {},
   form?: SubmittedForm,
 ): Promise<DeskScreen> {
-  const { texts } = request
+  const { request, texts, election, mailing } = mails
   const t = texts.mail
   const common = {
     title: t.mailings[mailing],
-    back: [linkTo('mail', mails.election.uuid), texts.elections.tasks.mail] as const,
+    back: [linkTo('mail', election.uuid), texts.elections.tasks.mail] as const,
     errors,
   }
-  if (mails.obstacle === undefined && needsWarning(mails, mailing))
+  if (mails.obstacle === undefined && needsWarning(mails))
     return {
       ...common,
       body: [
-        drawMessage(texts, say.mail.warnings[mailing]),
-        mailingForm(mails, mailing, [
-          actions(button(t.agree[mailing], 'agree'), linkButton(common.back[0], texts.back, 'secondary')),
-        ]),
+        drawMessage(texts, say.mail.warnings[mailing as RiskyMailing]),
+        mailingForm(
+          mails,
+          actions(
+            button(t.agree[mailing as RiskyMailing], 'agree'),
+            linkButton(common.back[0], texts.back, 'secondary'),
+          ),
+        ),
       ],
     }
 
   return {
     ...common,
     body: [
-      workReport(request, mailingUrl(mails, mailing)),
-      drawOutdatedList(texts, mails.election),
+      workReport(request, mails.pageUrl),
+      drawOutdatedList(texts, election),
       mailing === 'cast' && paragraph(t.cast.complaints),
-      drawOutcomes(request, { mails, mailing, errors, form }),
-      mailing === 'codes' && drawLetterless(request, mails),
-      await drawNextStep(request, { mails, mailing, errors, form }),
+      drawOutcomes(mails, errors, form),
+      mailing === 'codes' && drawLetterless(mails),
+      await drawNextStep(mails, errors, form),
     ],
   }
 }
 
 /** Draws the next step towards sending: setting up the server, writing the text, or checking an example. */
-async function drawNextStep(request: DeskPageRequest, view: MailingView): Promise<Html> {
-  const { mails, mailing, form } = view
-  const t = request.texts.mail
-  const { recipients, log, server, settings } = mails
+async function drawNextStep(mails: OpenMailing, errors: FieldErrors, form?: SubmittedForm): Promise<Html> {
+  const { texts, mailing, recipients, log, server, settings } = mails
+  const t = texts.mail
   // The e-mails of the voters that a mailing skips stay in the state `waiting`. Once the mailing is done, no
   // longer count these voters as waiting.
   const isOver = isForSome(mailing) && log.isDone(mailing)
   const waiting = isOver ? [] : waitingAmong(recipients, mailing, log)
-  const [first] = waiting
 
   const obstacle =
-    obstacleText(request, mails) ??
-    (isInTime(mails, mailing) ? undefined : (notYetText(request, mails, mailing) ?? t.isOver)) ??
-    (first === undefined ? t.nobodyWaits : undefined)
-  if (obstacle !== undefined || first === undefined) return paragraph(obstacle)
-  if (!server.isTested) return serverFirst(request.texts, mails)
+    obstacleText(texts, mails) ??
+    (isInTime(mails, mailing) ? undefined : (notYetText(texts, mails, mailing) ?? t.isOver))
+  if (obstacle !== undefined || waiting.length === 0) return paragraph(obstacle ?? t.nobodyWaits)
+  if (!server.isTested) return serverFirst(mails)
 
   const isWrong = form?.does === 'text'
   return settings.texts[mailing] === undefined || isWrong
-    ? drawEditor(request, view)
-    : drawExample(request, view, first, waiting.length)
+    ? drawEditor(mails, errors, form)
+    : drawExample(mails, errors, waiting)
 }
 
-async function drawEditor(
-  request: DeskPageRequest,
-  { mails, mailing, errors, form }: MailingView,
-): Promise<Html> {
-  const t = request.texts.mail
-  const ready = await loadMailText(contentOf(request, mails, mailing))
+async function drawEditor(mails: OpenMailing, errors: FieldErrors, form?: SubmittedForm): Promise<Html> {
+  const { request, texts, election, mailing, page, settings } = mails
+  const t = texts.mail
+  const ready = await loadMailText(contentOf(mails))
   const typed = (name: keyof MailText): string =>
     form?.names.includes(name) ? form.exact(name) : ready[name]
-  const { election, page, settings } = mails
   const isUnchanged = settings.texts[mailing] === undefined
   const isSilent = page === '' && isUnchanged && mailing !== 'cast'
   const tag = votersLanguage(request, election.progress.letters)
   const query = { election: election.uuid, mailing }
 
   return stack([
-    isUnchanged &&
-      textLanguageForm(request.texts, { tag }, { page: 'mailing', id: 'text', query, isLetter: true }),
+    isUnchanged && textLanguageForm(texts, { tag }, { page: 'mailing', id: 'text', query, isLetter: true }),
     isSilent && panel(withLink(t.noPage, linkTo('letters', election.uuid), t.toLetters)),
-    mailingForm(mails, mailing, [
+    mailingForm(mails, [
       hidden('before', versionOf(settings.texts[mailing] ?? null)),
       namedField(t, 'subject', typed('subject'), errors, PROPOSED),
       field(
@@ -170,25 +163,23 @@ async function drawEditor(
 }
 
 /** Returns the version of the e-mail's text and the mail server's settings, which the clerk approves with the example. */
-async function loadSeenVersion(
-  request: DeskPageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-): Promise<string> {
-  return versionOf([await loadMailText(contentOf(request, mails, mailing)), mails.server])
+async function loadSeenVersion(mails: OpenMailing): Promise<string> {
+  return versionOf([await loadMailText(contentOf(mails)), mails.server])
 }
 
 async function drawExample(
-  request: DeskPageRequest,
-  { mails, mailing, errors }: MailingView,
-  first: MailRecipient,
-  count: number,
+  mails: OpenMailing,
+  errors: FieldErrors,
+  waiting: readonly MailRecipient[],
 ): Promise<Html> {
-  const { texts } = request
-  const { server } = mails
-  const specimen = { ...first, papers: mails.election.members.map(({ title }) => title) }
-  const content = contentOf(request, mails, mailing)
-  const view = await viewMailing({ content, server, specimen, count, isCountExact: !isForSome(mailing) })
+  const { request, texts, election, mailing, server } = mails
+  const view = await viewMailing({
+    content: contentOf(mails),
+    server,
+    specimen: { ...waiting[0]!, papers: election.members.map(({ title }) => title) },
+    count: waiting.length,
+    isCountExact: !isForSome(mailing),
+  })
   const locale = await loadViewLocale(texts)
   const [title = '', ...example] = wordParts(view.parts, locale)
 
@@ -196,12 +187,12 @@ async function drawExample(
     drawParts([title]),
     sheet(drawParts(example)),
     details(texts.mail.changeText, [
-      await drawEditor(request, { mails, mailing, errors }),
-      mailingForm(mails, mailing, [button(texts.resetText, 'reset', 'plain')]),
+      await drawEditor(mails, errors),
+      mailingForm(mails, button(texts.resetText, 'reset', 'plain')),
     ]),
     drawParts(wordParts(view.details, locale)),
-    mailingForm(mails, mailing, [
-      hidden('seen', await loadSeenVersion(request, mails, mailing)),
+    mailingForm(mails, [
+      hidden('seen', await loadSeenVersion(mails)),
       secretPrompt(request, server, errors),
       submitRow(`${wordParts(view.title, locale)}`, 'send'),
     ]),
@@ -213,64 +204,50 @@ async function submit(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const { work } = request
-  const mailing = mailingOf(election, form.text('mailing'))
-  if (mailing === undefined) return unknownElection(request)
+  const mails = await openMailing(request, election, form.text('mailing'))
+  if (mails === undefined) return unknownElection(request)
 
-  const mails = await loadMail(request, election)
-  const file = mailFile(election.folder)
-  const pageUrl = mailingUrl(mails, mailing)
-  const goOn = { goTo: pageUrl }
-  const does = form.does
+  const { work } = request
+  const { pageUrl } = mails
+  const { does } = form
   // While e-mails are being sent, the page only offers "pause" and "try-now". Any other form comes from an
   // outdated page, so ignore it.
-  if (work.isRunningAt(pageUrl) && does !== 'pause' && does !== 'try-now') return goOn
-
-  switch (does) {
-    case 'agree':
-      await file.change((before) => ({ ...before, agreed: unique([...before.agreed, mailing]) }))
-      return goOn
-    case 'reset':
-      await file.change(({ texts: { [mailing]: _, ...texts }, ...before }) => ({ ...before, texts }))
-      return goOn
-    case 'text': {
-      const text = { subject: form.text('subject'), text: `${form.text('text')}\n` }
-      const errors = listMailFaults(mailing, text, mails.election.name).map(
-        ([name, words]) => [name, translate(words, request.texts.tag)] as const,
-      )
-      if (errors.length > 0) return drawMailing(request, mails, mailing, Object.fromEntries(errors), form)
-      if (isOutdated(form, mails.settings.texts[mailing] ?? null, text))
-        return drawMailing(request, mails, mailing, { '': request.texts.changedElsewhere }, form)
-      await file.change((before) => ({ ...before, texts: { ...before.texts, [mailing]: text } }))
-      return goOn
-    }
-    case 'pause':
-    case 'try-now':
-      steerMailing(work, pageUrl, does === 'pause' ? 'pause' : 'retry')
-      return goOn
-    case 'send':
-      return send(request, mails, mailing, form)
-    default: {
-      const errors = await takeOutcome(request, mails, mailing, form)
-      return errors === undefined ? goOn : drawMailing(request, mails, mailing, errors, form)
-    }
+  if (does === 'pause' || does === 'try-now')
+    steerMailing(work, pageUrl, does === 'pause' ? 'pause' : 'retry')
+  else if (!work.isRunningAt(pageUrl)) {
+    const errors = await takeForm(mails, form)
+    if (errors) return drawMailing(mails, errors, does === 'send' ? undefined : form)
   }
+  return { goTo: pageUrl }
 }
 
-async function send(
-  request: DeskPageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-  form: SubmittedForm,
-): Promise<PageResponse> {
-  if (!isReady(mails, mailing)) return { goTo: mailingUrl(mails, mailing) }
-  if (form.text('seen') !== (await loadSeenVersion(request, mails, mailing)))
-    return drawMailing(request, mails, mailing, { '': request.texts.mail.changedElsewhere })
-
-  const password = await secretFrom(request, mails.server, form)
-  if (password === undefined)
-    return drawMailing(request, mails, mailing, missingSecret(request, mails.server))
-  rememberSecret(request.folder, mails.server, password)
-  await startSending(request, mails, { mailing, password })
-  return { goTo: mailingUrl(mails, mailing) }
+/** Returns the errors of a form, if it has any. */
+async function takeForm(mails: OpenMailing, form: SubmittedForm): Promise<FieldErrors | undefined> {
+  const { request, texts, election, mailing, settings, server } = mails
+  const file = mailFile(election.folder)
+  switch (form.does) {
+    case 'agree':
+      await file.change((before) => ({ ...before, agreed: unique([...before.agreed, mailing]) }))
+      return
+    case 'reset':
+      await file.change(({ texts: { [mailing]: _, ...texts }, ...before }) => ({ ...before, texts }))
+      return
+    case 'text': {
+      const text = { subject: form.text('subject'), text: `${form.text('text')}\n` }
+      const faults = listMailFaults(mailing, text, election.name)
+      if (faults.length > 0)
+        return Object.fromEntries(faults.map(([name, words]) => [name, translate(words, texts.tag)]))
+      if (isOutdated(form, settings.texts[mailing] ?? null, text)) return { '': texts.changedElsewhere }
+      await file.change((before) => ({ ...before, texts: { ...before.texts, [mailing]: text } }))
+      return
+    }
+    case 'send': {
+      if (!isReady(mails)) return
+      if (form.text('seen') !== (await loadSeenVersion(mails))) return { '': texts.mail.changedElsewhere }
+      const password = await secretFrom(request, server, form)
+      return password === undefined ? missingSecret(request, server) : startSending(mails, password)
+    }
+    default:
+      return takeOutcome(mails, form)
+  }
 }

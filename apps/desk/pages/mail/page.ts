@@ -5,7 +5,6 @@ import type { Mailing } from '../../../office/mail/text.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { checksMaker, type ElectionMail, loadMail, mailingsOf } from '../../model/mail.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import { mailLogOf } from '../../store/mail.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -29,7 +28,6 @@ import { listBelow } from '../parts.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
 import { notYetText, obstacleText } from './parts.ts'
-import { mailingUrl } from './sending.ts'
 import { serverForm } from './server.ts'
 
 export const mailPage: DeskPage = electionPage({
@@ -43,17 +41,17 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
   const { election, recipients, log, server } = mails
   const t = texts.mail
   const title = texts.elections.tasks.mail
-  const obstacle = obstacleText(request, mails)
+  const obstacle = obstacleText(texts, mails)
   if (obstacle !== undefined) return messageScreen(title, obstacle)
 
   const without = recipients.filter(({ address }) => address === undefined)
   if (without.length === recipients.length) return messageScreen(title, t.noAddresses)
-  const describeState = (mailing: Mailing): string => {
+  const describeState = (mailing: Mailing, pageUrl: string): string => {
     const { settled, voters } = log.progressOf(mailing)
-    if (work.isRunningAt(mailingUrl(mails, mailing)) || (voters > 0 && !log.isDone(mailing)))
+    if (work.isRunningAt(pageUrl) || (voters > 0 && !log.isDone(mailing)))
       return t.handedOver({ settled, all: voters })
     if (log.isDone(mailing)) return t.done
-    return notYetText(request, mails, mailing) ?? t.states.waiting
+    return notYetText(texts, mails, mailing) ?? t.states.waiting
   }
 
   return {
@@ -76,18 +74,19 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
         [t.withAddress, recipients.length - without.length],
         [t.without, without.length],
       ]),
-      without.length > 0 && details(t.withoutNames, namesHtml(request, without)),
+      without.length > 0 && details(t.withoutNames, namesHtml(texts, without)),
       !server.isTested && [
         heading(t.setServer),
         serverForm(request, election.uuid, { settings: server, stored: server }),
       ],
       list(
-        mailingsOf(election).map((mailing) =>
-          stack([
-            rowLink(mailingUrl(mails, mailing), t.mailings[mailing], describeState(mailing)),
+        mailingsOf(election).map((mailing) => {
+          const pageUrl = linkTo('mailing', election.uuid, { mailing })
+          return stack([
+            rowLink(pageUrl, t.mailings[mailing], describeState(mailing, pageUrl)),
             mailing === 'notice' && remark(t.noticeHint),
-          ]),
-        ),
+          ])
+        }),
         'tasks',
       ),
       !checksMaker(election) &&
@@ -103,10 +102,9 @@ async function markReached(
   election: DeskElection,
   form: SubmittedForm,
 ): FormOutcome {
-  const { log } = await loadMail(request, election)
+  const { book, log } = await loadMail(request, election)
   const voter = form.text('voter')
-  if (log.failures.has(voter)) await mailLogOf(election.folder).note({ what: 'reached', voter })
-  const { unreached } = await mailLogOf(election.folder).read()
+  const { unreached } = log.failures.has(voter) ? await book.note({ what: 'reached', voter }) : log
   return unreached === 0 ? goToPage('election', election.uuid) : undefined
 }
 

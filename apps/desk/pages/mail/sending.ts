@@ -9,23 +9,16 @@ import { selectCounted } from '../../../office/mail/cast.ts'
 import { createMailWriter } from '../../../office/mail/compose.ts'
 import { type MailRecipient, RecipientCodes, selectAbsent } from '../../../office/mail/recipients.ts'
 import { type MailingJob, sendPatiently } from '../../../office/mail/send.ts'
-import type { Mailing } from '../../../office/mail/text.ts'
 import type { BackgroundWork } from '../../model/background-work.ts'
 import { loadElection } from '../../model/load-election.ts'
-import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
+import { isReady } from '../../model/mail.ts'
 import { fetchParticipation } from '../../model/paper/boxes.ts'
-import { mailLogOf } from '../../store/mail.ts'
 import { actions, block, linkButton, paragraph } from '../frame/components.ts'
 import { button } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
-import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import { contentOf, mailingForm } from './parts.ts'
-import { withSecret } from './secret.ts'
-
-/** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
-export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
-  return linkTo('mailing', election.uuid, { mailing })
-}
+import type { DeskScreen } from '../page.ts'
+import { contentOf, mailingForm, type OpenMailing, openMailing } from './parts.ts'
+import { rememberSecret, withSecret } from './secret.ts'
 
 /** The controls of a running mailing. */
 interface Controls {
@@ -42,37 +35,36 @@ export function steerMailing(work: BackgroundWork, pageUrl: string, control: key
   running(work).get(pageUrl)?.[control]?.abort()
 }
 
-export interface SendRequest {
-  readonly mailing: Mailing
-  readonly password: string
-  /** If set, the e-mail is resent to this voter only. Otherwise the whole mailing is sent. */
-  readonly only?: MailRecipient
-}
-
-/** Starts or resumes sending a mailing. If the mail server is busy, the mailing waits and then continues. */
+/**
+ * Starts or resumes a mailing, or resends its e-mail to `only` one voter. If the mail server is busy, the mailing
+ * waits and then continues.
+ */
 export async function startSending(
-  request: DeskPageRequest,
-  mails: ElectionMail,
-  order: SendRequest,
-): Promise<void> {
-  const { folder, work } = request
-  const { mailing, password, only } = order
-  const pageUrl = mailingUrl(mails, mailing)
+  mails: OpenMailing,
+  password: string,
+  only?: MailRecipient,
+): Promise<undefined> {
+  const {
+    request: { folder, work },
+    mailing,
+    pageUrl,
+    book,
+  } = mails
+  rememberSecret(folder, mails.server, password)
   if (work.isRunningAt(pageUrl)) return
 
   const controls: Controls = { pause: new AbortController() }
   running(work).set(pageUrl, controls)
-  const content = contentOf(request, mails, mailing)
+  const content = contentOf(mails)
   // The key can lock long before a mailing ends, so the codes are read now.
   const codes = mailing === 'codes' ? await RecipientCodes.open(content.id, content.directory) : undefined
   const mailTo = await createMailWriter(content, codes)
-  const book = mailLogOf(mails.election.folder)
 
   await work.begin(pageUrl, (reporter) => {
     const loadJob = async (busy?: Error): Promise<MailingJob> => {
-      const current = busy ? await reload(request, mails, mailing) : mails
+      const current = busy ? await reload(mails) : mails
       if (current === undefined) throw busy
-      const recipients = await fetchRecipients(request, current, order, reporter)
+      const recipients = await fetchRecipients(current, only, reporter)
       if (only !== undefined && recipients.length > 0)
         await book.note({ what: 'waiting', mailing, voter: only.voter })
       return {
@@ -96,30 +88,28 @@ export async function startSending(
  * Reads the election and its voters again, because a limit can last a day. Returns undefined if the mailing
  * must not continue by itself: voting may be over, or the password may belong to another mail server.
  */
-async function reload(
-  request: DeskPageRequest,
-  before: ElectionMail,
-  mailing: Mailing,
-): Promise<ElectionMail | undefined> {
-  const election = await loadElection({ ...request, now: Date.now() }, before.election.uuid)
-  if (election === undefined || election.reading.problem !== undefined) return undefined
-  const mails = await loadMail(request, election)
-  return isReady(mails, mailing) && isDeepStrictEqual(mails.server, before.server) ? mails : undefined
+async function reload({
+  request,
+  election: { uuid },
+  mailing,
+  server,
+}: OpenMailing): Promise<OpenMailing | undefined> {
+  const election = await loadElection({ ...request, now: Date.now() }, uuid)
+  const mails = election && !election.reading.problem && (await openMailing(request, election, mailing))
+  return mails && isReady(mails) && isDeepStrictEqual(mails.server, server) ? mails : undefined
 }
 
 /** Returns the recipients of a mailing: all voters, those who have not voted yet, or those with a ballot. */
 async function fetchRecipients(
-  { network }: DeskPageRequest,
-  { election, recipients }: ElectionMail,
-  { mailing, only }: SendRequest,
+  { request, election, recipients, mailing }: OpenMailing,
+  only: MailRecipient | undefined,
   reporter: Reporter,
 ): Promise<readonly MailRecipient[]> {
   const asked = only === undefined ? recipients : [only]
   // The e-mail `cast` would be false for a voter without a ballot, so even a single one is checked.
   if (mailing !== 'cast' && (mailing !== 'absent' || only !== undefined)) return asked
 
-  const client = await network!.client()
-  const people = await fetchParticipation(client, election, reporter)
+  const people = await fetchParticipation(await request.network!.client(), election, reporter)
   if (mailing === 'absent') return selectAbsent(recipients, people)
   const voted = selectCounted(asked, people, reporter)
   if (voted.length === 0) warn(reporter, (t) => t.cast.none)
@@ -127,12 +117,13 @@ async function fetchRecipients(
 }
 
 /** Shows a mailing's progress and a button to pause it. Undefined if the mailing is not being sent. */
-export function drawProgress(
-  { texts, work }: DeskPageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-): DeskScreen | undefined {
-  const pageUrl = mailingUrl(mails, mailing)
+export function drawProgress(mails: OpenMailing): DeskScreen | undefined {
+  const {
+    request: { work },
+    texts,
+    mailing,
+    pageUrl,
+  } = mails
   if (!work.isRunningAt(pageUrl)) return undefined
 
   const t = texts.mail
@@ -145,16 +136,17 @@ export function drawProgress(
       paragraph(t.sendingStory, { class: 'waiting' }),
       block({ id: 'progress', 'data-live': true }, [
         isBusy && paragraph(t.busy),
-        isBusy && mailingForm(mails, mailing, [submitRow(t.tryNow, 'try-now', 'secondary')]),
+        isBusy && mailingForm(mails, submitRow(t.tryNow, 'try-now', 'secondary')),
         voters > 0 &&
           paragraph([
             html`<label for="bar">${t.handedOver({ settled, all: voters })}</label><br>`,
             html`<progress id="bar" max="${voters}" value="${settled}"></progress>`,
           ]),
       ]),
-      mailingForm(mails, mailing, [
+      mailingForm(
+        mails,
         actions(button(t.pause, 'pause'), linkButton(pageUrl, texts.lookAgain, 'secondary')),
-      ]),
+      ),
     ],
   }
 }

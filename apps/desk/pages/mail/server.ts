@@ -11,19 +11,12 @@ import { MAILS_PER_MINUTE_MAX } from '../../../office/mail/limits.ts'
 import { sendOne } from '../../../office/mail/send.ts'
 import { exposesToken, type MailServer } from '../../../office/mail/server.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { oneOf } from '../../store/lists.ts'
 import { serverFile } from '../../store/mail.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
-import {
-  actions,
-  block,
-  details,
-  linkButton,
-  type PageContent,
-  paragraph,
-  stack,
-} from '../frame/components.ts'
+import { actions, block, details, linkButton, paragraph, stack } from '../frame/components.ts'
 import { choices, electionFileForm, type FormField, field, hidden, VERBATIM } from '../frame/fields.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { submitRow, toOptions } from '../frame/patterns.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
   type DeskPage,
@@ -54,10 +47,10 @@ export const mailServerPage: DeskPage = {
   path: 'mail-server',
   show: async (request) => {
     const { election = '', to = '' } = request.query
-    const pageUrl = pageUrlOf(election, to)
     const settings = await serverFile(request.folder).read()
     return (
-      workingScreen(request, pageUrl) ?? drawSettings(request, election, to, { settings, stored: settings })
+      workingScreen(request, pageUrlOf(election, to)) ??
+      drawSettings(request, election, to, { settings, stored: settings })
     )
   },
   submit,
@@ -75,15 +68,15 @@ function drawSettings(
   request: DeskPageRequest,
   election: string,
   to: string,
-  { settings, stored }: Shown,
+  shown: Shown,
   errors: FieldErrors = {},
 ): DeskScreen {
   const { texts, work } = request
   const t = texts.mailServer
   const back = linkTo('mail', election)
   const pageUrl = pageUrlOf(election, to)
-  const hasArrived = to !== '' && work.at(pageUrl)?.state === 'done' && settings.isTested === true
-  const editing = serverForm(request, election, { settings, stored }, to, errors)
+  const hasArrived = to !== '' && work.at(pageUrl)?.state === 'done' && shown.settings.isTested === true
+  const editing = serverForm(request, election, shown, to, errors)
 
   return {
     title: t.title,
@@ -107,22 +100,7 @@ export function serverForm(
   to = '',
   errors: FieldErrors = {},
 ): Html {
-  const t = request.texts.mailServer
-  return stack([
-    paragraph(t.story),
-    electionFileForm('mail-server', election, [
-      hidden('before', versionOf(valuesOf(stored))),
-      drawFields(request.texts, settings, errors),
-      signInFields(request, settings, errors),
-      namedField(t, 'to', to || settings.replyTo || settings.from, errors, { more: ADDRESS }),
-      submitRow(t.test, 'test'),
-    ]),
-  ])
-}
-
-const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }
-
-function drawFields(texts: Texts, settings: MailServer, errors: FieldErrors): PageContent {
+  const { texts } = request
   const t = texts.mailServer
   const drawField = (
     name: Exclude<keyof MailServer, 'encryption' | 'oauth'>,
@@ -135,17 +113,26 @@ function drawFields(texts: Texts, settings: MailServer, errors: FieldErrors): Pa
     { value: 'none', text: t.unencrypted, hint: t.unencryptedHint },
   ]
 
-  return [
-    drawField('host', { more: VERBATIM }),
-    drawField('port', number),
-    choices({ name: 'encryption', legend: t.encryption, value: settings.encryption, options }, errors),
-    drawField('from', { more: ADDRESS }),
-    drawField('name'),
-    drawField('replyTo', { more: ADDRESS }),
-    drawField('pace', number),
-    drawField('user', { more: { ...VERBATIM, autocomplete: 'username' } }),
-  ]
+  return stack([
+    paragraph(t.story),
+    electionFileForm('mail-server', election, [
+      hidden('before', versionOf(valuesOf(stored))),
+      drawField('host', { more: VERBATIM }),
+      drawField('port', number),
+      choices({ name: 'encryption', legend: t.encryption, value: settings.encryption, options }, errors),
+      drawField('from', { more: ADDRESS }),
+      drawField('name'),
+      drawField('replyTo', { more: ADDRESS }),
+      drawField('pace', number),
+      drawField('user', { more: { ...VERBATIM, autocomplete: 'username' } }),
+      signInFields(request, settings, errors),
+      namedField(t, 'to', to || settings.replyTo || settings.from, errors, { more: ADDRESS }),
+      submitRow(t.test, 'test'),
+    ]),
+  ])
 }
+
+const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }
 
 /** Draws the ways to sign in. The style sheet shows only the fields of the chosen way. */
 function signInFields(request: DeskPageRequest, settings: MailServer, errors: FieldErrors): Html {
@@ -165,7 +152,7 @@ function signInFields(request: DeskPageRequest, settings: MailServer, errors: Fi
       name: 'signIn',
       legend: t.signIn,
       value: signInOf(settings),
-      options: SIGN_INS.map((value) => ({ value, text: names[value] })),
+      options: toOptions(SIGN_INS, names),
     }),
     SIGN_INS.map((signIn) =>
       block({ 'data-for': signIn }, [
@@ -220,13 +207,12 @@ function oauthFrom(form: SubmittedForm): MailServer['oauth'] {
 
 function settingsFrom(form: SubmittedForm): MailServer {
   const oauth = oauthFrom(form)
-  const encryption = form.text('encryption')
   return {
     host: form.text('host'),
     port: Number(form.text('port')),
     user: form.text('user') || (oauth === undefined ? '' : form.text('from')),
     oauth,
-    encryption: encryption === 'tls' || encryption === 'none' ? encryption : 'starttls',
+    encryption: oneOf(['tls', 'none'] as const, form.text('encryption')) ?? 'starttls',
     from: form.text('from'),
     name: form.text('name').replace(/\p{Cc}/gu, ' '),
     replyTo: form.text('replyTo'),

@@ -6,20 +6,18 @@
 import { userText } from '../../../office/base/format/html.ts'
 import { extractAddress } from '../../../office/importing/voters/addresses/mail-addresses.ts'
 import type { MailRecipient } from '../../../office/mail/recipients.ts'
-import type { Mailing } from '../../../office/mail/text.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
-import { mailLogOf } from '../../store/mail.ts'
+import { isReady } from '../../model/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, paragraph } from '../frame/components.ts'
-import { electionFileForm, hidden } from '../frame/fields.ts'
+import { electionFileForm, hiddenFields } from '../frame/fields.ts'
 import { goToPage, submitRow } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { drawFinality, namedField } from '../parts.ts'
-import { serverFirst } from './parts.ts'
-import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
-import { mailingUrl, startSending } from './sending.ts'
+import { type OpenMailing, openMailing, serverFirst } from './parts.ts'
+import { missingSecret, secretFrom, secretPrompt } from './secret.ts'
+import { startSending } from './sending.ts'
 
 export const mailVoterPage: DeskPage = electionPage({
   path: 'mail-voter',
@@ -27,43 +25,20 @@ export const mailVoterPage: DeskPage = electionPage({
   submit,
 })
 
-interface Resend {
-  readonly mails: ElectionMail
-  readonly mailing: Mailing
-  readonly recipient: MailRecipient
-}
-
-/**
- * Finds a voter in the register. Returns undefined if the voter or the mailing is unknown. The caller must
- * then stop, because a mailing without a specific recipient goes to all voters.
- */
-async function findRecipient(
-  request: DeskPageRequest,
-  election: DeskElection,
-  name: string,
-  voter: string,
-): Promise<Resend | undefined> {
-  const mails = await loadMail(request, election)
-  const mailing = mailingOf(election, name)
-  const recipient = mails.recipients.find((one) => one.voter === voter)
-  return mailing === undefined || recipient === undefined ? undefined : { mails, mailing, recipient }
-}
-
 function drawForm(
-  request: DeskPageRequest,
-  { mails, mailing, recipient }: Resend,
+  mails: OpenMailing,
+  recipient: MailRecipient,
   errors: FieldErrors = {},
   typed = recipient.address ?? recipient.email ?? '',
 ): DeskScreen {
-  const { texts } = request
+  const { request, texts, mailing, log, server } = mails
   const t = texts.mail
-  const { log, server } = mails
   const { name, id, voter } = recipient
   const more = { inputmode: 'email', spellcheck: 'false', autocomplete: 'off' }
 
   return {
     title: t.one,
-    back: [mailingUrl(mails, mailing), t.mailings[mailing]],
+    back: [mails.pageUrl, t.mailings[mailing]],
     errors,
     body: [
       facts([
@@ -72,12 +47,11 @@ function drawForm(
         [t.mailings[mailing], t.states[log.stateOf(mailing, voter).what]],
       ]),
       !server.isTested
-        ? serverFirst(texts, mails)
-        : !isReady(mails, mailing)
+        ? serverFirst(mails)
+        : !isReady(mails)
           ? paragraph(t.notReady)
           : electionFileForm('mail-voter', mails.election.uuid, [
-              hidden('mailing', mailing),
-              hidden('voter', voter),
+              hiddenFields({ mailing, voter }),
               namedField(t, 'address', typed, errors, { more }),
               secretPrompt(request, server, errors),
               drawFinality(texts),
@@ -92,27 +66,25 @@ async function submit(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, folder, work } = request
-  const resend = await findRecipient(request, election, form.text('mailing'), form.text('voter'))
-  if (resend === undefined) return unknownElection(request)
+  const mails = await openMailing(request, election, form.text('mailing'))
+  const recipient = mails?.recipients.find(({ voter }) => voter === form.text('voter'))
+  // Without a recipient, the mailing would go to all voters.
+  if (mails === undefined || recipient === undefined) return unknownElection(request)
 
-  const { mails, mailing, recipient } = resend
-  const pageUrl = mailingUrl(mails, mailing)
-  if (!form.names.includes('address')) return drawForm(request, resend)
-  if (!isReady(mails, mailing) || work.isRunningAt(pageUrl)) return { goTo: pageUrl }
+  const { texts, pageUrl, server, book } = mails
+  if (!form.names.includes('address')) return drawForm(mails, recipient)
+  if (!isReady(mails) || request.work.isRunningAt(pageUrl)) return { goTo: pageUrl }
 
   const typed = form.text('address')
   const address = extractAddress(typed)
-  const password = await secretFrom(request, mails.server, form)
+  const password = await secretFrom(request, server, form)
   const errors = {
     ...(address === undefined && { address: texts.badAddress }),
-    ...(password === undefined && missingSecret(request, mails.server)),
+    ...(password === undefined && missingSecret(request, server)),
   }
-  if (address === undefined || password === undefined) return drawForm(request, resend, errors, typed)
+  if (address === undefined || password === undefined) return drawForm(mails, recipient, errors, typed)
 
-  rememberSecret(folder, mails.server, password)
-  const book = mailLogOf(mails.election.folder)
   if (address !== recipient.address) await book.note({ what: 'address', voter: recipient.voter, address })
-  await startSending(request, mails, { mailing, password, only: { ...recipient, address } })
+  await startSending(mails, password, { ...recipient, address })
   return { goTo: pageUrl }
 }

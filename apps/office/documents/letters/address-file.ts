@@ -1,6 +1,7 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
 import { includesAll } from '../../../../core/base/lists.ts'
+import { jsonFileText } from '../../../../core/base/text.ts'
 import { pathExists } from '../../../../node/home/home.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
@@ -22,6 +23,6 @@ export async function saveAddress(directory: string, addressHeadings: AddressCol
   const path = join(directory, MAPPING_FILE)
   await changeFile(path, async () => {
     const mapping = (await pathExists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
-    return `${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`
+    return jsonFileText({ ...mapping, addressHeadings })
   })
 }

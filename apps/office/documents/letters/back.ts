@@ -15,7 +15,7 @@ import { printable } from '../../base/format/text.ts'
 import { boldParagraph, paragraph } from '../report/markup.ts'
 import { widthOf } from './letterhead.ts'
 import { PAGE_MM, paginate, type UnbreakableBlock } from './pagination.ts'
-import { backTextsIn } from './texts.ts'
+import { textsIn } from './texts.ts'
 
 export interface BackPaper {
   readonly name: string
@@ -71,7 +71,7 @@ export function drawPagedLetter(
     linesOf(questions).map(() => '0000'),
   ),
 ): Html {
-  const t = backTextsIn(content.language.tag)
+  const t = textsIn(content.language.tag).back
   const papers = content.back.papers.flatMap((paper, i) =>
     digits[i] ? drawPaper(content, paper, digits[i]) : [],
   )
@@ -87,7 +87,7 @@ export function drawPagedLetter(
 }
 
 function drawRules({ back, language, contact = '', isSpare }: BackContent): readonly UnbreakableBlock[] {
-  const t = backTextsIn(language.tag)
+  const t = textsIn(language.tag).back
   const hasSeveral = back.papers.length > 1
   const sentence = (text: string, draw = paragraph): UnbreakableBlock => ({
     html: draw(text),
@@ -112,7 +112,7 @@ function drawPaper(
   digits: readonly string[],
 ): readonly UnbreakableBlock[] {
   const { back, language, isSpare } = content
-  const t = backTextsIn(language.tag)
+  const t = textsIn(language.tag).back
   const label = (text: string): Label => translate(text, paper.translations, language.tag)
   const lines = linesOf(paper.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
 
@@ -136,7 +136,7 @@ function drawQuestion(
   { question, answers, blank }: Question,
   lines: readonly (ReturnCodeLine & { readonly digits: string })[],
   label: (text: string) => Label,
-  t: ReturnType<typeof backTextsIn>,
+  t: ReturnType<typeof textsIn>['back'],
 ): readonly UnbreakableBlock[] {
   const rows = lines.map(({ kind, value, digits }): UnbreakableBlock => {
     const answer = kind === 'choice' ? answers[value - Number(blank)] : undefined

@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path'
 import { votesText } from '../../../../client/format/votes.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
 import { groupBy } from '../../../../core/base/collections.ts'
+import { sortDescending } from '../../../../core/base/lists.ts'
 import { present } from '../../../../core/base/present.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/voters/credentials.ts'
 import { placeOnRoll } from '../../../../core/election/voters/roll.ts'
@@ -37,7 +38,7 @@ import { isRollOf } from '../../register/codes/roll-forms.ts'
 import { readPages } from '../../register/codes/voters-page.ts'
 import { loadAddressColumns } from './address-file.ts'
 import { hasTelephone } from './back.ts'
-import { type AcceptedRoll, loadElection } from './election-file.ts'
+import { loadElection } from './election-file.ts'
 import type { LetterField } from './fields.ts'
 import { createTimeWriter, type LetterLanguage, letterDate, readLanguage } from './language.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
@@ -116,28 +117,45 @@ export async function readLetters(
   const voters = await loadVotersCodes(directory, options.spares)
   const columns = Object.keys(voters[0]?.columns ?? {})
   const address = await loadAddressColumns(directory, columns)
-  const { acceptedRoll, assumedZone, digitsFor, votersPapers, secrecy, ...written } = await readContent(
-    directory,
+  const pages = options.page && readPages(options.page)
+  const shown = await loadElection(options.draft, (line) => reporter?.warn(line))
+  const { acceptedRoll } = shown
+
+  const named = options.spares ? [] : (options.papers ?? shown.papers)
+  const votersPapers = await readVotersPapers(directory, shown.uuid, named)
+  const [papers = []] = sortDescending(votersPapers.values(), ({ length }) => length)
+  const { back, digitsFor } = (await loadBack(directory, shown.sheets, shown.hasReturnCodes)) ?? {}
+  const knownZone = options.timeZone ?? shown.timeZone
+  const zone = knownZone ?? machineTimeZone()
+  const written = await readContent(
+    { ...shown, ...present({ back, pages }), papers, address },
     options,
     columns,
-    address,
-    reporter,
+    zone,
   )
-  if (written.back && hasOverlongBlock(written)) throw new Refusal('usage', say.letters.longParagraph)
+  if (back && hasOverlongBlock(written)) throw new Refusal('usage', say.letters.longParagraph)
 
-  const rollFile = join(directory, 'roll.json')
-  const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
+  const roll = await readAs(join(directory, 'roll.json'), limits.ROLL_BYTES_MAX, (text) => {
     if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
       return refusal('roll-differs', say.letters.otherAccepted)
     return rollForLetters(text)
   })
 
+  // Tickets have no votes.
   const isWarned =
-    secrecy !== undefined &&
-    (secrecy.countsEveryBallot ||
-      (await needsAcceptance(await findRollFiles(directory, secrecy.papers), secrecy.isWhole, roll.groups)))
-  const notice = phrasesIn(written.language.tag).everyBallot
-  const content = isWarned ? { ...written, template: addLineAtTimes(written.template, notice) } : written
+    !shown.isExchange &&
+    (options.countsEveryBallot ||
+      shown.countsEveryBallot ||
+      (await needsAcceptance(
+        await findRollFiles(directory, shown.papers),
+        !shown.isDistrict && shown.paperPlace === undefined,
+        roll.groups,
+      )))
+  const t = phrasesIn(written.language.tag)
+  const content = isWarned
+    ? { ...written, template: addLineAtTimes(written.template, t.everyBallot) }
+    : written
+  const common = { roll, votersPapers, digitsFor, assumedZone: knownZone === undefined ? zone : undefined }
 
   if (options.spares) {
     if (roll.spareLetters === 0)
@@ -147,27 +165,21 @@ export async function readLetters(
       content: { ...unaddressed, isSpare: true },
       voters: (await readSpareCodes(directory)).map(
         ({ name, number, weight = 1n, weightScale, credential }) => ({
-          name: phrasesIn(content.language.tag).spare({ number: number ?? name }),
+          name: t.spare({ number: number ?? name }),
           credential,
           columns: { weight: votesText(weight, weightScale) },
         }),
       ),
-      roll,
-      votersPapers,
       doubts: [],
-      assumedZone,
-      digitsFor,
+      ...common,
     }
   }
 
   const doubts = [...checkAddresses(voters, address, columnsIn(content.template), options.isMappingSeen)]
   const isLonger = content.description !== '' || votersPapers.size > 0
-  if (
-    ((options.template ?? options.text) !== undefined || (isLonger && !content.back)) &&
-    mayOverflow(content)
-  )
+  if (((options.template ?? options.text) !== undefined || (isLonger && !back)) && mayOverflow(content))
     doubts.push((t) => t.longLetter)
-  return { content, voters: markNamesakes(voters), roll, votersPapers, doubts, assumedZone, digitsFor }
+  return { content, voters: markNamesakes(voters), doubts, ...common }
 }
 
 /** Adds the numbers by which the office tells the letters of namesakes apart. */
@@ -192,53 +204,26 @@ export function requireDefaultTemplate({ tag, templates }: LetterLanguage, kind:
   throw new Refusal('template-missing', say.letters.noLanguage({ language: tag }), 'translate-template')
 }
 
-/** What decides, beside the rolls, whether the letters say that every ballot is counted. Tickets have no votes. */
-interface Secrecy {
-  readonly secrecy:
-    | {
-        readonly countsEveryBallot: boolean
-        readonly isWhole: boolean
-        readonly papers: readonly NamedPaper[]
-      }
-    | undefined
-}
+/** What the letters say, apart from the options. */
+type Facts = Omit<Awaited<ReturnType<typeof loadElection>>, 'papers'> &
+  Pick<LetterContent, 'back' | 'pages'> & {
+    readonly papers: readonly string[]
+    readonly address: AddressColumns
+  }
 
 async function readContent(
-  directory: string,
+  { address, ...facts }: Facts,
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
-  address: AddressColumns,
-  reporter: Pick<Reporter, 'warn'> | undefined,
-): Promise<
-  LetterContent & AcceptedRoll & Secrecy & Pick<ReadyLetters, 'assumedZone' | 'digitsFor' | 'votersPapers'>
-> {
-  const pages = options.page && readPages(options.page)
-  const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
-    await loadElection(options.draft, (line) => reporter?.warn(line))
-  const {
-    hasReturnCodes,
-    sheets,
-    paperPlace,
-    papers: series,
-    spares: _,
-    isDistrict,
-    countsEveryBallot,
-    hasPublicBallots,
-    ...election
-  } = more
-
-  const named = options.spares ? [] : (options.papers ?? series)
-  const votersPapers = await readVotersPapers(directory, election.uuid, named)
-  const papers = [...votersPapers.values()].reduce(
-    (most, names) => (names.length > most.length ? names : most),
-    [],
-  )
-  const back = await loadBack(directory, sheets, hasReturnCodes)
-  const language = readLanguage(options.language, { oneBallot: isOneBallot, returnCodes: back !== undefined })
-  const template = await loadTemplate(options, language, columns, isExchange)
-
-  const knownZone = options.timeZone ?? timeZone
-  const zone = knownZone ?? machineTimeZone()
+  zone: string,
+): Promise<LetterContent> {
+  const { back } = facts
+  const language = readLanguage(options.language, {
+    oneBallot: facts.isOneBallot,
+    returnCodes: back !== undefined,
+  })
+  const template = await loadTemplate(options, language, columns, facts.isExchange)
+  const t = phrasesIn(language.tag)
   const writeTime = createTimeWriter(language, zone)
   const where = checkOptionText(options, 'where') ?? ''
   const contact = checkOptionText(options, 'contact')
@@ -248,34 +233,22 @@ async function readContent(
     throw new Refusal('usage', say.letters.noTelephone, 'give-telephone')
   if (options.text === undefined) requireFields(options, template, back !== undefined)
 
-  const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
-  const filled = dropEmptyLines(template, { ...election, papers })
-  const printed = hasPublicBallots ? addLineAtTimes(filled, phrasesIn(language.tag).publicBallots) : filled
+  const time = writeTime(announcedEnd(options.closesAt ?? facts.closesAt, zone))
+  const filled = dropEmptyLines(template, facts)
+  const printed = facts.hasPublicBallots ? addLineAtTimes(filled, t.publicBallots) : filled
   return {
+    ...facts,
     language,
-    secrecy: isExchange
-      ? undefined
-      : {
-          countsEveryBallot: options.countsEveryBallot || countsEveryBallot,
-          isWhole: !isDistrict && paperPlace === undefined,
-          papers: series,
-        },
     // A template from a file says itself where people vote on paper.
     template:
       options.template === undefined
-        ? addPaperLine(printed, language.tag, options.paperPlace ?? paperPlace)
+        ? addPaperLine(printed, language.tag, options.paperPlace ?? facts.paperPlace)
         : printed,
-    papers,
-    votersPapers,
-    isOneBallot,
-    ...election,
-    ...back,
-    head: await loadLetterhead(options, organiser, letterDate(language, zone, options.date)),
+    head: await loadLetterhead(options, facts.organiser, letterDate(language, zone, options.date)),
     where,
-    opens: writeTime(opensAt),
-    closes: canMove ? phrasesIn(language.tag).movable({ time }) : time,
-    assumedZone: knownZone === undefined ? zone : undefined,
-    ...present({ pages, contact }),
+    opens: writeTime(facts.opensAt),
+    closes: facts.canMove ? t.movable({ time }) : time,
+    ...present({ contact }),
     ...(isPrinted(address) && !laysOutAddress(address, columnsIn(template)) && { address }),
   }
 }
@@ -357,14 +330,10 @@ function requireFields(
     throw new Refusal('usage', say.letters.noPlace, 'give-where')
   if (page === undefined && has('page')) throw new Refusal('usage', say.letters.noPage, 'give-page')
 
-  if (page !== undefined && where !== undefined && !has('where'))
-    throw new Refusal('usage', say.letters.noField({ field: '{where}' }), 'omit-field', {
-      setting: 'where',
-    })
-  if (contact !== undefined && !has('contact') && !hasBack)
-    throw new Refusal('usage', say.letters.noField({ field: '{contact}' }), 'omit-field', {
-      setting: 'contact',
-    })
+  const unused = (setting: LetterField): Refusal =>
+    new Refusal('usage', say.letters.noField({ field: `{${setting}}` }), 'omit-field', { setting })
+  if (page !== undefined && where !== undefined && !has('where')) throw unused('where')
+  if (contact !== undefined && !has('contact') && !hasBack) throw unused('contact')
 }
 
 /**

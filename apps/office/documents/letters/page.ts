@@ -21,7 +21,7 @@ import type { LetterLanguage } from './language.ts'
 import { letterheadHtml, letterheadStyle, logoSymbol, type PrintedLetterhead } from './letterhead.ts'
 import { estimateHeights, estimateSurplus, paginate } from './pagination.ts'
 import { dropEmptyLines, type TemplateBlock, type TemplatePart } from './template.ts'
-import { backTextsIn, phrasesIn } from './texts.ts'
+import { phrasesIn, textsIn } from './texts.ts'
 
 /**
  * The notice above the letters: a heading and a paragraph. Its language can differ from that of the letters.
@@ -144,7 +144,7 @@ export function drawLetter(
 /** Divides the front of a letter with check numbers into pages. It ends with a pointer to these numbers. */
 function paginateFront(content: LetterContent, top: Html, blocks: readonly Html[]): readonly Html[] {
   const heights = estimateHeights(content)
-  const pointer = html`${boldParagraph(backTextsIn(content.language.tag).turn)}\n`
+  const pointer = html`${boldParagraph(textsIn(content.language.tag).back.turn)}\n`
   return paginate([
     { html: top, mm: heights.top + estimateSurplus(content) },
     ...blocks.map((block, i) => ({ html: block, mm: heights.blocks[i]! })),
@@ -199,9 +199,9 @@ function fieldHtml(
       return pagesHtml(content)
     case 'where':
       return content.where === '' ? pagesHtml(content) : userText(content.where)
+    case 'papers':
+      return listHtml(content, 'conjunction', content.papers ?? [], (name) => bold(userText(name)))
     default:
-      if (field === 'papers')
-        return listHtml(content, 'conjunction', content.papers ?? [], (name) => bold(userText(name)))
       return userText(content[field] ?? '')
   }
 }

@@ -77,9 +77,10 @@ export async function loadBack(
   hasReturnCodes: boolean,
 ): Promise<ReadyBack | undefined> {
   const secrets = await loadReturnSecrets(directory)
-  if (secrets.length === 0 && !hasReturnCodes) return undefined
-  if (secrets.length === 0)
+  if (secrets.length === 0) {
+    if (!hasReturnCodes) return undefined
     throw new Refusal('return-secret-missing', say.returnKey.lacksSecret({ directory }), 'make-codes-again')
+  }
 
   const networkId = fromHex(sheets?.network ?? '', 32)
   const papers: (ReturnCodeSheets['papers'][number] & {

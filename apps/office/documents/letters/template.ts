@@ -7,7 +7,7 @@
  * There is no other markup, so a template cannot load or run anything.
  */
 
-import { compact, without } from '../../../../core/base/lists.ts'
+import { collect, without } from '../../../../core/base/lists.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/result.ts'
 import { headingKey } from '../../importing/tables/headings.ts'
 import { FIELDS, LATER_FIELDS, type LetterField } from './fields.ts'
@@ -36,7 +36,7 @@ export function readTemplate(
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const isHeading = /^#\s/.test(line)
     const parts = splitLine((isHeading ? line.slice(2) : line).trim(), columns, yielding)
-    const fault = compact(parts.map((part) => findFault(part, columns)))[0]
+    const [fault] = collect(parts, (part) => findFault(part, columns))
     if (fault !== undefined) return refuse('template-invalid', `line ${i + 1}: ${fault}`)
     if (isHeading) blocks.push({ kind: 'heading', lines: [parts] })
     if (isHeading || parts.length === 0) paragraph = []
@@ -58,14 +58,16 @@ export function readTemplate(
 
 /** Whether the template has this field. */
 export function hasField(blocks: readonly TemplateBlock[], field: LetterField): boolean {
-  return blocks.some(({ lines }) => lineHas(lines.flat(), field))
+  return lineHas(partsOf(blocks), field)
+}
+
+export function partsOf(blocks: readonly TemplateBlock[]): readonly TemplatePart[] {
+  return blocks.flatMap(({ lines }) => lines.flat())
 }
 
 /** Returns the headings of the columns that the template prints. */
 export function columnsIn(blocks: readonly TemplateBlock[]): readonly string[] {
-  return blocks
-    .flatMap(({ lines }) => lines.flat())
-    .flatMap((part) => ('column' in part ? [part.column] : []))
+  return partsOf(blocks).flatMap((part) => ('column' in part ? part.column : []))
 }
 
 /** Adds the line about voting on paper, if there is any: to the paragraph with the closing, or at the end. */

@@ -49,13 +49,8 @@ export function phrasesIn(tag: string): (typeof ALL_TEXTS)['en']['phrases'] {
   return textsIn(tag).phrases
 }
 
-/** Returns the texts around the check numbers; in English if psephos lacks the language. */
-export function backTextsIn(tag: string): (typeof ALL_TEXTS)['en']['back'] {
-  return textsIn(tag).back
-}
-
 /** Returns the texts of letters and e-mails; in English if psephos lacks the language. */
 export function textsIn(tag: string): (typeof ALL_TEXTS)['en'] {
   const { language } = new Intl.Locale(tag)
-  return Object.entries(ALL_TEXTS).find(([key]) => key === language)?.[1] ?? ALL_TEXTS.en
+  return new Map(Object.entries(ALL_TEXTS)).get(language) ?? ALL_TEXTS.en
 }

@@ -37,9 +37,8 @@ export async function readVotersPapers(
   const names = new Map(people.map((person): [string, string[]] => [personKey(person), []]))
   for (const [number, { election, name, status }] of papers.entries()) {
     if (VOID.includes(status)) continue
-    if (election !== memberUuid(series, number)) return new Map()
     const register = await registerIn(join(directory, election))
-    if (!(await pathExists(register))) return new Map()
+    if (election !== memberUuid(series, number) || !(await pathExists(register))) return new Map()
     for (const person of await readRegister('', register)) names.get(personKey(person))?.push(name)
   }
 

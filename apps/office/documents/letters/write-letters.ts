@@ -6,8 +6,6 @@ import type { Client } from '../../../../client/connection/client.ts'
 import type { CertifiedMember } from '../../../../client/group/member.ts'
 import { setOf } from '../../../../core/base/collections.ts'
 import { memberUuids } from '../../../../core/ledger/record/series.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -16,19 +14,15 @@ import * as limits from '../../base/limits.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { fetchMember } from '../../network/queries/members.ts'
 import { loadPapers } from '../../network/queries/papers.ts'
+import { canHaveResult } from '../../network/queries/records.ts'
 import type { SigningKey } from '../../network/session.ts'
-import {
-  belongsTo,
-  isSharedBy,
-  loadReturnSecrets,
-  type ReturnSecret,
-} from '../../register/codes/return-secret.ts'
+import { belongsTo, isSharedBy, loadReturnSecrets } from '../../register/codes/return-secret.ts'
 import { isRollOf } from '../../register/codes/roll-forms.ts'
 import { REGISTERS_FILE } from '../../register/rolls/series/registers.ts'
 import { type LettersOptions, readLetters, streamLetters } from './letters.ts'
 import type { LetterContent } from './page.ts'
 import { type ReturnCodeSheets, SHEETS, sheetsField } from './sheets.ts'
-import { hasField } from './template.ts'
+import { hasField, partsOf } from './template.ts'
 
 /**
  * Fails unless the network has certified these texts, they cover all elections of the codes in `directory`,
@@ -40,9 +34,8 @@ export async function verifySheets(
   directory: string,
 ): Promise<readonly CertifiedMember[]> {
   const secrets = await loadReturnSecrets(directory)
-  const reads: CertifiedMember[] = []
-  for (const uuid of setOf([...sheets.papers, ...secrets], ({ election }) => election))
-    reads.push(await fetchMember(client, uuid))
+  const uuids = setOf([...sheets.papers, ...secrets], ({ election }) => election)
+  const reads = await Array.fromAsync(uuids, (uuid) => fetchMember(client, uuid))
 
   if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, reads).sheets).data, sheets))
     throw new OfficeError(
@@ -50,23 +43,21 @@ export async function verifySheets(
       'the network has other questions or answers than the draft, or the election has ended',
     ).withRemedy('save-election-json')
 
-  const live = reads.filter(({ record }) => !hasEndedWithoutResult(record))
-  for (const { record } of live) {
-    const secret = secrets.find(({ election }) => election === record.draft.uuid)
-    if (secret !== undefined) await requireInUse(secret, record)
+  const live = reads.filter(canHaveResult)
+  for (const {
+    uuid,
+    record: { roll, returnKey },
+  } of live) {
+    const secret = secrets.find(({ election }) => election === uuid)
+    if (secret === undefined) continue
+    if ((returnKey && !isSharedBy(secret, returnKey)) || (roll && !(await belongsTo(secret, roll.hash))))
+      throw new OfficeError(
+        'roll-differs',
+        `election ${uuid} has accepted the roll or the return key of other codes. ` +
+          'Print the letters from the directory whose roll was published',
+      )
   }
   return live
-}
-
-/** Fails if an election has accepted the roll or the key of other codes. */
-async function requireInUse(secret: ReturnSecret, { roll, returnKey }: ElectionRecord): Promise<void> {
-  const hasOtherKey = returnKey !== undefined && !isSharedBy(secret, returnKey)
-  if (hasOtherKey || (roll !== undefined && !(await belongsTo(secret, roll.hash))))
-    throw new OfficeError(
-      'roll-differs',
-      `election ${secret.election} has accepted the roll or the return key of other codes. ` +
-        'Print the letters from the directory whose roll was published',
-    )
 }
 
 /**
@@ -125,8 +116,7 @@ export async function writeLetters(
 function warnOfAddress({ pages, template }: LetterContent, reporter: Reporter): void {
   if (pages === undefined || hasField(template, 'page') || hasField(template, 'where')) return
   const { host } = new URL(pages.link)
-  const texts = template.flatMap(({ lines }) => lines.flat()).map((part) => ('text' in part ? part.text : ''))
-  if (!texts.some((text) => text.toLowerCase().includes(host)))
+  if (!partsOf(template).some((part) => 'text' in part && part.text.toLowerCase().includes(host)))
     reporter.warn(
       "the text of the letters does not name your voters' page, so people can only scan it; add {page} to the template",
     )

@@ -8,6 +8,7 @@ import type { CertifiedGenesis } from '../../../client/types.ts'
 import { ok, type Result } from '../../../core/base/result.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { ValidatorDecisions } from './succession.ts'
+
 /** The public keys of the person who asks; undefined for an office that this person lacks. */
 export interface Asker {
   readonly administrator?: Uint8Array | undefined
@@ -15,7 +16,7 @@ export interface Asker {
   readonly now: number
   /** With them, a refusal can name an officer. */
   readonly genesis?: Pick<CertifiedGenesis, 'nameOf'>
-  /** Only successors and disposals depend on them. */
+  /** Only successors depend on them. */
   readonly decisions?: ValidatorDecisions | undefined
 }
 
@@ -32,7 +33,12 @@ export function offerOf<S>(check: () => S): Offer<S> {
   try {
     return ok(check())
   } catch (error) {
-    if (error instanceof Refusal) return { ok: false, error }
-    throw error
+    return refusedOffer(error)
   }
+}
+
+/** Returns a refusal as an offer, and rethrows any other error. */
+export function refusedOffer(error: unknown): Offer<never> {
+  if (error instanceof Refusal) return { ok: false, error }
+  throw error
 }

@@ -3,14 +3,16 @@
  * rule of their own about what an officer can do now.
  */
 
-import type { GroupModel } from '../../../client/group/model.ts'
+import { type GroupModel, modelOfOne } from '../../../client/group/model.ts'
 import { objectFrom } from '../../../core/base/collections.ts'
+import { ok } from '../../../core/base/result.ts'
+import type { NetworkConnection } from '../network/connection.ts'
 import { checkNewCode, checkVoterAddition, checkVoterRemoval } from './code-change/code-change.ts'
 import { checkDeclaration, type DeclarationScope } from './declaration/declaration.ts'
-import { disposalGroupOf } from './disposal/group.ts'
+import { fetchDisposalGroup } from './disposal/group.ts'
 import { checkDisposal } from './disposal/plan.ts'
 import { checkMotion, checkWording, type MotionAct, type MotionScope, meetingIn } from './meeting/acts.ts'
-import { type Asker, type Offer, offerOf, type Scope } from './offer.ts'
+import { type Asker, type Offer, offerOf, refusedOffer, type Scope } from './offer.ts'
 import { checkTotals } from './paper/paper-count.ts'
 import { checkRelease } from './release/release.ts'
 import { checkCountOfOthers, type HeldUpPapers } from './release/short-papers.ts'
@@ -18,7 +20,8 @@ import { CHANGE_ACTS, type ChangeAct, type ChangeScope, checkChange } from './re
 import { checkReturnKey, checkRollPublication, checkRollSignature } from './roll/checks.ts'
 import { checkStrike, checkStrikeRetraction, checkUnstrike } from './strike/standing.ts'
 import { checkSuccession, type SuccessionScope } from './succession.ts'
-/** What the check of each act returns. */
+
+/** What the check of each act returns. A disposal is not among them, because it needs further reads. */
 export interface Scopes extends Record<ChangeAct, ChangeScope>, Record<`${MotionAct}-motion`, MotionScope> {
   readonly 'publish-roll': Scope
   readonly 'sign-roll': Scope
@@ -35,7 +38,6 @@ export interface Scopes extends Record<ChangeAct, ChangeScope>, Record<`${Motion
   readonly 'count-others': Scope & HeldUpPapers
   readonly declare: DeclarationScope
   readonly successor: SuccessionScope
-  readonly dispose: Scope
 }
 
 export type OfferedAct = keyof Scopes
@@ -74,7 +76,6 @@ const CHECKS: { readonly [A in OfferedAct]: Check<Scopes[A]> } = {
   'count-others': checkCountOfOthers,
   declare: checkDeclaration,
   successor: checkSuccession,
-  dispose: (group, asker) => checkDisposal(disposalGroupOf(group, asker), asker),
 }
 
 /** Returns the scope of an act. Throws the refusal that its plan would meet. */
@@ -87,7 +88,35 @@ export function findOffer<A extends OfferedAct>(act: A, group: GroupModel, asker
   return offerOf(() => requireOffer(act, group, asker))
 }
 
-/** Returns the offer of each act. */
+/** Returns the offers that need only the model, for the id by which a command has named the selected elections. */
 export function listOffers(group: GroupModel, asker: Asker): Offers {
-  return objectFrom(Object.keys(CHECKS) as OfferedAct[], (act) => findOffer(act, group, asker)) as Offers
+  const acts = Object.keys(CHECKS) as OfferedAct[]
+  return objectFrom(acts, (act) => findOffer(act, selectNamed(act, group), asker)) as Offers
+}
+
+/** Like {@link listOffers}, with the offer of a disposal, which also depends on exchanges and waiting copies. */
+export async function fetchOffers(
+  connection: Pick<NetworkConnection, 'client' | 'trust'>,
+  id: string,
+  group: GroupModel,
+  asker: Asker,
+): Promise<Offers & { readonly dispose: Offer }> {
+  const dispose = await fetchDisposalGroup(connection, id)
+    .then((vote) => ok(checkDisposal(vote, asker)))
+    .catch(refusedOffer)
+  return { ...listOffers(group, asker), dispose }
+}
+
+const ROLL_ACTS: readonly OfferedAct[] = ['publish-roll', 'sign-roll', 'return-key']
+/** The changes that reach only one electorate or ballot paper, if a command names it. */
+const LONE_ACTS: readonly OfferedAct[] = ['reopen', 'count', 'move', 'shorten', 'close', 'draft', 'cancel']
+
+/** Returns the elections that a command reaches with the id of the selected ones. A desk's pages reach further. */
+function selectNamed(act: OfferedAct, group: GroupModel): GroupModel {
+  const { selected, roster, addsUp } = group
+  if (selected.length > 1) return roster && ROLL_ACTS.includes(act) ? modelOfOne(roster.read) : group
+
+  const named = selected[0]!
+  const isAlone = act === 'declare' ? !addsUp : named.isVotedOn && LONE_ACTS.includes(act)
+  return isAlone ? modelOfOne(named) : group
 }

@@ -1,7 +1,6 @@
 /** Says how a vote stands, and what an officer can do now or why not, as plain data for commands and programs. */
 
 import type { Awaited } from '../../../client/group/member.ts'
-import { jointOf } from '../../../client/group/model.ts'
 import type { CertifiedGenesis } from '../../../client/types.ts'
 import { mapValues } from '../../../core/base/collections.ts'
 import { isoTime } from '../../../core/base/iso-time.ts'
@@ -13,7 +12,7 @@ import { oneLine } from '../base/format/text.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { uuidsOf } from '../network/queries/records.ts'
 import type { Asker, Offer, Scope } from './offer.ts'
-import { findOffer, listOffers } from './offers.ts'
+import { fetchOffers } from './offers.ts'
 import type { ChangeScope } from './requests/changes.ts'
 import { readGroupForActs } from './requests/subjects.ts'
 import { readDecisions } from './succession.ts'
@@ -58,12 +57,12 @@ export async function fetchSituation(
   ])
   const { status, waitsFor } = group.selected.length > 1 ? group.slowest : group.selected[0]!
   const asker = { ...keys, decisions, genesis: connection.genesis, now: Date.now() }
-  // A ballot paper or a motion is declared by itself, unless the id names all of them.
-  const declared = group.selected.length > 1 ? group : jointOf(group, group.selected[0]!)
-  const offers: Readonly<Record<string, Offer<Partial<ChangeScope> & Scope>>> = {
-    ...listOffers(group, asker),
-    declare: findOffer('declare', declared, asker),
-  }
+  const offers: Readonly<Record<string, Offer<Partial<ChangeScope> & Scope>>> = await fetchOffers(
+    connection,
+    id,
+    group,
+    asker,
+  )
   return {
     status,
     ...present({ waitsFor }),

@@ -121,6 +121,8 @@ async function assertRefused(
 ) {
   const blocks = scene.chain.blocks.length
   await assert.rejects(planAtLibrary(scene, id, file), withCode(code, words))
+  const offer = (await scene.registrar.situation(id)).acts.dispose!
+  assert.equal(offer.isPossible ? undefined : offer.code, file === undefined ? code : undefined)
   const command = await scene.sign(...disposing(id, file), '--yes', '--json')
   assertShows(command.stdout, failure(code))
   const page = await askAtDesk(scene, id, file)

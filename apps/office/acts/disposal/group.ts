@@ -3,16 +3,14 @@
 import type { Client } from '../../../../client/connection/client.ts'
 import { unlessUnknown } from '../../../../client/error.ts'
 import { type Member, memberFor } from '../../../../client/group/member.ts'
-import type { GroupModel } from '../../../../client/group/model.ts'
 import { allRecords } from '../../../../client/queries/group.ts'
 import { unreachable } from '../../../../core/base/assert.ts'
-import { batchesOf, indexBy } from '../../../../core/base/collections.ts'
+import { batchesOf } from '../../../../core/base/collections.ts'
 import { mapAsync, tabulate } from '../../../../core/base/lists.ts'
 import { type DisposalError, findDisposalError } from '../../../../core/ledger/disposal/allowed.ts'
 import { MAX_ELECTORATES } from '../../../../core/ledger/limits.ts'
 import { applies } from '../../../../core/ledger/protocol-version.ts'
 import { listDisposalGroup, listDisposalMembers } from '../../../../core/ledger/record/disposal-group.ts'
-import type { FindRecord } from '../../../../core/ledger/record/group.ts'
 import { electorateUuid } from '../../../../core/ledger/record/poll.ts'
 import { hasEndedWithoutResult, isDraft } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -23,7 +21,7 @@ import { RECORDS_AT_ONCE } from '../../base/limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { fetchWholeModel } from '../../network/queries/members.ts'
 import { versionIn } from '../../network/require-version.ts'
-import type { Asker } from '../offer.ts'
+import { rejectionError } from '../requests/faults.ts'
 import { timeAfter } from '../requests/send.ts'
 import { readDecisions, type ValidatorDecisions } from '../succession.ts'
 import { zoneOfElection } from '../view.ts'
@@ -38,10 +36,10 @@ export interface DisposalGroup {
   /** The same elections, for screens. */
   readonly reached: readonly Member[]
   /** Why the ledger would refuse a disposal now. */
-  readonly obstacle: DisposalError | undefined
-  /** The name of the election that is in the way. */
-  readonly obstacleName: string
-  readonly decisions: ValidatorDecisions | undefined
+  readonly refusal: Refusal | undefined
+  /** Whether that is because enough registrars have signed it already. */
+  readonly isDecided: boolean
+  readonly decisions: ValidatorDecisions
 }
 
 /** Fails with `wrong-version` if the network has no disposals. */
@@ -81,33 +79,17 @@ export async function fetchDisposalGroup(
   }
 
   const drafts = records.some(hasEndedWithoutResult) ? await fetchDrafts(client) : []
+  const obstacle = findDisposalError(named, find, timeAfter(time), drafts)
+  const blocking = [...records, ...drafts].find(({ draft }) => draft.uuid === obstacle?.uuid) ?? named
   return {
     id,
-    ...judgeDisposal(named, find, timeAfter(time), drafts),
+    members: listDisposalMembers(named, find).map(memberFor),
+    reached: records.map(memberFor),
+    records,
+    refusal: obstacle && disposalRefusal(id, obstacle, blocking, records[0]!),
+    isDecided: obstacle?.code === 'disposed' || obstacle?.code === 'scheduled',
     decisions: await readDecisions(connection),
   }
-}
-
-/** Returns what a model alone shows of a disposal. It lacks the exchanges, and the copies that wait for a roll. */
-export function disposalGroupOf(
-  { id, selected, lineage }: GroupModel,
-  { now, decisions }: Asker,
-): DisposalGroup {
-  const known = indexBy([...lineage, ...selected], ({ uuid }) => uuid)
-  return { id, ...judgeDisposal(selected[0]!.record, (uuid) => known.get(uuid)?.record, now, []), decisions }
-}
-
-function judgeDisposal(
-  named: ElectionRecord,
-  find: FindRecord,
-  now: number,
-  drafts: readonly ElectionRecord[],
-): Omit<DisposalGroup, 'id' | 'decisions'> {
-  const records = listDisposalGroup(named, find)
-  const obstacle = findDisposalError(named, find, now, drafts)
-  const blocking = [...records, ...drafts].find(({ draft }) => draft.uuid === obstacle?.uuid) ?? named
-  const members = listDisposalMembers(named, find).map(memberFor)
-  return { members, records, reached: records.map(memberFor), obstacle, obstacleName: blocking.draft.name }
 }
 
 /** Reads records by their uuids. That of an unknown election is undefined. */
@@ -129,22 +111,22 @@ async function fetchDrafts(client: Client): Promise<readonly ElectionRecord[]> {
   return [...(await fetchRecords(client, uuids)).values()].filter((record) => record !== undefined)
 }
 
-/** Returns the refusal of a disposal; undefined if it is possible, or was signed by enough registrars already. */
-export function findDisposalRefusal({
-  id,
-  records,
-  obstacle,
-  obstacleName,
-}: DisposalGroup): Refusal | undefined {
-  if (obstacle === undefined) return undefined
+/** `blocking` is the election that is in the way, and `first` gives the time zone. */
+function disposalRefusal(
+  id: string,
+  obstacle: DisposalError,
+  blocking: ElectionRecord,
+  first: ElectionRecord,
+): Refusal {
   const t = say.disposal.refused
-  const name = [obstacleName]
+  const name = [blocking.draft.name]
   const values = { id, election: obstacle.uuid }
 
   switch (obstacle.code) {
     case 'disposed':
+      return rejectionError(first, { code: 'disposed' })
     case 'scheduled':
-      return undefined
+      return rejectionError(first, { code: 'disposalScheduled' })
     case 'held':
       return new Refusal('disposal-held', t.held({ reason: [obstacle.hold.reason] }), 'show-election', values)
     case 'not-ended':
@@ -154,7 +136,7 @@ export function findDisposalRefusal({
     case 'undeclared':
       return new Refusal('disposal-early', t.undeclared({ name }), 'declare-first', values)
     case 'retained': {
-      const zone = zoneOfElection(records[0]!)
+      const zone = zoneOfElection(first)
       const time = `${fieldTime(obstacle.time, zone)} (${zone})`
       return new Refusal('disposal-retained', t.retained({ name, time }), undefined, { until: obstacle.time })
     }

@@ -6,14 +6,15 @@ import { listVacantSeatsAt } from '../../../../core/ledger/state/offices.ts'
 import type { DisposalAct, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { idOf, type RequestedChange } from '../../network/queries/request-status.ts'
 import type { SigningSession } from '../../network/session.ts'
 import type { Asker, Scope } from '../offer.ts'
-import { rejectionError, requireSeat } from '../requests/faults.ts'
+import { requireSeat } from '../requests/faults.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { checkEvidence, type KeptEvidence, type VerifiedDossier } from './evidence.ts'
-import { type DisposalGroup, fetchDisposalGroup, findDisposalRefusal } from './group.ts'
+import { type DisposalGroup, fetchDisposalGroup } from './group.ts'
 import { listSignatures, viewDisposal } from './view.ts'
 
 export type DisposalPlan = ChangePlan<DisposalAct>
@@ -31,7 +32,7 @@ export function planDisposal(
   signer: RequestSigner,
   { evidence, reason }: DisposalInput,
 ): DisposalPlan {
-  if (group.obstacle && !findDisposalRefusal(group)) return changePlan([])
+  if (group.isDecided) return changePlan([])
   checkDisposal(group, { registrar: signer.publicKey })
   if (evidence === undefined)
     throw new Refusal('evidence-missing', say.disposal.refused.evidence, 'give-evidence', { id: group.id })
@@ -43,7 +44,7 @@ export function planDisposal(
     request: { ...part.request, change: { ...part.request.change, evidence: stated } },
   }))
   const own = listSignatures(requests).find(({ registrar }) => equalBytes(registrar, signer.publicKey))
-  if (own && evidenceText(own.evidence) !== evidenceText(stated)) {
+  if (own && nameEvidence(own.evidence) !== nameEvidence(stated)) {
     const values = { id: group.id, request: idOf(requests[0]!) }
     throw new Refusal('already-signed', say.disposal.refused.otherEvidence, 'retract-first', values)
   }
@@ -52,31 +53,29 @@ export function planDisposal(
   return {
     ...plan,
     // A request's id covers neither the evidence nor the elections that go with its members.
-    content: [plan.content, stated, group.records.map(({ draft }) => draft.uuid)],
+    content: [plan.content, stated, uuidsOf(group.records)],
     problems,
     acts: undefined,
     view: (viewer) => viewDisposal(group.records, requests, stated, viewer),
   }
 }
 
-function evidenceText(evidence: Uint8Array | 'none'): string {
+/** Returns the hash of a dossier in hexadecimal, or `none`. */
+function nameEvidence(evidence: Uint8Array | 'none'): string {
   return evidence === 'none' ? evidence : toHex(evidence)
 }
 
 /** Returns the elections whose disposal the asker can sign now. */
-export function checkDisposal(group: DisposalGroup, { registrar }: Pick<Asker, 'registrar'>): Scope {
-  const { members, obstacle, decisions, records } = group
-  const refusal = findDisposalRefusal(group)
+export function checkDisposal(
+  { members, refusal, decisions }: DisposalGroup,
+  { registrar }: Pick<Asker, 'registrar'>,
+): Scope {
   if (refusal) throw refusal
-  if (obstacle)
-    throw rejectionError(records[0]!, {
-      code: obstacle.code === 'disposed' ? 'disposed' : 'disposalScheduled',
-    })
 
-  const short = members.find(({ record, registrars, registrarThreshold }) => {
-    const vacant = decisions ? listVacantSeatsAt(decisions, record, Infinity) : []
-    return registrars.length - vacant.length < registrarThreshold
-  })
+  const short = members.find(
+    ({ record, registrars, registrarThreshold }) =>
+      registrars.length - listVacantSeatsAt(decisions, record, Infinity).length < registrarThreshold,
+  )
   if (short)
     throw new Refusal('seats-vacant', say.disposal.refused.seats({ name: [short.title] }), 'fill-seats')
   requireSeat(members, registrar)
@@ -108,7 +107,7 @@ export async function planNamedDisposal(
   { evidence, reason }: NamedDisposal,
 ): Promise<DisposalPlan> {
   const group = await fetchDisposalGroup(session, id)
-  if (typeof evidence !== 'function' || group.obstacle !== undefined)
+  if (typeof evidence !== 'function' || group.refusal)
     return planDisposal(group, session.key, { evidence: evidence === 'none' ? evidence : undefined, reason })
 
   checkDisposal(group, { registrar: session.key.publicKey })

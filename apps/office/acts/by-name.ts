@@ -3,14 +3,12 @@
  * by their names. `id` is always that of an election, a poll or a series.
  */
 
-import { withdrawnName } from '../../../client/changes/lines.ts'
 import type { Client } from '../../../client/connection/client.ts'
 import type { Member } from '../../../client/group/member.ts'
 import type { GroupModel } from '../../../client/group/model.ts'
-import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import { currentRecords } from '../../../client/queries/group.ts'
 import { toHex } from '../../../core/base/bytes.ts'
 import { setOf } from '../../../core/base/collections.ts'
-import { shownDraft } from '../../../core/ledger/record/companion.ts'
 import { isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { problemLine } from '../base/diagnostics/problem.ts'
 import { OfficeError, usageError } from '../base/error.ts'
@@ -82,7 +80,7 @@ export async function planNamedChange(
 ): Promise<ChangePlan | NamedRelease> {
   const { client, key } = session
   const named = groupForActs(await client.group(id))
-  const group = isOfAllElectorates(change.kind, named) ? await readJoint(client, named) : named
+  const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
 
   const endsMeeting = change.kind === 'cancel' && group.roster !== undefined
   const members = endsMeeting
@@ -131,7 +129,7 @@ export async function planNamedDeclaration(
   id: string,
   { reason, lot = [], leaveTie: leavesTies, acceptDifference: acceptsDifference }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
-  const group = await readJoint(client, await fetchModel(client, id))
+  const group = await readWithPoll(client, await fetchModel(client, id))
   requireCurrent(group.selected)
   const plan = planDeclaration(group, key, {
     lots: lotsFrom(group, lot),
@@ -159,7 +157,7 @@ export async function planNamedSignature(
   if (!plan.revocation) return plan
 
   // The signer has named this request, which does not ask for the removal.
-  const [only, other] = uuidsOf(currentRecords(asked))
+  const [only, other] = uuidsOf(asked.members)
   const message = `nothing was signed. ${problemLine(plan.problems[0]!)}`
   throw new OfficeError('change-invalid', message).withRemedy('release-instead', {
     id: only && !other ? only : id,
@@ -167,7 +165,7 @@ export async function planNamedSignature(
 }
 
 /** Refuses a release that a waiting cancellation would undo. */
-function requireCancellationFirst(plan: AnyPlan, group: ElectionGroup, { key }: SigningSession): void {
+function requireCancellationFirst(plan: AnyPlan, group: GroupModel, { key }: SigningSession): void {
   const isRelease = plan.requests.some(({ request }) => request.change.kind === 'release')
   const prior = isRelease && findPriorCancellation(group, key)
   if (!prior) return
@@ -188,10 +186,10 @@ export async function planNamedRetraction(
   return planRetraction(currentRecords(asked), request, session.key)
 }
 
-/** Reads the poll of an electorate, or the meeting of a roster. Any other group stays as it is. */
-async function readJoint(client: Client, named: GroupModel): Promise<GroupModel> {
+/** Reads the poll of an electorate. Any other group stays as it is, so a roster does not stand for its motions. */
+async function readWithPoll(client: Client, named: GroupModel): Promise<GroupModel> {
   const around = named.only ? await readGroupForActs(client, named.id) : named
-  return groupForActs(around.addsUp || named.roster ? around : named)
+  return groupForActs(around.addsUp ? around : named)
 }
 
 /** Whether all voting has ended, and a count waits. */
@@ -208,7 +206,7 @@ function resolveIntent(group: GroupModel, id: string, change: NamedChange): Chan
 }
 
 function findCandidate(
-  group: ElectionGroup,
+  group: GroupModel,
   id: string,
   { name, question }: NamedCandidate,
 ): WithdrawableCandidate {
@@ -223,13 +221,13 @@ function findCandidate(
   const papers = setOf(matches, ({ wishes }) => wishes[0]!.record)
   if (question !== undefined && lists.length === 1 && papers.size === 1) return lists[0]!
 
-  const choices = matches
-    .flatMap(({ wishes }) => wishes)
-    .map(({ record, change }) => ({
+  const choices = matches.flatMap(({ wishes, fullName }) =>
+    wishes.map(({ record, change }) => ({
       id: group.series ? record.draft.uuid : id,
       question: change.question + 1,
-      name: withdrawnName(change, shownDraft(record)),
-    }))
+      name: fullName,
+    })),
+  )
   const message =
     choices.length > 0 ? 'Several have this name.' : `No candidate or list is called "${oneLine(name)}".`
   throw new OfficeError('usage', message).withRemedy('choose-candidate', { id, choices })

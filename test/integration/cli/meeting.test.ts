@@ -262,7 +262,7 @@ describe('psephos meeting', () => {
 
   it(
     'declares the results of all counted motions at once',
-    meeting(async ({ id, run, path, word, act, vote, count, record }) => {
+    meeting(async ({ id, roster, run, path, word, act, vote, count, record }) => {
       for (const motion of [1, 2]) {
         await word(`Motion ${motion}?`)
         await act(2, 'sign', motion)
@@ -273,6 +273,10 @@ describe('psephos meeting', () => {
         count(motion)
       }
       await word('Still open?')
+      assertFails(
+        await run('election', 'declare', roster, '--yes', '--key', path('registrar 1.key')),
+        'change-invalid',
+      )
       for (const registrar of [1, 2])
         await run('meeting', 'declare', id, '--yes', '--key', path(`registrar ${registrar}.key`))
       assert.deepEqual(

@@ -164,8 +164,8 @@ describe('changes of plans at the desk', () => {
       await browser.send('lock', {})
       for (const [more, message] of [
         [{ 'end-time': '18:01' }, mistakeAt('end-date')],
-        [{ reason: '' }, texts.plans.noReason],
-        [{ reason: `${reason}x` }, texts.plans.longReason],
+        [{ reason: '' }, mistakeAt('reason')],
+        [{ reason: `${reason}x` }, `${MAX_CHANGE_REASON_BYTES + 1} bytes`],
         [{ 'end-time': '17:00' }, texts.signing.changed],
         [{ passphrase: 'wrong' }, texts.errors['passphrase-wrong']],
       ] as const)

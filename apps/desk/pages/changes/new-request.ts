@@ -12,7 +12,6 @@ import {
   type ChangeScope,
   planOfferedChange,
 } from '../../../office/acts/requests/changes.ts'
-import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { zoneOfElection } from '../../../office/acts/view.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { userText } from '../../../office/base/format/html.ts'
@@ -28,6 +27,7 @@ import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { type DeskPage, type DeskScreen, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { actName } from '../phrases.ts'
 import { lettersOfCopyHtml } from './copy.ts'
+import { wordReasonError } from './parts.ts'
 import { changeSigningPage } from './request.ts'
 import { groupActPage, type Visit } from './visit.ts'
 
@@ -78,9 +78,9 @@ async function answerChange(visit: Visit): Promise<PageResponse> {
   const plain = isCancellation ? announcingNothing(typed) : typed
   const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : plain
   const intent = takeIntent(asking, form)
-  const fault = reasonError(reason)
+  const fault = wordReasonError(texts, reason)
   if ('errors' in intent || fault)
-    return drawForm({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
+    return drawForm({ ...('errors' in intent && intent.errors), ...(fault && { reason: fault }) })
 
   const plan = offerOf(() => planOfferedChange(offer.value, reason, snapshot, intent))
   if (!plan.ok) return drawForm({ '': errorText(texts, plan.error) })

@@ -137,10 +137,9 @@ async function findSigningPage(visit: Visit, status: AnyStatus): Promise<PageRes
   // Only the meeting's page checks that a motion's codes are still valid.
   if (change.kind === 'open') return roster && goToPage('meeting', roster.uuid)
   const page = PAGE_OF_ACT[change.kind]
+  if (page === undefined) return undefined
   if (page !== 'spares' && page !== 'unstrike')
-    return page === undefined
-      ? undefined
-      : goToPage(page, page === 'totals' ? status.member.uuid : visit.election.uuid)
+    return goToPage(page, page === 'totals' ? status.member.uuid : visit.election.uuid)
 
   const home = await fetchVotersHome(visit, status.member)
   if (change.kind === 'remove') {

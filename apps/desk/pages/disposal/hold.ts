@@ -3,11 +3,11 @@
 import type { Member } from '../../../../client/group/member.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { fetchHeldMembers, HOLD_ACT, isHolding, planHold } from '../../../office/acts/disposal/hold.ts'
-import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Html } from '../../../office/base/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { listHolderOffices } from '../../model/tasks/ending.ts'
+import { wordReasonError } from '../changes/parts.ts'
 import { groupActPage, type Visit } from '../changes/visit.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { heading, type PageContent, paragraph } from '../frame/components.ts'
@@ -86,9 +86,4 @@ export function reasonField(
 ): Html {
   const label = translate(say.request.reason, tag)
   return field({ name, label, hint: plans.reasonHint, value: form?.text(name) ?? '' }, errors)
-}
-
-export function wordReasonError({ plans }: Texts, reason: string): string | undefined {
-  const fault = reasonError(reason)
-  return fault && plans[fault]
 }

@@ -11,7 +11,6 @@ import { listContests } from '../../../office/acts/declaration/view.ts'
 import { offerOf } from '../../../office/acts/offer.ts'
 import { findOffer } from '../../../office/acts/offers.ts'
 import { requireSeat } from '../../../office/acts/requests/faults.ts'
-import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import type { Problem } from '../../../office/base/diagnostics/problem.ts'
 import { uuidsOf } from '../../../office/network/queries/records.ts'
@@ -21,6 +20,7 @@ import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
+import { wordReasonError } from '../changes/parts.ts'
 import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
 import { lead, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
@@ -94,11 +94,11 @@ async function askAcceptance(visit: Visit): Promise<PageResponse> {
   }
 
   const acceptance = isAnswer ? form!.text('acceptance') : earlier
-  const fault = reasonError(acceptance)
+  const fault = wordReasonError(texts, acceptance)
   const isSealed = uncertain.some((contest) => listDecisiveSealed(contest, now).length > 0)
   if (fault === undefined && !isSealed) return askLots(visit, { ...drawn, acceptance })
 
-  const errors = isAnswer && fault ? { acceptance: texts.plans[fault] } : refuseStalePlan(visit, form)
+  const errors = isAnswer && fault ? { acceptance: fault } : refuseStalePlan(visit, form)
   const overview = await showPart(texts, listContests(group, contests))
   return drawAcceptance(visit, { overview, canWait, errors }, uncertain, acceptance)
 }
@@ -127,7 +127,7 @@ async function askLots(visit: Visit, answers: LotEntries): Promise<PageResponse>
   } = visit
   const t = texts.ending
   const typed = form?.text('remark') ?? ''
-  const fault = typed === '' ? undefined : reasonError(typed)
+  const fault = typed === '' ? undefined : wordReasonError(texts, typed)
   const reason = fault ? '' : typed
   const castMail = await loadCastMail(visit)
 
@@ -165,7 +165,7 @@ async function askLots(visit: Visit, answers: LotEntries): Promise<PageResponse>
   }
 
   const fields = { drawn: JSON.stringify(drawn), remark: reason }
-  const wrong = fault ? { remark: texts.plans[fault] } : {}
+  const wrong = fault ? { remark: fault } : {}
   const remark = electionForm('declare', uuid, [
     hidden('drawn', fields.drawn),
     field({ name: 'remark', label: t.remark, hint: texts.plans.reasonHint, value: typed }, wrong),

@@ -2,8 +2,8 @@
 
 import type { ActPlan } from '../../../office/acts/plan.ts'
 import { type DisclosureOptions, disclosureReason } from '../../../office/acts/requests/disclosure.ts'
-import { reasonError } from '../../../office/acts/requests/requests.ts'
 import { userText } from '../../../office/base/format/html.ts'
+import { wordReasonError } from '../changes/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { facts, type PageContent, paragraph } from './components.ts'
@@ -51,6 +51,6 @@ export function takeDisclosure(
   if (disclosure.act === 'roll') return { acceptDisclosure: true }
 
   const reason = disclosure.asked ?? disclosureReason(typed)
-  const fault = reasonError(reason)
-  return fault ? { errors: { [DISCLOSURE_FIELD]: texts.plans[fault] } } : { acceptDisclosure: true, reason }
+  const fault = wordReasonError(texts, reason)
+  return fault ? { errors: { [DISCLOSURE_FIELD]: fault } } : { acceptDisclosure: true, reason }
 }

@@ -33,7 +33,7 @@ import {
 import { requireCurrentFor } from '../../network/require-version.ts'
 import type { SigningKey } from '../../network/session.ts'
 import type { Asker } from '../offer.ts'
-import { electionName, listObstacles, rejectionError, requireNoObstacle, requireSeat } from './faults.ts'
+import { electionName, rejectionError, requireNoObstacle, requireSeat, sortWishes } from './faults.ts'
 
 /** An act that a registrar wants in one election. */
 export interface ProposedChange<A extends WholeAct = PlanChange> {
@@ -60,7 +60,7 @@ export function planRequests<A extends WholeAct>(
 
   const { record, change } = wishes[0]!
   requireSeat(wishes, signer.publicKey)
-  requireNoObstacle(listObstacles(wishes, now))
+  requireNoObstacle(sortWishes(wishes, now).leftOut)
 
   const joined = findWaitingRequest(wishes, stated, signer, now)
   if (joined) return joined
@@ -134,23 +134,23 @@ export function requireWithdrawable(record: ElectionRecord, { administrator, now
       'unknown-administrator',
       say.changeError.otherAdministrator({ election: electionName(record) }),
     )
-  requireNoObstacle(listObstacles([{ record, change: { kind: 'cancel' } }], now))
+  requireNoObstacle(sortWishes([{ record, change: { kind: 'cancel' } }], now).leftOut)
   if (record.roll !== undefined) throw rejectionError(record, { code: 'hasRoll' }, 'cancel-instead')
 }
 
 /** Returns a reason without blanks around it. Fails if the ledger would refuse it. */
 export function checkedReason(typed: string): string {
   const reason = typed.trim()
-  const fault = reasonError(reason)
-  if (fault === undefined) return reason
-  const { noReason, longReason } = say.changeError
-  const sizes = { bytes: utf8(reason).length, max: MAX_CHANGE_REASON_BYTES }
-  throw new Refusal('usage', fault === 'noReason' ? noReason : longReason(sizes))
+  const refusal = reasonError(reason)
+  if (refusal) throw refusal
+  return reason
 }
 
-export function reasonError(reason: string): 'noReason' | 'longReason' | undefined {
-  if (!isPlainLine(reason)) return 'noReason'
-  return utf8(reason).length > MAX_CHANGE_REASON_BYTES ? 'longReason' : undefined
+/** Says why the ledger would refuse a reason; undefined if it would take it. */
+export function reasonError(reason: string): Refusal | undefined {
+  if (!isPlainLine(reason)) return new Refusal('usage', say.changeError.noReason)
+  const sizes = { bytes: utf8(reason).length, max: MAX_CHANGE_REASON_BYTES }
+  return sizes.bytes > sizes.max ? new Refusal('usage', say.changeError.longReason(sizes)) : undefined
 }
 
 /** Returns the seat that a registrar holds in an election; -1 if the key holds none. */

@@ -1,14 +1,14 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 
-import { type GroupModel, modelOf } from '../../../client/group/model.ts'
-import { currentRecords, type ElectionGroup } from '../../../client/queries/group.ts'
+import type { GroupModel } from '../../../client/group/model.ts'
+import { currentRecords } from '../../../client/queries/group.ts'
 import { canResultBeVoided, hasUncertainBallots } from '../../../core/ledger/paper/uncertain.ts'
 import { isDeclarationAcceptingDifference } from '../../../core/ledger/record/requests-ssz.ts'
 import type { WholeAct } from '../../../core/ledger/types.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { withReadTotals } from '../network/queries/hidden-totals.ts'
-import { recordsIn, toRecord } from '../network/queries/records.ts'
+import { recordsIn } from '../network/queries/records.ts'
 import { isChange } from '../network/queries/request-status.ts'
 import type { SigningKey } from '../network/session.ts'
 import { contestsOf, type DeclaredContest } from './declaration/contests.ts'
@@ -41,7 +41,7 @@ export interface CosigningPlan extends ReleasePlan {
 
 /** Plans to sign the request with this id. Fails if a declaration has a lot that does not fit its tie. */
 export function planSignature(
-  group: ElectionGroup,
+  group: GroupModel,
   id: string,
   signer: RequestSigner | SigningKey,
   options: Omit<ReleaseOptions, 'reason'> & Pick<DeclarationInput, 'castMail'> = {},
@@ -70,7 +70,7 @@ export function planSignature(
       signer.publicKey,
       act.totals,
       now,
-      options.group ? options.group.map(toRecord) : current,
+      recordsIn(options.group ?? group.members),
     )
     const action = say.totals.sign({ ballots: act.totals.ballots })
     const view = {
@@ -87,7 +87,7 @@ export function planSignature(
     record.draft.uuid,
     'lots' in change ? change.lots : [],
   ])
-  const { addsUp } = modelOf(group)
+  const { addsUp } = group
   // The declaration itself accepts the ballots of revoked codes.
   const accepted = recordsIn(
     parts.filter(
@@ -108,7 +108,7 @@ export function planSignature(
 }
 
 /** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
-export function isOfAllElectorates(kind: WholeAct['kind'], named: ElectionGroup): boolean {
+export function isOfAllElectorates(kind: WholeAct['kind'], named: GroupModel): boolean {
   return (
     kind === 'withdraw' ||
     kind === 'declare' ||
@@ -117,11 +117,11 @@ export function isOfAllElectorates(kind: WholeAct['kind'], named: ElectionGroup)
 }
 
 /** Keeps the members that have a request, and those that must follow it. A selected election must have it. */
-export function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup {
+export function narrowToRequest(group: GroupModel, id: string): GroupModel {
   const selected = selectedRecords(group)
   const { whole, request } = requestsCalled(id, selected)[0]!
   const { kind } = request.change
-  if (modelOf(group).addsUp && (whole || kind === 'withdraw') && isOfAllElectorates(kind, group)) return group
+  if (group.addsUp && (whole || kind === 'withdraw') && isOfAllElectorates(kind, group)) return group
   return narrowGroup(group, whole ? recordsIn(requestsCalled(id, currentRecords(group))) : selected)
 }
 

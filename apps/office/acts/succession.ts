@@ -1,6 +1,6 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
 
-import { memberFor } from '../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../client/group/member.ts'
 import type { GroupModel } from '../../../client/group/model.ts'
 import { equalBytes, toHex } from '../../../core/base/bytes.ts'
 import { groupBy } from '../../../core/base/collections.ts'
@@ -160,10 +160,8 @@ function needsOfficer(
 ): boolean {
   const member = memberFor(record)
   if (member.isDisposed) return false
-  if (hasDisposals && office !== 'trustee' && vote.every(hasEnded))
-    return record.course?.successor === undefined
-  if (hasEndedWithoutResult(record))
-    return !(isOfMeeting(member) && member.isVotedOn) && record.course?.successor === undefined
+  if (hasDisposals && office !== 'trustee' && vote.every(hasEnded)) return !member.successor
+  if (hasEndedWithoutResult(record)) return !(isOfMeeting(member) && member.isVotedOn) && !member.successor
   return findActStatusError(record, 'succeed', 0) === undefined
 }
 
@@ -180,14 +178,14 @@ function findFault(
  * administrator signs for those in which no registrar remains, and registrars sign for the others.
  */
 export function planSuccession(
-  vote: readonly MemberOrRecord[],
+  vote: readonly Member[],
   { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
   decisions: ValidatorDecisions,
   signer: RequestSigner,
   { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): SuccessionPlan {
   const change = { kind: 'succeed', office, leaving, joining } as const
-  const elections = vote.map(toRecord)
+  const elections = recordsIn(vote)
   const seated = elections.filter((record) => includesBytes(listOfficeSeatHolders(record, office), leaving))
   const records = seated.filter((record) => needsOfficer(record, office, elections, decisions))
   if (records.length === 0) throw rejectionError(elections[0]!, { code: 'noVacancy', values: { office } })

@@ -30,6 +30,7 @@ import { singleRegister } from '../../../apps/office/register/codes/changes/adde
 import { copyCodes } from '../../../apps/office/register/codes/changes/copy.ts'
 import type { VoterAnswers } from '../../../apps/office/register/codes/changes/identity.ts'
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
+import { memberFor, memberOf } from '../../../client/group/member.ts'
 import { readOriginals } from '../../../client/queries/group.ts'
 import { utf8 } from '../../../core/base/bytes.ts'
 import { sumOf } from '../../../core/base/collections.ts'
@@ -327,9 +328,9 @@ export class TownClerks {
   async #planRelease(wards: readonly TownWard[], { client, key }: SigningSession): Promise<AnyPlan> {
     const records = this.#records(wards)
     const reads = await Promise.all(records.map((record) => readOriginals(client, record)))
-    const originals = reads.flat().map(({ record }) => record)
+    const originals = reads.flat().map(memberOf)
     // The clerks of a town carry over every strike that still holds, but keep no notes beside their keys.
-    return planRelease(records, key, {
+    return planRelease(records.map(memberFor), key, {
       originals,
       earlierPaper: 'struck',
       acceptDisclosure: this.#accepted !== undefined,
@@ -378,7 +379,7 @@ export class TownClerks {
   cancel(wards: readonly TownWard[], reason: string = REASON): Promise<boolean> {
     return this.#request(
       `cancel ${wards.map(({ uuid }) => uuid).join(', ')}`,
-      ({ key }) => planChange(this.#records(wards), { kind: 'cancel' }, reason, key),
+      ({ key }) => planChange(this.#records(wards).map(memberFor), { kind: 'cancel' }, reason, key),
       { listLosingWards: () => wards.filter((ward) => this.#hasBallots(ward)) },
     )
   }
@@ -483,7 +484,7 @@ export class TownClerks {
     await this.#request(
       'seat a successor',
       async (session) =>
-        planSuccession(this.#records(wards), seat, await readDecisions(session), session.key),
+        planSuccession(this.#records(wards).map(memberFor), seat, await readDecisions(session), session.key),
       {
         names:
           setting.registrars === 3 && !setting.hasCheat ? ['registrar 1', 'registrar 3'] : ['registrar 1'],

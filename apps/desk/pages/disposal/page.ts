@@ -6,14 +6,15 @@ import type { KeptEvidence } from '../../../office/acts/disposal/evidence.ts'
 import { type DisposalGroup, fetchDisposalGroup } from '../../../office/acts/disposal/group.ts'
 import { checkDisposal, planDisposal } from '../../../office/acts/disposal/plan.ts'
 import { listSignatures, viewDisposalState, viewSignatures } from '../../../office/acts/disposal/view.ts'
-import { offerOf } from '../../../office/acts/offer.ts'
+import { type Offer, offerOf } from '../../../office/acts/offer.ts'
 import { say } from '../../../office/base/diagnostics/message.ts'
 import { isFailure } from '../../../office/base/error.ts'
 import { userText } from '../../../office/base/format/html.ts'
 import { verifyKeptFiles } from '../../../office/documents/report/kept-dossier.ts'
 import { checkedDossiers, findFreshDossier } from '../../model/disposal.ts'
+import { wordReasonError } from '../changes/parts.ts'
 import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
-import { pendingRequestsFor, signedHtml } from '../ending/parts.ts'
+import { type PendingRequests, pendingRequestsFor, signedHtml } from '../ending/parts.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, facts, type PageContent, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
@@ -23,7 +24,7 @@ import { goToPage, submitRow } from '../frame/patterns.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type FieldErrors, hasErrors, linkTo, type PageResponse } from '../page.ts'
 import { errorsIn } from '../refusals.ts'
-import { drawHoldForm, reasonField, wordReasonError } from './hold.ts'
+import { drawHoldForm, reasonField } from './hold.ts'
 import { drawOwnFiles } from './own-files.ts'
 
 export const disposalPage: DeskPage = groupActPage(
@@ -35,21 +36,19 @@ export const disposalPage: DeskPage = groupActPage(
 /** A visit with all elections that a disposal reaches. */
 interface DisposalVisit extends Visit {
   readonly vote: DisposalGroup
+  readonly offer: Offer
+  readonly asked: PendingRequests
 }
 
 async function answer(plain: Visit): Promise<PageResponse> {
-  const {
-    texts,
-    network,
-    election: { uuid },
-    form,
-    query,
-    title,
-  } = plain
+  const { texts, network, election, form, query, title } = plain
+  const { uuid, snapshot } = election
   try {
     const vote = await fetchDisposalGroup({ client: await network!.client(), trust: network!.trust }, uuid)
-    const visit = { ...plain, vote }
-    if (!canSign(visit)) return await drawOverview(visit)
+    const offer = offerOf(() => checkDisposal(vote, snapshot))
+    const asked = pendingRequestsFor('dispose', vote.members, election)
+    const visit = { ...plain, vote, offer, asked }
+    if (!offer.ok || asked.signed.length > 0 || snapshot.isRemoved) return await drawOverview(visit)
     if (form) return await (form.names.includes('evidence') ? signStated : takeEvidence)(visit, form)
 
     const checked = query.anew === undefined && findFreshDossier(visit, uuid)
@@ -59,13 +58,6 @@ async function answer(plain: Visit): Promise<PageResponse> {
     checkedDossiers(network!).delete(uuid)
     return { title, back: [linkTo('disposal', uuid), title], body: errorHtml(texts, error, uuid) }
   }
-}
-
-/** Whether this desk's registrar can give a signature now. */
-function canSign({ election, vote }: DisposalVisit): boolean {
-  const { snapshot } = election
-  const hasSigned = pendingRequestsFor('dispose', vote.members, election).signed.length > 0
-  return !snapshot.isRemoved && !hasSigned && offerOf(() => checkDisposal(vote, snapshot)).ok
 }
 
 async function drawOverview(visit: DisposalVisit, errors: FieldErrors = {}): Promise<PageResponse> {
@@ -87,9 +79,8 @@ async function drawOverview(visit: DisposalVisit, errors: FieldErrors = {}): Pro
 
 /** Draws the waiting request and the form for the evidence, or else what is in the way. */
 async function drawRequest(visit: DisposalVisit, errors: FieldErrors): Promise<PageContent> {
-  const { texts, network, election, vote, form } = visit
+  const { texts, network, election, offer, asked, form } = visit
   const t = texts.disposal
-  const offer = offerOf(() => checkDisposal(vote, election.snapshot))
   // The state above has named the hold, and an administrator comes here only to place one.
   if (!offer.ok)
     return (
@@ -97,9 +88,8 @@ async function drawRequest(visit: DisposalVisit, errors: FieldErrors): Promise<P
       errorHtml(texts, offer.error, election.uuid)
     )
 
-  const asked = pendingRequestsFor('dispose', vote.members, election)
   if (asked.signed.length > 0) return signedHtml(visit, election, asked)
-  if (!canSign(visit)) return undefined
+  if (election.snapshot.isRemoved) return undefined
 
   const [waiting] = asked.open
   const options = [

@@ -9,7 +9,6 @@ import { wordAct } from '../../../office/acts/requests/overview.ts'
 import { planSuccession, readDecisions } from '../../../office/acts/succession.ts'
 import { html, userText } from '../../../office/base/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
-import { fetchDecisions } from '../../model/ending.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { groupActPage, signRequest, type Visit } from '../changes/visit.ts'
 import { paragraph } from '../frame/components.ts'
@@ -34,11 +33,8 @@ async function answerSuccession(visit: Visit): Promise<PageResponse> {
   const { uuid, snapshot } = election
   const t = texts.successor
   // Unlike the list of tasks, this page also offers the seats that only a disposal needs.
-  const { hasDisposals = false } = await readDecisions({
-    client: await network!.client(),
-    trust: network!.trust,
-  })
-  const decisions = { ...(await fetchDecisions(network!))!, hasDisposals }
+  const read = await readDecisions({ client: await network!.client(), trust: network!.trust })
+  const decisions = { ...read, height: Infinity }
   const genesis = await network!.knownOffices()
   const offer = findOffer('successor', group, { ...snapshot, decisions, genesis })
   if (!offer.ok)

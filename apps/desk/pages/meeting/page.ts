@@ -100,7 +100,7 @@ async function drawMeeting(visit: MeetingVisit, errors: FieldErrors = {}): Promi
     motion && (await showPart(texts, viewMotionRequests(motion, { genesis: await network!.knownOffices() }))),
     work.isRunningAt(pageUrl)
       ? paragraph(texts.working, { class: 'waiting' })
-      : await drawControls(visit, motion),
+      : !isOver && (await drawControls(visit, motion)),
     heading(t.used({ count: motions.length, most: uuids.length })),
     listIfAny(rows, 'tasks'),
     endingLinks(visit),

@@ -1,8 +1,8 @@
 /** Decides the results that a declaration would fix, with the lots for their ties. */
 
-import { type Member, memberFor } from '../../../../client/group/member.ts'
-import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { Member } from '../../../../client/group/member.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
 import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
 import { haveSameQuestions } from '../../../../client/queries/same-questions.ts'
 import type { ElectionFigures } from '../../../../client/result/figures.ts'
@@ -10,11 +10,11 @@ import { decide } from '../../../../client/verdict/decide.ts'
 import { type OpenTie, openTies, withLot } from '../../../../client/verdict/lots.ts'
 import type { DecidedElection } from '../../../../client/verdict/types.ts'
 import { includesAny, intersect } from '../../../../core/base/lists.ts'
-import { statusOf } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, Lot } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { requireSameQuestions } from '../../network/queries/polls.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { electionName } from '../requests/faults.ts'
 import { narrowGroup } from '../requests/subjects.ts'
 
@@ -41,20 +41,22 @@ export type DrawnLots = Readonly<Record<string, readonly Lot[]>>
  * were accepted. Fails if a lot fits no tie, or a poll has no sum.
  */
 export function contestsOf(
-  group: ElectionGroup,
+  group: GroupModel,
   drawn: DrawnLots = {},
   accepted: readonly ElectionRecord[] = [],
 ): readonly DeclaredContest[] {
-  const { addsUp, contests } = modelOf(group)
+  const { addsUp, contests } = group
   if (addsUp) requireSameQuestions(currentRecords(group))
-  return contests.flatMap((members) => {
-    const electorates = currentRecords({ members })
-    const records = electorates.filter((record) => statusOf(record) === 'tallied')
-    const [first] = records
+  return contests.flatMap((electorates) => {
+    const members = electorates.filter(({ status }) => status === 'tallied')
+    const [first] = members
     if (first === undefined) return []
 
-    const election = first.draft.uuid
-    const counted = addsUp ? addFigures(electorates.map(recordFigures))! : recordFigures(first)
+    const election = first.uuid
+    const records = recordsIn(members)
+    const counted = addsUp
+      ? addFigures(recordsIn(electorates).map(recordFigures))!
+      : recordFigures(first.record)
     const figures: ElectionFigures = includesAny(accepted, records)
       ? { ...counted, isAccepted: true }
       : counted
@@ -75,7 +77,7 @@ export function contestsOf(
     return {
       election,
       records,
-      members: records.map(memberFor),
+      members,
       lots,
       decision,
       ties: openTies(decision),
@@ -104,9 +106,8 @@ export function narrowToContests(
 }
 
 /** Whether a provisional result has a tie that only a lot can decide. */
-export function hasOpenTie(group: ElectionGroup): boolean {
-  const model = modelOf(group)
-  const due = narrowToContests(model, (contest) => contest.some(({ status }) => status === 'tallied'))
-  if (due.members.length === 0 || (model.addsUp && !haveSameQuestions(currentRecords(group)))) return false
+export function hasOpenTie(group: GroupModel): boolean {
+  const due = narrowToContests(group, (contest) => contest.some(({ status }) => status === 'tallied'))
+  if (due.members.length === 0 || (group.addsUp && !haveSameQuestions(currentRecords(group)))) return false
   return contestsOf(due).some(({ ties }) => ties.length > 0)
 }

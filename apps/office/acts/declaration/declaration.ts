@@ -1,8 +1,8 @@
 /** Plans the declaration of a result, with the lots for its ties. */
 
 import type { Member } from '../../../../client/group/member.ts'
-import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
 import { uncertainLines } from '../../../../client/verdict/view.ts'
 import { compact, without } from '../../../../core/base/lists.ts'
 import { agreedTotals } from '../../../../core/ledger/paper/paper-totals.ts'
@@ -24,11 +24,11 @@ import { requireCurrent } from '../../network/require-version.ts'
 import type { Asker, Scope } from '../offer.ts'
 import {
   electionName,
-  listObstacles,
   type Obstacle,
   rejectionError,
   requireNoObstacle,
   requireSeat,
+  sortWishes,
   withEnglishDetails,
 } from '../requests/faults.ts'
 import { type ChangePlan, changePlan, withLeftOut } from '../requests/plan.ts'
@@ -50,7 +50,7 @@ export interface DeclarationInput {
   /** Set if voters have not been told in time that their ballots are cast. Only a desk sends that mailing. */
   readonly castMail?: Problem | undefined
   /** The whole vote, if only some of it is declared. The view names the rest. */
-  readonly whole?: ElectionGroup
+  readonly whole?: GroupModel
   readonly now?: number
 }
 
@@ -84,7 +84,7 @@ function findDeclarable(
 
   const open = recordsIn(members.filter(({ status }) => status !== 'declared'))
   requireCurrent(open)
-  const leftOut = listObstacles(
+  const { leftOut } = sortWishes(
     open.map((record) => ({ record, change: buildDeclaration(record, []) })),
     now,
   )
@@ -101,12 +101,12 @@ function findDeclarable(
  * declared only as a whole. The plan has no requests if all results are declared already.
  */
 export function planDeclaration(
-  group: ElectionGroup,
+  group: GroupModel,
   signer: RequestSigner,
   input: DeclarationInput = {},
 ): DeclarationPlan {
   const { lots, leavesTies, acceptsDifference, reason, now = Date.now() } = input
-  const { contests, leftOut } = findDeclarable(modelOf(group), now, lots)
+  const { contests, leftOut } = findDeclarable(group, now, lots)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
   if (uncertain && !acceptsDifference) throw differenceError(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
@@ -168,22 +168,21 @@ export function listDecisiveSealed(
 }
 
 /** Fails with `difference-open` if a declaration would leave out sealed ballots that could decide. */
-export function requireOpened(contests: readonly DeclaredContest[], group: ElectionGroup, now: number): void {
+export function requireOpened(contests: readonly DeclaredContest[], group: GroupModel, now: number): void {
   for (const contest of contests) {
     const sealed = listDecisiveSealed(contest, now)
     if (sealed.length === 0) continue
     const message = say.release.decisive({ names: sealed.map(({ title }) => title) })
     if (areOpened(sealed))
       throw new Refusal('difference-open', message, 'count-opened', { id: sealed[0]!.uuid })
-    const id = modelOf(group).addsUp ? group.id : contest.election
+    const id = group.addsUp ? group.id : contest.election
     throw new Refusal('difference-open', message, 'open-sealed', { id })
   }
 }
 
-function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusal {
+function differenceError(contest: DeclaredContest, { addsUp, id: pollId }: GroupModel): Refusal {
   const { election, records, decision } = contest
-  const { addsUp } = modelOf(group)
-  const id = addsUp ? group.id : election
+  const id = addsUp ? pollId : election
   const lacking = lackingBallots(contest)[0]?.uuid
   const message = say.changeError.uncertain({ election: addsUp ? `poll ${id}` : electionName(records[0]!) })
   const values = { lacking, voidable: isVoidable(contest) && id }

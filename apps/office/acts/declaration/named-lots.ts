@@ -1,6 +1,7 @@
 /** Reads a lot that a registrar gives as names, in the order in which they win. */
 
-import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { currentRecords } from '../../../../client/queries/group.ts'
 import { type OpenTie, withLot } from '../../../../client/verdict/lots.ts'
 import { itemsAt } from '../../../../core/base/lists.ts'
 import { shownDraft } from '../../../../core/ledger/record/companion.ts'
@@ -12,7 +13,7 @@ import { contestsOf, type DrawnLots } from './contests.ts'
 
 /** Reads the names of a lot. They order one tie after the other. `used` are the names that gave `lots`. */
 export function lotsFrom(
-  group: ElectionGroup,
+  group: GroupModel,
   names: readonly string[],
   lots: DrawnLots = {},
   used: readonly string[] = [],
@@ -50,12 +51,12 @@ function findOrder(
 }
 
 /** Fails if a command that comes after the declaration names another lot than the declared one. */
-export function requireDeclaredLot(group: ElectionGroup, names: readonly string[]): void {
+export function requireDeclaredLot(group: GroupModel, names: readonly string[]): void {
   // Each electorate of a poll has the same lots.
-  const members = contestsIn(group).flatMap((contest) => contest.slice(0, 1))
-  const drawn = currentRecords({ members }).flatMap((record) =>
-    (record.ending?.declaration?.lots ?? []).flatMap((lot) => namesInLot(shownDraft(record), lot)),
-  )
+  const drawn = group.contests.flatMap(([first]) => {
+    const { record } = first!
+    return (record.ending?.declaration?.lots ?? []).flatMap((lot) => namesInLot(shownDraft(record), lot))
+  })
   if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
 
   const how = drawn.length === 0 ? 'without a lot' : `with the lot ${oneLine(drawn.join(', '))}`

@@ -2,8 +2,7 @@
 
 import { drawQuestion } from '../../../../client/drawing/question.ts'
 import { type Drawing, draw, paragraphs } from '../../../../client/drawing/tree.ts'
-import { modelOf } from '../../../../client/group/model.ts'
-import type { ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { answerNames } from '../../../../client/rules/lines.ts'
 import type { OverviewPaper } from '../../../../client/verdict/overview.ts'
 import type { DecidedElection } from '../../../../client/verdict/types.ts'
@@ -16,7 +15,7 @@ import { drawPapers, overviewPaper } from '../requests/overview.ts'
 import { inZoneOf, type Part, type View, type ViewLocale } from '../view.ts'
 import type { DeclaredContest } from './contests.ts'
 
-export function viewDeclaration(group: ElectionGroup, contests: readonly DeclaredContest[]): Partial<View> {
+export function viewDeclaration(group: GroupModel, contests: readonly DeclaredContest[]): Partial<View> {
   return {
     title: say.declaration.title({ kind: group.kind }),
     parts: [listContests(group, contests), say.declaration.story],
@@ -25,8 +24,10 @@ export function viewDeclaration(group: ElectionGroup, contests: readonly Declare
 }
 
 /** Draws the outcomes. Each lot stands under its question, because no count can check it. */
-export function listContests(group: ElectionGroup, contests: readonly DeclaredContest[]): Part {
-  const { addsUp, members, votes } = modelOf(group)
+export function listContests(
+  { addsUp, members, votes }: GroupModel,
+  contests: readonly DeclaredContest[],
+): Part {
   return (t, locale) => {
     const paperOf = (contest: DeclaredContest): OverviewPaper => ({
       decision: contest.decision,
@@ -40,17 +41,17 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
     const papers =
       addsUp || members.length === 1
         ? contests.map(paperOf)
-        : votes.map(({ record }) => {
-            const contest = contests.find(({ election }) => election === record.draft.uuid)
+        : votes.map(({ record, uuid, title }) => {
+            const contest = contests.find(({ election }) => election === uuid)
             return contest
-              ? { ...paperOf(contest), name: record.draft.name }
+              ? { ...paperOf(contest), name: title }
               : { ...overviewPaper(record, inZoneOf(record, locale)), notes: [t.request.leftOut] }
           })
 
     // A terminal has no overview, so it shows all figures here.
     const lines = contests.flatMap((contest) =>
       compact([
-        contests.length > 1 && oneLine(contest.records[0]!.draft.name),
+        contests.length > 1 && oneLine(contest.members[0]!.title),
         indent(resultText(withoutFinality(contest.decision))),
         ...contest.decision.questions.flatMap(({ question }, i) =>
           wordLots(contest, i, locale).map((lot) => `${locale.name(question.question)}: ${lot}`),
@@ -80,8 +81,8 @@ function wordLots(
 /** Folds all figures of these contests away. */
 export function listFigures(contests: readonly DeclaredContest[], hasNames: boolean): Part {
   const drawAll = (locale: ViewLocale): Drawing =>
-    contests.map(({ records, decision }) => [
-      hasNames ? draw('h2', {}, { foreign: records[0]!.draft.name }) : [],
+    contests.map(({ members, decision }) => [
+      hasNames ? draw('h2', {}, { foreign: members[0]!.title }) : [],
       drawDecision(decision, locale),
     ])
   return {

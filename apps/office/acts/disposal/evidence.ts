@@ -2,6 +2,7 @@
 
 import { memberFor } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
+import { compact } from '../../../../core/base/lists.ts'
 import { countLeftOutBallots } from '../../../../core/ledger/record/course.ts'
 import { hasResult } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
@@ -47,12 +48,8 @@ export function checkEvidence(
 
   const unkept = voted.filter((record) => !isKept(record))
   const sealed = voted.filter((record) => isKept(record) && countLeftOutBallots(record) > 0)
-  return [
-    ...(unkept.length > 0
-      ? [{ code: 'not-in-dossier', message: t.unkept({ names: draftNames(unkept) }) }]
-      : []),
-    ...(sealed.length > 0
-      ? [{ code: 'left-out-ballots', message: t.leftOut({ names: draftNames(sealed) }) }]
-      : []),
-  ]
+  return compact([
+    unkept.length > 0 && { code: 'not-in-dossier', message: t.unkept({ names: draftNames(unkept) }) },
+    sealed.length > 0 && { code: 'left-out-ballots', message: t.leftOut({ names: draftNames(sealed) }) },
+  ])
 }

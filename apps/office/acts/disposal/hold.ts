@@ -1,6 +1,6 @@
 /** Plans and signs a hold, which stops and forbids the disposal of a vote, or the lifting of one's own hold. */
 
-import { isRegistrarOf, type Member, memberFor } from '../../../../client/group/member.ts'
+import { isRegistrarOf, type Member } from '../../../../client/group/member.ts'
 import { equalBytes } from '../../../../core/base/bytes.ts'
 import {
   countHoldsOf,
@@ -12,7 +12,7 @@ import type { ElectionRecord, HolderOffice } from '../../../../core/ledger/types
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { fetchWholeModel } from '../../network/queries/members.ts'
-import { type MemberOrRecord, toRecord, uuidsOf } from '../../network/queries/records.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { awaitElection, type SigningSession, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { ActPlan } from '../plan.ts'
@@ -51,14 +51,14 @@ export interface HoldReport {
 
 /** The signer needs its office in only one election of the vote. */
 export function planHold(
-  vote: readonly MemberOrRecord[],
+  vote: readonly Member[],
   { publicKey }: RequestSigner,
   { office, isLifting, reason }: HoldInput,
 ): HoldPlan {
   const t = say.disposal.refused
-  const kept = vote.map(toRecord).filter((record) => !isDisposed(record))
+  const kept = vote.filter((member) => !member.isDisposed)
   if (kept.length === 0) throw new Refusal('disposed', t.disposed)
-  const own = kept.filter((record) => mayHold(memberFor(record), office, publicKey))
+  const own = recordsIn(kept.filter((member) => mayHold(member, office, publicKey)))
   if (own.length === 0) throw new Refusal(`unknown-${office}`, t.notYours)
 
   const held = own.find((record) => findStandingHold(record, publicKey))
@@ -76,7 +76,7 @@ export function planHold(
     content: { uuid: record.draft.uuid, number, isLifting, reason: checkedReason(reason) },
     problems: [],
     record,
-    records: kept,
+    records: recordsIn(kept),
     isSettled,
   }
 }

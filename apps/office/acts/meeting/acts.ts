@@ -91,7 +91,7 @@ export function checkWording(
   { administrator }: Pick<Asker, 'administrator'>,
 ): Scope {
   const roster = memberOf(meeting.roster)
-  requireCurrent([roster.record])
+  requireCurrent([roster])
   if (meeting.motions.length >= meeting.uuids.length) throw motionsUsedRefusal(meeting)
   requireSitting(meeting)
   if (administrator === undefined || !equalBytes(administrator, roster.administrator))

@@ -7,19 +7,18 @@
  */
 
 import type { Client } from '../../../../client/connection/client.ts'
-import { type Member, memberFor } from '../../../../client/group/member.ts'
+import { type Member, memberOf } from '../../../../client/group/member.ts'
 import { readOriginals } from '../../../../client/queries/group.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import { fromHex, toHex } from '../../../../core/base/bytes.ts'
 import { collect } from '../../../../core/base/lists.ts'
-import { currentCredential, firstCredential, provisionsOf } from '../../../../core/ledger/record/course.ts'
+import { currentCredential, firstCredential } from '../../../../core/ledger/record/course.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
-import { undecidedStrikes } from '../../../../core/ledger/tickets/tickets.ts'
 import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { loadLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
-import { type MemberOrRecord, recordsIn, toRecord } from '../../network/queries/records.ts'
+import { type MemberOrRecord, toRecord } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { hasAdditions } from '../../register/codes/changes/added.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
@@ -144,22 +143,22 @@ export interface CarryComparison<V> {
  */
 export async function checkCarried<V>(
   client: Client,
-  { record }: Member,
+  member: Member,
   compare: (copy: Member, original: Member) => Promise<CarryComparison<V> | 'void' | undefined>,
 ): Promise<readonly V[] | undefined> {
   const check = async (
-    copy: ElectionRecord,
-    [original, ...earlier]: readonly ElectionRecord[],
+    copy: Member,
+    [original, ...earlier]: readonly Member[],
   ): Promise<readonly V[] | undefined> => {
-    if (original === undefined || provisionsOf(copy).paper === false) return []
-    const compared = await compare(memberFor(copy), memberFor(original))
+    if (original === undefined || copy.terms.paper === false) return []
+    const compared = await compare(copy, original)
     if (compared === 'void') return []
 
     const { found = 0, uncarried = [] } = compared ?? {}
     if (uncarried.length > 0) return uncarried
-    if (found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
+    if (found < reconciliationOf(original.record).struckOff + original.undecidedStrikes) return undefined
     // If the original has the strikes of the earlier elections, this comparison has covered them.
     return (await check(original, earlier))?.length === 0 ? [] : check(copy, earlier)
   }
-  return check(record, recordsIn(await readOriginals(client, record)).reverse())
+  return check(member, (await readOriginals(client, member.record)).map(memberOf).reverse())
 }

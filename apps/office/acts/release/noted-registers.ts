@@ -3,13 +3,13 @@
  * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
  */
 
-import { memberFor } from '../../../../client/group/member.ts'
+import { memberOf } from '../../../../client/group/member.ts'
 import type { ElectionGroup } from '../../../../client/queries/group.ts'
 import { unique } from '../../../../core/base/lists.ts'
 import { hasStableCode } from '../../../../node/system/error.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
-import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
@@ -25,8 +25,8 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
       const group = await client.group(series)
       return files ? loadVoters(session, group, files, warn) : loadNotedVoters(session, group, warn)
     },
-    findUncarried: (record) =>
-      checkCarried(client, record, (copy, original) => compareByNote(session, copy, original)),
+    findUncarried: (member) =>
+      checkCarried(client, member, (copy, original) => compareByNote(session, copy, original)),
   }
 }
 
@@ -35,11 +35,11 @@ async function loadNotedVoters(
   group: ElectionGroup,
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister | undefined> {
-  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(
-    ({ record }) => memberFor(record).corrects,
-  )
+  const copies = [...group.selected, ...cancelledWithSpares(group)]
+    .map(memberOf)
+    .filter(({ corrects }) => corrects)
   const files: string[] = []
-  for (const id of [group.id, ...uuidsOf(recordsIn(copies))]) {
+  for (const id of [group.id, ...uuidsOf(copies)]) {
     const words = await loadNote(session, 'paths', id)
     if (words === undefined) return undefined
     files.push(words.join(' '))

@@ -2,8 +2,8 @@
 
 import type { Client } from '../../../../client/connection/client.ts'
 import { type Member, memberFor, memberOf } from '../../../../client/group/member.ts'
-import { type GroupModel, modelOf } from '../../../../client/group/model.ts'
-import { type ElectionGroup, readOriginals } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
+import { readOriginals } from '../../../../client/queries/group.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import { isoTime } from '../../../../core/base/iso-time.ts'
 import { compact, includesAll } from '../../../../core/base/lists.ts'
@@ -23,7 +23,7 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { type MemberOrRecord, recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { hasSigned, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
 import { hasSealedBallots } from '../../network/queries/sealed-totals.ts'
 import { requireCurrent } from '../../network/require-version.ts'
@@ -36,12 +36,11 @@ import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
 import type { Asker, Scope } from '../offer.ts'
 import {
-  asMember,
-  listObstacles,
-  type Obstacle,
   rejectionError,
   requireNoObstacle,
   requireSeat,
+  type SortedWishes,
+  sortWishes,
 } from '../requests/faults.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
@@ -69,7 +68,7 @@ export interface Registers<Voter = unknown> {
 /** What the checks need beside the released elections. {@link loadReleaseFacts} returns it. */
 export interface ReleaseFacts<Voter = unknown> {
   /** All elections of the poll, series or meeting. */
-  readonly group: readonly MemberOrRecord[]
+  readonly group: readonly Member[]
   readonly originals: readonly Member[]
   /** For each copy that was compared with its original by person, the voters who lack their strike. */
   readonly uncarried: ReadonlyMap<string, readonly Voter[]>
@@ -99,10 +98,10 @@ export interface ReleaseOptions extends Partial<ReleaseFacts>, EarlierPaperOptio
 /** Loads the facts about all members of a group, because the release of one member can start all counts. */
 export async function loadReleaseFacts<Voter>(
   client: Client,
-  whole: ElectionGroup,
+  whole: GroupModel,
   registers: Registers<Voter>,
 ): Promise<ReleaseFacts<Voter>> {
-  const { id, members: group, live } = modelOf(whole)
+  const { id, members: group, live } = whole
   const copies = group.filter((member) => member.corrects && awaitsCount(member))
 
   const originals: Member[] = []
@@ -157,7 +156,7 @@ export function checkRelease(group: GroupModel, { registrar, now }: Asker): Scop
   const { possible } = checkReleases(members, registrar, { now })
   const { record, releasedAt } = members[0]!
   if (possible.length === 0) throw rejectionError(record, { code: releasedAt ? 'released' : 'counting' })
-  return { members: possible.map(({ record }) => memberFor(record)) }
+  return { members: recordsIn(possible).map(memberFor) }
 }
 
 /** The check that offer and plan share. It finds nothing possible, without failing, if no count needs a release. */
@@ -165,7 +164,7 @@ function checkReleases(
   members: readonly Member[],
   registrar: Uint8Array | undefined,
   { acceptDisclosure, now = Date.now() }: ReleaseOptions,
-): { readonly possible: readonly ProposedChange<WholeAct>[]; readonly leftOut: readonly Obstacle[] } {
+): SortedWishes<ProposedChange<WholeAct>> {
   const wishes = members
     .filter((member) =>
       hasCountBegun(member) ? acceptDisclosure && needsAcceptance(member, now) : !member.releasedAt,
@@ -174,9 +173,9 @@ function checkReleases(
   requireCurrent(recordsIn(wishes))
 
   // Too few ballots need an acceptance. If no other count waits, the plan goes on, so that its refusal says so.
-  const plain = listObstacles(wishes, now, '')
-  const leftOut = acceptDisclosure || plain.length === members.length ? listObstacles(wishes, now) : plain
-  const possible = wishes.filter(({ record }) => !recordsIn(leftOut).includes(record))
+  const plain = sortWishes(wishes, now, '')
+  const { possible, leftOut } =
+    acceptDisclosure || plain.leftOut.length === members.length ? sortWishes(wishes, now) : plain
   if (leftOut.length === members.length) {
     requireSeat(wishes, registrar)
     requireNoObstacle(leftOut)
@@ -190,18 +189,14 @@ function checkReleases(
  * requests if all counts are released or have begun. Fails if none can be released.
  */
 export function planRelease(
-  elections: readonly MemberOrRecord[],
+  members: readonly Member[],
   signer: RequestSigner,
   options: ReleaseOptions = {},
 ): ReleasePlan {
   const { reason, missed = [], now } = options
   if (missed.length > 0) return planRevocation(signer, options)
 
-  const { possible, leftOut } = checkReleases(
-    withoutRoster(elections.map(asMember)),
-    signer.publicKey,
-    options,
-  )
+  const { possible, leftOut } = checkReleases(withoutRoster(members), signer.publicKey, options)
   const plan = changePlan(planRequests(possible, reason, signer, now))
   return withLeftOut(withReleaseChecks(plan, signer, options), leftOut)
 }
@@ -263,8 +258,7 @@ export function withReleaseChecks(
   signer: RequestSigner,
   options: ReleaseOptions,
 ): ReleasePlan {
-  const { mayHaveMissed, unremovable = [], registerWarnings = [] } = options
-  const group = options.group?.map(asMember) ?? []
+  const { group = [], mayHaveMissed, unremovable = [], registerWarnings = [] } = options
   const records = recordsIn(plan.requests)
   if (records.length === 0) return plan
   if (records.every(hasCountBegun)) return { ...plan, view: viewOpening }

@@ -8,8 +8,7 @@ import { shortageText } from '../../../../client/changes/count.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
 import { joinSentences } from '../../../../client/format/format.ts'
 import type { Member } from '../../../../client/group/member.ts'
-import { modelOf } from '../../../../client/group/model.ts'
-import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { findShortMembers } from '../../../../client/queries/short-members.ts'
 import { without } from '../../../../core/base/lists.ts'
 import { awaitsCount } from '../../../../core/ledger/record/status.ts'
@@ -34,8 +33,8 @@ export interface HeldUpPapers {
 }
 
 /** Finds the ballot papers that hold up the count of others; undefined if there are none, or no others. */
-export function findHeldUpPapers(group: ElectionGroup | undefined): HeldUpPapers | undefined {
-  const closed = group && hasPapers(group) ? modelOf(group).members.filter(awaitsCount) : []
+export function findHeldUpPapers(group: GroupModel | undefined): HeldUpPapers | undefined {
+  const closed = group && hasPapers(group) ? group.members.filter(awaitsCount) : []
   const short = closed.filter(hasTooFewBallots)
   const others = without(closed, short)
   return short.length > 0 && others.length > 0 ? { short, others } : undefined
@@ -46,7 +45,7 @@ export function findHeldUpPapers(group: ElectionGroup | undefined): HeldUpPapers
  * a group's releases when a member is cancelled. This rule delays no count, because the short paper holds it anyway.
  */
 export function findPriorCancellation(
-  group: ElectionGroup,
+  group: GroupModel,
   { publicKey }: RequestSigner,
   now: number = Date.now(),
 ): SignatureRequest | undefined {
@@ -56,7 +55,7 @@ export function findPriorCancellation(
 
 /** Returns the ballot papers that hold up the count of others, with those others. */
 export function checkCountOfOthers(
-  group: ElectionGroup,
+  group: GroupModel,
   { registrar }: Pick<Asker, 'registrar'>,
 ): Scope & HeldUpPapers {
   const papers = findHeldUpPapers(group)
@@ -71,14 +70,14 @@ export function checkCountOfOthers(
  * Like a release, the plan can instead be a revocation that must come first. Fails if no paper holds up others.
  */
 export function planCountOfOthers(
-  group: ElectionGroup,
+  group: GroupModel,
   reason: string,
   signer: RequestSigner,
   options: Omit<ReleaseOptions, 'reason'>,
 ): ReleasePlan {
   const papers = checkCountOfOthers(group, { registrar: signer.publicKey })
 
-  const release = planRelease(papers.others, signer, { group: currentRecords(group), ...options })
+  const release = planRelease(papers.others, signer, { group: group.members, ...options })
   if (release.revocation) return release
 
   const cancellation = planChange(papers.short, { kind: 'cancel' }, reason, signer)
@@ -103,7 +102,7 @@ export function planCountOfOthers(
 }
 
 /** Says how many ballots each short paper has, and needs. */
-export function wordShortages(group: ElectionGroup, { short }: HeldUpPapers, locale: ChangeLocale): string {
+export function wordShortages(group: GroupModel, { short }: HeldUpPapers, locale: ChangeLocale): string {
   const members = findShortMembers(narrowGroup(group, short))
   return joinSentences(members.map((one) => shortageText(one.member.name, one, { ...locale, name: String })))
 }

@@ -2,7 +2,7 @@
 
 import { reconciliationView } from '../../../../client/changes/count.ts'
 import type { ChangeLocale } from '../../../../client/changes/texts.ts'
-import type { Member } from '../../../../client/group/member.ts'
+import { type Member, memberFor } from '../../../../client/group/member.ts'
 import { reconciliationOf } from '../../../../client/result/reconciliation.ts'
 import type { OverviewPaper } from '../../../../client/verdict/overview.ts'
 import { latestCountStartOf, provisionsOf } from '../../../../core/ledger/record/course.ts'
@@ -11,7 +11,6 @@ import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine, pairs } from '../../base/format/text.ts'
 import { type MemberOrRecord, recordsIn, toRecord } from '../../network/queries/records.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
-import { asMember } from '../requests/faults.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
 import type { AnyPlan } from '../requests/plan.ts'
 import { inZoneOf, type Part, type View, type Viewer } from '../view.ts'
@@ -45,12 +44,9 @@ export function viewOpening(): Partial<View> {
 }
 
 /** Draws the figures of the `released` papers. The others keep their rows. Paper totals show once they are agreed. */
-export function listChecks(
-  elections: readonly MemberOrRecord[],
-  group: readonly MemberOrRecord[] = [],
-): Part {
+export function listChecks(elections: readonly MemberOrRecord[], group: readonly Member[] = []): Part {
   const released = elections.map(toRecord)
-  const all = (group.length > 0 ? group : elections).map(asMember)
+  const all = group.length > 0 ? group : released.map(memberFor)
   return (t, anyZone) => {
     const locale = inZoneOf(all[0]!, anyZone)
     const papers = all

@@ -4,7 +4,7 @@
  */
 
 import { changeText } from '../../../../client/changes/lines.ts'
-import { memberFor } from '../../../../client/group/member.ts'
+import { memberFor, memberOf } from '../../../../client/group/member.ts'
 import { recordFigures } from '../../../../client/queries/record-figures.ts'
 import { turnoutOf } from '../../../../client/result/model.ts'
 import { maxOf } from '../../../../core/base/collections.ts'
@@ -116,14 +116,13 @@ function viewChange(plan: AnyPlan): Partial<View> {
 
 /** Names the elections of a plan if their vote has several, and says if the plan leaves some of those out. */
 export function listSubjects({ requests }: AnyPlan): Part {
-  const records = recordsIn(requests)
-  const members = records.map(memberFor)
+  const members = requests.map(memberOf)
   const parts = maxOf(members, countParts)
   return [
-    (records.length > 1 || parts > 1 || members.some(({ corrects }) => corrects)) && {
-      facts: [[say.request.appliesTo, joinTexts(draftNames(records), ', ')]],
+    (members.length > 1 || parts > 1 || members.some(({ corrects }) => corrects)) && {
+      facts: [[say.request.appliesTo, joinTexts(draftNames(recordsIn(members)), ', ')]],
     },
-    requests[0]!.request.change.kind in say.request.acts && records.length < parts && say.request.someParts,
+    requests[0]!.request.change.kind in say.request.acts && members.length < parts && say.request.someParts,
   ]
 }
 

@@ -27,11 +27,11 @@ import { requireCurrent } from '../../network/require-version.ts'
 import { type Asker, offerOf, type Scope } from '../offer.ts'
 import {
   asMember,
-  listObstacles,
-  type Obstacle,
   rejectionError,
   requireNoObstacle,
   requireSeat,
+  type SortedWishes,
+  sortWishes,
 } from './faults.ts'
 import { type ChangePlan, changePlan, requireMeetingCanEnd, withLeftOut } from './plan.ts'
 import {
@@ -155,8 +155,8 @@ function suggestValues(
   if (kind === 'withdraw') {
     const all = candidatesOf(recordsIn(members), group.kind)
     const candidates = all.filter(({ wishes }) => {
-      const { possible, barring } = sortWishes(wishes, now)
-      return possible.length > 0 && !barring
+      const { possible, leftOut } = sortWishes(wishes, now)
+      return possible.length > 0 && leftOut.every(canDoWithout)
     })
     return { candidates, suggested: { kind, candidate: candidates[0] ?? all[0]! } }
   }
@@ -209,21 +209,6 @@ function wishesOf(members: readonly Member[], intent: ChangeIntent): readonly Pr
   return changed.map(({ record }) => ({ record, change: { kind: intent.kind } }))
 }
 
-interface SortedWishes {
-  readonly possible: readonly ProposedChange[]
-  readonly leftOut: readonly Obstacle[]
-  /** The first obstacle that keeps the other members from changing, too. */
-  readonly barring: Obstacle | undefined
-}
-
-function sortWishes(wishes: readonly ProposedChange[], now: number): SortedWishes {
-  const leftOut = listObstacles(wishes, now)
-  const impossible = recordsIn(leftOut)
-  const needed = recordsIn(wishes.filter((wish) => !canDoWithout(wish)))
-  const possible = wishes.filter(({ record }) => !impossible.includes(record))
-  return { possible, leftOut, barring: leftOut.find(({ record }) => needed.includes(record)) }
-}
-
 /** Whether the other members of a poll or series can change although this one cannot. */
 function canDoWithout({ record, change }: ProposedChange): boolean {
   const member = memberFor(record)
@@ -237,13 +222,14 @@ function checkWishes(
   members: readonly Member[],
   wishes: readonly ProposedChange[],
   asker: Asker,
-): SortedWishes {
+): SortedWishes<ProposedChange> {
   const records = recordsIn(members)
   const isCancellation = wishes[0]!.change.kind === 'cancel'
   if (isCancellation) requireVoidable(records, records)
 
   const sorted = sortWishes(wishes, asker.now)
-  const { possible, leftOut, barring } = sorted
+  const { possible, leftOut } = sorted
+  const barring = leftOut.find((wish) => !canDoWithout(wish))
   const frame = wishes.length > 1 ? say.changeError.noneChanged : undefined
   if (barring) throw rejectionError(barring.record, barring.fault, undefined, frame)
   requireSeat(possible.length > 0 ? possible : wishes, asker.registrar)
@@ -257,16 +243,15 @@ function checkWishes(
  * cannot take it. The plan has no requests if the change is made already.
  */
 export function planChange(
-  elections: readonly MemberOrRecord[],
+  members: readonly Member[],
   intent: ChangeIntent,
   reason: string | undefined,
   signer: RequestSigner,
 ): ChangePlan {
-  const members = elections.map(asMember)
   requireCurrent(members)
 
   const wishes = wishesOf(members, intent)
-  const wanted = wishes.filter((wish) => findFulfilment(wish) === undefined)
+  const wanted = wishes.filter((wish) => !findFulfilment(wish))
   if (wanted.length === 0)
     return { ...changePlan([]), fulfilled: wishes.map((wish) => ({ ...wish, ...findFulfilment(wish)! })) }
 

@@ -10,6 +10,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Remedy } from '../../base/diagnostics/remedy.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { MemberOrRecord } from '../../network/queries/records.ts'
+import type { ProposedChange } from './requests.ts'
 
 /** A reason as data. Each `ActFault` of the ledger is one, so the compiler finds any that lacks its message. */
 export interface Fault {
@@ -22,6 +23,11 @@ export interface Obstacle {
   readonly record: ElectionRecord
   readonly fault: Fault
   readonly why: string
+}
+
+export interface SortedWishes<W> {
+  readonly possible: readonly W[]
+  readonly leftOut: readonly (W & Obstacle)[]
 }
 
 /** Returns the message of a fault. Its values have the fault's code as `rule`. */
@@ -49,16 +55,20 @@ export function withEnglishDetails(refusal: Refusal, details: readonly string[],
   return Object.assign(refusal, { message: [refusal.message, ...details].join(separator) })
 }
 
-/** Returns the elections in which a wish is impossible. Only a release depends on the request's `reason`. */
-export function listObstacles(
-  wishes: readonly { readonly record: ElectionRecord; readonly change: WholeAct }[],
+/** Splits wishes into the possible ones and the others. Only a release depends on the request's `reason`. */
+export function sortWishes<W extends ProposedChange<WholeAct>>(
+  wishes: readonly W[],
   now: number,
   reason?: string,
-): readonly Obstacle[] {
-  return wishes.flatMap(({ record, change }) => {
-    const fault = findObstacle(record, change, now, reason)
-    return fault ? { record, fault, why: fault.detail } : []
-  })
+): SortedWishes<W> {
+  const possible: W[] = []
+  const leftOut: (W & Obstacle)[] = []
+  for (const wish of wishes) {
+    const fault = findObstacle(wish.record, wish.change, now, reason)
+    if (fault) leftOut.push({ ...wish, fault, why: fault.detail })
+    else possible.push(wish)
+  }
+  return { possible, leftOut }
 }
 
 /** Fails with the first of these obstacles, if there is one. */

@@ -1,7 +1,7 @@
 /** The plan of any request: a new one, a further signature, or a retraction. Also signs it. `act.ts` shows it. */
 
 import { type Member, memberFor } from '../../../../client/group/member.ts'
-import { modelOf } from '../../../../client/group/model.ts'
+import type { GroupModel } from '../../../../client/group/model.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/queries/group.ts'
 import { assert } from '../../../../core/base/assert.ts'
 import { toHex } from '../../../../core/base/bytes.ts'
@@ -21,7 +21,7 @@ import { oneLine } from '../../base/format/text.ts'
 import { isHiddenTotals } from '../../network/queries/hidden-totals.ts'
 import { describeDecisions } from '../../network/queries/later-decisions.ts'
 import { fetchWholeModel } from '../../network/queries/members.ts'
-import { canHaveResult, recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -160,7 +160,7 @@ function splitIntoRequests<T extends AnyRequested>(parts: readonly T[]): readonl
 }
 
 /** Plans a further signature under a change. Refuses changes that the signer cannot judge by their text. */
-export function planCosigning(group: ElectionGroup, id: string, signer: RequestSigner): ChangePlan {
+export function planCosigning(group: GroupModel, id: string, signer: RequestSigner): ChangePlan {
   const records = currentRecords(group)
   const parts = requestsCalled(id, records).filter(isChange)
   assert(parts.length > 0, 'the request asks for a change of plans')
@@ -169,7 +169,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
   const { change } = parts[0]!.request
   if (isVoterChange(change))
     throw new Refusal('usage', say.changeError.ofVoter, 'sign-by-voter', { kind: change.kind })
-  const member = modelOf(group).members.find(({ record }) => record === parts[0]!.record)
+  const member = group.members.find(({ record }) => record === parts[0]!.record)
   if (change.kind === 'open' && member && isOfMeeting(member))
     throw new Refusal('usage', say.changeError.ofMotion, 'sign-opening', {
       id: group.id,
@@ -179,12 +179,10 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
   const signed = signable(parts, signer)
   if (change.kind === 'cancel') requireVoidable(recordsIn(signed), records)
 
-  const leftOut = records
-    .filter((record) => canHaveResult(record) && !recordsIn(signed).includes(record))
-    .filter(
-      (record) => !madeChanges(record).some(({ request }) => isSameRegistrarAct(request.change, change)),
-    )
-    .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
+  const leftOut = group.live
+    .filter(({ changes }) => !changes.some(({ request }) => isSameRegistrarAct(request.change, change)))
+    .filter(({ record }) => !recordsIn(signed).includes(record))
+    .map(({ record }) => ({ record, why: 'the request does not wait for your signature there' }))
   return withLeftOut(changePlan<PlanChange>(signed), leftOut)
 }
 

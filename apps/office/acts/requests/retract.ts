@@ -7,13 +7,13 @@ import type { ElectionRecord } from '../../../../core/ledger/types.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { includesBytes } from '../../base/lists.ts'
-import { type MemberOrRecord, uuidsOf } from '../../network/queries/records.ts'
+import { uuidsOf } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import type { Act } from '../view.ts'
-import { asMember, rejectionError } from './faults.ts'
+import { rejectionError } from './faults.ts'
 import { type RequestSigner, registrarIndex } from './requests.ts'
 import { signImmediateAct } from './send.ts'
 
@@ -29,11 +29,7 @@ export function signedRollOf(member: Member, { publicKey }: RequestSigner): Uint
 }
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
-export function planRollRetraction(
-  elections: readonly MemberOrRecord[],
-  signer: RequestSigner,
-): RollRetractionPlan {
-  const candidates = elections.map(asMember)
+export function planRollRetraction(candidates: readonly Member[], signer: RequestSigner): RollRetractionPlan {
   requireCurrent(candidates)
   const members = candidates.filter((member) => signedRollOf(member, signer))
   const { record, roll } = candidates[0]!

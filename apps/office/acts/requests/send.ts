@@ -4,12 +4,11 @@
  * A call can be repeated after an interruption, because it sends only the signatures that are missing.
  */
 
-import { memberFor } from '../../../../client/group/member.ts'
 import { clamp } from '../../../../core/base/collections.ts'
 import { compact, includesAny, without } from '../../../../core/base/lists.ts'
 import { MAX_REQUEST_MS } from '../../../../core/ledger/limits.ts'
 import { supportersOf } from '../../../../core/ledger/record/course.ts'
-import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, statusOf } from '../../../../core/ledger/record/status.ts'
 import { findObstacle } from '../../../../core/ledger/requests/acts.ts'
 import { standsInForRegistrars } from '../../../../core/ledger/requests/succession.ts'
 import { isRequestSpent } from '../../../../core/ledger/requests/waiting.ts'
@@ -201,7 +200,7 @@ export async function withdrawDrafts(
   await send(session, signed).catch((error) => rethrowPartial(error, records.length))
 
   const isOver = (record: ElectionRecord): boolean =>
-    memberFor(record).status === 'cancelled' || record.roll !== undefined
+    statusOf(record) === 'cancelled' || record.roll !== undefined
   for (const { draft } of records) {
     const { record } = await awaitElection(session, draft.uuid, isOver)
     if (hasEndedWithoutResult(record)) continue

@@ -15,7 +15,7 @@ import { seriesIdIn } from '../../../../core/ledger/record/series.ts'
 import { hasEndedWithoutResult, hasResult, isBeforeCount } from '../../../../core/ledger/record/status.ts'
 import type { ElectionRecord, PlanChange, Withdrawal } from '../../../../core/ledger/types.ts'
 import { namesOn } from '../../importing/drafts/labels.ts'
-import { type MemberOrRecord, recordsIn, toRecord, uuidsOf } from '../../network/queries/records.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { isVerdictUncertain } from '../../network/queries/uncertain-verdict.ts'
 import { rejectionError } from './faults.ts'
 import type { ProposedChange } from './requests.ts'
@@ -44,9 +44,9 @@ export function selectedRecords(group: ElectionGroup): readonly ElectionRecord[]
 }
 
 /** Returns a group with only the members that are among these elections. */
-export function narrowGroup(group: ElectionGroup, kept: Parameters<typeof uuidsOf>[0]): GroupModel {
+export function narrowGroup(group: GroupModel, kept: Parameters<typeof uuidsOf>[0]): GroupModel {
   const uuids = uuidsOf(kept)
-  const members = modelOf(group).members.filter(({ uuid }) => uuids.includes(uuid))
+  const members = group.members.filter(({ uuid }) => uuids.includes(uuid))
   return modelOf<ElectionGroup>({ ...group, members })
 }
 
@@ -56,8 +56,7 @@ export function withoutRoster<M extends Member>(members: readonly M[]): readonly
 }
 
 /** Whether an election has no result yet, and registrars can still cancel it. */
-export function isChangeable(election: MemberOrRecord, now: number): boolean {
-  const record = toRecord(election)
+export function isChangeable({ record }: Member, now: number): boolean {
   return !hasResult(record) && findChangeFault(record, { kind: 'cancel' }, now) === undefined
 }
 
@@ -97,12 +96,12 @@ export function affectedBy(kind: PlanChange['kind'], whole: ElectionGroup, now: 
 export function voidableAmong(records: readonly ElectionRecord[]): readonly ElectionRecord[] {
   const isPoll = records.some(({ ending }) => ending?.electorates !== undefined)
   return (isPoll ? [records] : records.map((record) => [record]))
-    .filter((contest) =>
-      contest.every((record) => canResultBeVoided(record) || hasEndedWithoutResult(record)),
-    )
     .filter(
       (contest) =>
-        contest.some(canResultBeVoided) && haveSameQuestions(contest) && isVerdictUncertain(contest),
+        contest.every((record) => canResultBeVoided(record) || hasEndedWithoutResult(record)) &&
+        contest.some(canResultBeVoided) &&
+        haveSameQuestions(contest) &&
+        isVerdictUncertain(contest),
     )
     .flatMap((contest) => contest.filter(canResultBeVoided))
 }

@@ -8,6 +8,7 @@ import { planChange } from '../../../../apps/office/acts/requests/changes.ts'
 import { type AnyPlan, planRetraction } from '../../../../apps/office/acts/requests/plan.ts'
 import { idOf } from '../../../../apps/office/network/queries/request-status.ts'
 import type { SigningSession } from '../../../../apps/office/network/session.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
 import { aClosedMayor, countMayor, declareAll } from '../../../support/client/declared.ts'
 import {
@@ -44,7 +45,7 @@ describe('a plan that is signed again', () => {
   it('is done for a registrar who has signed its request, and for all once the act is made', () => {
     const scene = aClosedElection()
     return atTimeOf(scene.chain, async () => {
-      const plan = planRelease(recordsOf(scene), registrar(1))
+      const plan = planRelease(recordsOf(scene).map(memberFor), registrar(1))
       assert.equal(await repeated(scene, plan), undefined)
 
       signPlan(scene.chain, plan, 1)
@@ -61,7 +62,7 @@ describe('a plan that is signed again', () => {
   it('is not done by a release with other figures', () => {
     const scene = aClosedElection()
     return atTimeOf(scene.chain, async () => {
-      const plan = planRelease(recordsOf(scene), registrar(1))
+      const plan = planRelease(recordsOf(scene).map(memberFor), registrar(1))
       strikeOff(scene.chain, scene.uuid, 0)
       release(scene, [2, 3])
       assert.equal(await repeated(scene, plan), undefined)
@@ -90,7 +91,7 @@ describe('a plan that is signed again', () => {
   it('is done as a retraction only for the registrar who has retracted', () => {
     const scene = aVotedElection({ release: true }, [1, 0])
     return atTimeOf(scene.chain, async () => {
-      const cancel = planChange(recordsOf(scene), { kind: 'cancel' }, 'Storm', registrar(1))
+      const cancel = planChange(recordsOf(scene).map(memberFor), { kind: 'cancel' }, 'Storm', registrar(1))
       signPlan(scene.chain, cancel, 1)
       const retraction = planRetraction(recordsOf(scene), idOf(cancel.requests[0]!), registrar(1))
       assert.equal(await repeated(scene, retraction), undefined)

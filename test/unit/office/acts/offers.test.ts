@@ -10,8 +10,8 @@ import {
   planChange,
   planOfferedChange,
 } from '../../../../apps/office/acts/requests/changes.ts'
+import { uuidsOf } from '../../../../apps/office/network/queries/records.ts'
 import { memberFor } from '../../../../client/group/member.ts'
-import { modelOf } from '../../../../client/group/model.ts'
 import { findChangeFault } from '../../../../core/ledger/changes/allowed.ts'
 import { aGroup } from '../../../support/groups.ts'
 import { atSecond, frozenPoll, frozenWith, RANGE } from '../../../support/ledger/changes.ts'
@@ -54,7 +54,7 @@ function askerIn({ chain }: Scene, number = 1) {
 
 function offersIn(scene: Scene, number = 1) {
   const records = scene.uuids.map((uuid) => recordOf(scene.chain, uuid))
-  return listOffers(modelOf(aGroup(records, 'poll')), askerIn(scene, number))
+  return listOffers(aGroup(records, 'poll'), askerIn(scene, number))
 }
 
 /** Returns the rule or the code by which an act is refused. */
@@ -128,11 +128,27 @@ describe('the offers of changes', () => {
 
     const records = [recordOf(scene.chain, scene.uuids[0]!)]
     await atTimeOf(scene.chain, () =>
-      assert.throws(() => planChange(records, { kind: 'close' }, 'Done', registrar(1)), { code, message }),
+      assert.throws(() => planChange(records.map(memberFor), { kind: 'close' }, 'Done', registrar(1)), {
+        code,
+        message,
+      }),
     )
     const japanese = await loadTexts('ja')
     assert.ok(words!(japanese).includes(japanese.fault.tooFewToClose({ least: 3, voted: 0 })))
     assert.equal(values?.fault, findChangeFault(records[0]!, { kind: 'close' }, atSecond(14))?.detail)
+  })
+
+  it('reach only the electorate that a command names, unless the poll has one ballot to change', () => {
+    const scene = SCENES['a poll']![0]()
+    const poll = aGroup(
+      scene.uuids.map((uuid) => recordOf(scene.chain, uuid)),
+      'poll',
+    )
+    const offers = listOffers({ ...poll, selected: poll.selected.slice(1, 2) }, askerIn(scene))
+    const reached = [offers.cancel, offers.move, offers.withdraw].map(
+      (offer) => offer.ok && uuidsOf(offer.value.members),
+    )
+    assert.deepEqual(reached, [[scene.uuids[1]], [scene.uuids[1]], scene.uuids])
   })
 
   it('name the act that fits the state, and the office that can sign', () => {

@@ -8,6 +8,7 @@ import { REQUEST_MS } from '../../../../apps/office/base/limits.ts'
 import { dormantRequests, idOf, waitingActs } from '../../../../apps/office/network/queries/request-status.ts'
 import { requestsOf } from '../../../../apps/office/network/queries/requests.ts'
 import { statedTotals } from '../../../../apps/office/network/queries/totals-status.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { closingOf } from '../../../../core/ledger/record/course.ts'
 import type { WholeAct } from '../../../../core/ledger/types.ts'
 import { aCouncilVote, castCouncilBallots } from '../../../support/desk/short-paper.ts'
@@ -94,7 +95,7 @@ describe('a cancellation from before a reopening', () => {
   it('does not add to a new request, which takes all signatures again', () => {
     const { chain, library } = aReopenedCouncil()
     const cancel = (number: number, reason?: string) =>
-      planChange([recordOf(chain, library)], { kind: 'cancel' }, reason, registrar(number))
+      planChange([recordOf(chain, library)].map(memberFor), { kind: 'cancel' }, reason, registrar(number))
     return atTimeOf(chain, () => {
       assert.throws(() => cancel(3), { code: 'usage', remedy: 'give-reason' })
 

@@ -16,6 +16,7 @@ import {
 import { checkedReason } from '../../../../apps/office/acts/requests/requests.ts'
 import { withReadTotals } from '../../../../apps/office/network/queries/hidden-totals.ts'
 import { idOf, waitingActs } from '../../../../apps/office/network/queries/request-status.ts'
+import { memberFor } from '../../../../client/group/member.ts'
 import { MAX_CHANGE_REASON_BYTES } from '../../../../core/ledger/limits.ts'
 import { statusOf } from '../../../../core/ledger/record/status.ts'
 import { aClosedMayor, countMayor } from '../../../support/client/declared.ts'
@@ -54,7 +55,7 @@ describe('the plan of a change', () => {
   it('joins a waiting request with the same reason or none, and otherwise needs a reason', () => {
     const scene = aFrozenScene()
     const cancel = (number: number, reason?: string) =>
-      planChange(recordsOf(scene), CANCEL, reason, registrar(number))
+      planChange(recordsOf(scene).map(memberFor), CANCEL, reason, registrar(number))
     return atTimeOf(scene.chain, () => {
       assert.throws(() => cancel(1), { code: 'usage', remedy: 'give-reason' })
       assert.throws(() => cancel(9, 'Storm'), { code: 'unknown-registrar' })
@@ -77,7 +78,7 @@ describe('the plan of a change', () => {
 
   it('makes a new request after a retraction, which only a signer can plan', () => {
     const scene = aFrozenScene()
-    const cancel = () => planChange(recordsOf(scene), CANCEL, 'Storm', registrar(1))
+    const cancel = () => planChange(recordsOf(scene).map(memberFor), CANCEL, 'Storm', registrar(1))
     return atTimeOf(scene.chain, () => {
       const first = cancel()
       signPlan(scene.chain, first, 1)
@@ -123,7 +124,7 @@ describe('the plan of a change', () => {
     const uuids = frozenPoll(chain, electorateDrafts(chain, { release: true }))
     const records = () => uuids.map((uuid) => recordOf(chain, uuid))
     return atTimeOf(chain, () => {
-      const plan = planChange(records(), CANCEL, 'Storm', registrar(1))
+      const plan = planChange(records().map(memberFor), CANCEL, 'Storm', registrar(1))
       assert.deepEqual(plan.elections, uuids)
       assert.equal(plan.requests[0]?.whole?.elections, 2)
       signPlan(chain, plan, 1)
@@ -155,7 +156,7 @@ describe('the plan of a change', () => {
       decrypt(scene)
       agree(scene, { kind: 'totals', totals: yesOnPaper(1) })
       return atTimeOf(scene.chain, () => {
-        const plan = () => planChange(recordsOf(scene), CANCEL, 'A list is lost', registrar(1))
+        const plan = () => planChange(recordsOf(scene).map(memberFor), CANCEL, 'A list is lost', registrar(1))
         if (canVoid) signPlan(scene.chain, plan(), 1)
         else assert.throws(plan, /no verdict is withheld/)
       })
@@ -183,7 +184,7 @@ describe('the plan of a release', () => {
   it('waits for the closing, names the work that it would cut off, and changes with the figures', () => {
     const scene = aVotedElection({ paper: true, release: true }, [2, 1])
     const { chain, uuid } = scene
-    const plan = () => planRelease(recordsOf(scene), registrar(1))
+    const plan = () => planRelease(recordsOf(scene).map(memberFor), registrar(1))
     return atTimeOf(chain, () => {
       assert.throws(plan, { code: 'change-invalid' })
       closeElection(chain, uuid)
@@ -198,10 +199,10 @@ describe('the plan of a release', () => {
       assert.deepEqual(problemsOf(plan()), [['strikes-unfinished', 2], ['request-waits']])
 
       const uncarried = new Map([[uuid, ['Ada', 'Ben', 'Cy']]])
-      assert.deepEqual(problemsOf(planRelease(recordsOf(scene), registrar(1), { uncarried }))[1], [
-        'strikes-uncarried',
-        3,
-      ])
+      assert.deepEqual(
+        problemsOf(planRelease(recordsOf(scene).map(memberFor), registrar(1), { uncarried }))[1],
+        ['strikes-uncarried', 3],
+      )
       for (const number of [1, 2]) signPlan(chain, plan(), number)
       assert.deepEqual(plan().requests, [])
     })
@@ -217,7 +218,7 @@ describe('the plan of a release', () => {
       closeElection(scene.chain, scene.uuid)
       agree(scene, { kind: 'totals', totals: yesOnPaper(ballots) })
       return atTimeOf(scene.chain, () =>
-        assert.deepEqual(problemsOf(planRelease(recordsOf(scene), registrar(1))), problems),
+        assert.deepEqual(problemsOf(planRelease(recordsOf(scene).map(memberFor), registrar(1))), problems),
       )
     })
 })

@@ -2,10 +2,16 @@
 import { sha256 } from '../../../../core/crypto/hash.ts'
 import { MAX_NOTICE_GAP_MS } from '../../../../core/ledger/limits.ts'
 import type { Measure } from '../../../../core/ledger/state/measure.ts'
-import { aDraftWithFile } from '../../../support/ledger/appearance.ts'
+import { aCouncil, aCouncilDraft, aDraftWithFile } from '../../../support/ledger/appearance.ts'
 import * as disposals from '../../../support/ledger/disposals.ts'
 import * as end from '../../../support/ledger/endings.ts'
-import { aDraft, extend, runUntil, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import {
+  aDraft,
+  anOpenElection,
+  extend,
+  runUntil,
+  type TestChain,
+} from '../../../support/ledger/ledger-builders.ts'
 import { sealWeighted } from '../../../support/ledger/secrecy.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
 import { openWithTickets } from './ending-stories.ts'
@@ -33,6 +39,19 @@ const PLAYS: Readonly<Record<string, ChainStory['play']>> = {
   'the validators remove a file': (chain) => {
     disposals.aDeclaredElection(chain, { draft: aDraftWithFile() })
     enact(chain, disposals.aFileRemoval(chain, uuid))
+  },
+  'a picture is removed, and the administrator holds an election that must be kept': (chain) => {
+    const { fields, files } = aCouncil(2)
+    const council = { fields: { questions: [{ ...fields.questions[0], document: undefined }] }, files }
+    const provisions = { keepMs: 1000 }
+    const draft = aCouncilDraft({ ...council, separatesPictures: true }, {}, { provisions })
+    anOpenElection(chain, { draft })
+    enact(chain, disposals.aFileRemoval(chain, uuid, 0, [1]))
+    for (const isLifting of [false, true])
+      extend(chain, [disposals.aHold(chain, uuid, 'administrator 1', { isLifting })])
+    end.agreeOn(chain, uuid, end.CANCEL)
+    extend(chain, [], chain.state.head.time + provisions.keepMs)
+    disposals.scheduleDisposal(chain, uuid)
   },
   'a disposal drops a sealed tally': (chain) => {
     sealWeighted(chain)

@@ -10,6 +10,7 @@ import { NEWEST_VERSION } from '../../../../core/ledger/protocol-version.ts'
 import { aChain, aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
 import { RELEASED_VERSION } from '../../../support/releases/released.ts'
+import { CITY_STORIES } from './city-stories.ts'
 import { DISPOSAL_STORIES } from './disposal-stories.ts'
 import { ENDING_STORIES } from './ending-stories.ts'
 import { RECONCILING_STORIES } from './reconciling-stories.ts'
@@ -25,6 +26,7 @@ for (const { name, from = 1, until = version, isUpgraded, begins, isReviewed, pl
   ...ENDING_STORIES,
   ...RECONCILING_STORIES,
   ...DISPOSAL_STORIES,
+  ...CITY_STORIES,
 ]) {
   if (version < from || version > until) continue
   const protocolVersion = begins ?? (isUpgraded ? version - 1 : version)

@@ -8,6 +8,7 @@ import { gunzipSync, gzipSync } from 'node:zlib'
 import { concat, toBigEndian, toHex, utf8 } from '../../../../core/base/bytes.ts'
 import { unwrap } from '../../../../core/base/result.ts'
 import { sha256 } from '../../../../core/crypto/hash.ts'
+import { ballotId } from '../../../../core/election/ballots/tracker.ts'
 import type { AnyBallot } from '../../../../core/election/question-types.ts'
 import { decodeBlock } from '../../../../core/ledger/blocks/block.ts'
 import { executeBlock } from '../../../../core/ledger/blocks/execute.ts'
@@ -24,7 +25,7 @@ import {
 } from '../../../../core/ledger/state/image.ts'
 import { electionRecord, elections, type State } from '../../../../core/ledger/state/state.ts'
 import type { Checked, Transaction } from '../../../../core/ledger/transactions/transaction.ts'
-import { decodeTransaction, transactionId } from '../../../../core/ledger/transactions/transaction-ssz.ts'
+import { decodeTransaction } from '../../../../core/ledger/transactions/transaction-ssz.ts'
 import { elementAt } from '../../../../core/ledger/trees/vector.ts'
 import type { BlockHeader, Change, ElectionRecord } from '../../../../core/ledger/types.ts'
 import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
@@ -122,7 +123,7 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
     for (const [i, one] of transactions.entries()) {
       facts[`points of transaction ${i} (${one.kind})`] = `${pointsOf(before, one)}`
       newest.set(one.kind, one)
-      if (one.kind === 'ballot') inputs.ballots.set(toHex(transactionId(one)), one.ballot)
+      if (one.kind === 'ballot') inputs.ballots.set(toHex(ballotId(one.ballot)), one.ballot)
     }
     for (const [kind, one] of newest)
       facts[`answer of the pool to the newest ${kind}`] = [before, after]
